@@ -16,7 +16,7 @@ import { httpRoute, listenerName } from "./http-route";
 import { isOpen, plainListenerName, plainRule } from "./internet";
 import { limitPatches, serviceHeadersPatch } from "./limits";
 import { defaultGatewayName, gatewayPodLabels, proxiesBefore } from "./proxy";
-import { refusalPatch, requestPatches } from "./requests";
+import { hedgePatches, refusalPatch, requestPatches } from "./requests";
 import { retryPatch, type RouteAccess } from "./routes";
 import { serviceStreamPatches, streamPatches } from "./streams";
 
@@ -100,7 +100,11 @@ export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[]
     return new EnvoyFilter(`${name}-${suffix}`, { metadata: named(suffix), spec }, child);
   };
   return [
-    filter("requests", 0, [...requestPatches(trustsEdge, proxiesBefore(gateway) > 0), retryPatch()]),
+    filter("requests", 0, [
+      ...requestPatches(trustsEdge, proxiesBefore(gateway) > 0),
+      retryPatch(),
+      ...hedgePatches(routes),
+    ]),
     // This comes last, right before the router, so that a request that another filter refuses isn't read to its end.
     filter("limits", 100, [
       ...(trustsEdge ? [edgeTenantPatch()] : []),

@@ -2,6 +2,7 @@ import { connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
 import { keepsEdgeTenant } from "./edge-patches";
 import { proxyHeaders } from "./headers";
+import { type GatewayRoute, routePatches } from "./routes";
 
 /**
  * Other ways to write a path. The path decides on access, but some servers drop what follows `;` in a segment, or decode twice. A
@@ -21,12 +22,28 @@ const withoutSession = `local path, query = headers:get(":path"):match("^([^?;]*
 
 /**
  * Reads are also repeated when the connection breaks before the answer, or a proxy answers for a replica that is gone. Writes may
- * have been carried out then, so for them only the route's own conditions hold. Envoy removes the header.
+ * have been carried out then, so for them only the route's own conditions hold. Envoy removes the headers.
  */
 const repeatReads = `local method = headers:get(":method")
   if method == "GET" or method == "HEAD" then
     headers:replace("x-envoy-retry-on", "reset,gateway-error")
+    local hedge = request:metadata():get("hedge_milliseconds")
+    if hedge then
+      headers:replace("x-envoy-upstream-rq-per-try-timeout-ms", hedge)
+      headers:replace("x-envoy-hedge-on-per-try-timeout", "true")
+    end
   end`;
+
+const scriptFilter = "envoy.filters.http.lua";
+
+/** Gives `repeatReads` the delay of each route. A route's own hedge policy would send writes twice too. */
+export function hedgePatches(routes: readonly GatewayRoute[]): EnvoyPatch[] {
+  return routes.flatMap((route) => {
+    if (route.hedgeMilliseconds === undefined) return [];
+    const filter_metadata = { [scriptFilter]: { hedge_milliseconds: String(route.hedgeMilliseconds) } };
+    return routePatches(route, { metadata: { filter_metadata } });
+  });
+}
 
 const requestScript = `function envoy_on_request(request)
   local headers = request:headers()
@@ -106,7 +123,7 @@ export function requestPatches(trustsEdge: boolean, isBehindProxy: boolean): Env
       patch: {
         operation: "INSERT_FIRST",
         value: {
-          name: "envoy.filters.http.lua",
+          name: scriptFilter,
           typed_config: {
             "@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua",
             default_source_code: { inline_string: requestScript },

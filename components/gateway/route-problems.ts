@@ -7,6 +7,7 @@ import {
   corsBounds,
   corsMethods,
   type CrossOriginAccess,
+  defaultRouteTimeoutMilliseconds,
   type GatewayRoute,
   isStream,
   type RouteBackend,
@@ -76,7 +77,13 @@ function checkRoute(problems: Problems, route: GatewayRoute, path: string, hosts
     problems.add(`${path}.hosts`, `are ${answered}, must be from 1 to 16`);
   }
   problems.found.push(...boundsProblems(`${path}.`, route, routeBounds));
-  for (const key of isStream(route) ? (["timeoutMilliseconds", "maxBodyBytes"] as const) : (["idleSeconds"] as const)) {
+  const { hedgeMilliseconds, timeoutMilliseconds = defaultRouteTimeoutMilliseconds } = route;
+  if (!isStream(route) && hedgeMilliseconds !== undefined && hedgeMilliseconds >= timeoutMilliseconds) {
+    const reason = `is ${hedgeMilliseconds}, must be less than the route's timeout of ${timeoutMilliseconds}`;
+    problems.add(`${path}.hedgeMilliseconds`, reason);
+  }
+  const ofRequests = ["timeoutMilliseconds", "hedgeMilliseconds", "maxBodyBytes"] as const;
+  for (const key of isStream(route) ? ofRequests : (["idleSeconds"] as const)) {
     if (route[key] === undefined) continue;
     const reason = isStream(route) ? "must be left out: a stream has no such bound" : "is for routes of kind stream";
     problems.add(`${path}.${key}`, reason);

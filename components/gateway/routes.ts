@@ -48,6 +48,11 @@ export interface GatewayRoute extends RouteAccess {
   kind?: RouteKind;
   /** request: milliseconds until the gateway ends a request with 504. Default 10,000, from 10 to 600,000. */
   timeoutMilliseconds?: number;
+  /**
+   * request: milliseconds without an answer after which a GET or HEAD also goes to another replica. The first answer wins. The
+   * breaker counts the slow try as a failure, so stay well above the route's p99. Default: no hedging. From 10 to 600,000.
+   */
+  hedgeMilliseconds?: number;
   /** stream: seconds without a byte after which the gateway ends it. Default 300, from 1 to 3600. */
   idleSeconds?: number;
   /** request: largest body in bytes. Default: maxBodyBytes in the gateway's limits. From 1024 to 67,108,864. */
@@ -92,8 +97,10 @@ export const versionHeader = "x-api-version";
 export const defaultRouteTimeoutMilliseconds = 10_000;
 export const defaultCorsSeconds = 600;
 export const bodyBounds = [1024, 67_108_864] as const;
+const routeMilliseconds = [10, 600_000] as const;
 export const routeBounds = {
-  timeoutMilliseconds: [10, 600_000],
+  timeoutMilliseconds: routeMilliseconds,
+  hedgeMilliseconds: routeMilliseconds,
   maxBodyBytes: bodyBounds,
   idleSeconds: [1, 3600],
 } as const;

@@ -38,6 +38,7 @@ export const routeSchema = argumentsOf("GatewayRoute", {
   timeoutMilliseconds: whole(routeBounds.timeoutMilliseconds)
     .exactOptional()
     .meta({ default: defaultRouteTimeoutMilliseconds }),
+  hedgeMilliseconds: whole(routeBounds.hedgeMilliseconds).exactOptional(),
   idleSeconds: whole(routeBounds.idleSeconds).exactOptional().meta({ default: defaultIdleSeconds }),
   maxBodyBytes: whole(routeBounds.maxBodyBytes).exactOptional(),
   cors: argumentsOf("CrossOriginAccess", {

@@ -87,7 +87,7 @@ function clientErrors({ services }: PlatformSections, clients: Grant["clients"],
 }
 
 /** What patches of the gateway itself would have to do. */
-const ofRegionOnly = ["maxBodyBytes", "cors", "idleSeconds"] as const;
+const ofRegionOnly = ["maxBodyBytes", "cors", "idleSeconds", "hedgeMilliseconds"] as const;
 
 function routeErrors(
   { services }: PlatformSections,

@@ -33,7 +33,11 @@ const sections = {
     },
     {
       ...{ name: "api", version: "1.0.0", image, capabilities: ["testing"], replicas: { min: 2, max: 2 } },
-      ...{ health: { path: "/health" }, routes: [{ path: "/items", isPublic: true }] },
+      health: { path: "/health" },
+      routes: [
+        { path: "/items", isPublic: true },
+        { path: "/hedged", isPublic: true, hedgeMilliseconds: 1000 },
+      ],
     },
   ],
 };
@@ -67,10 +71,18 @@ async function start(): Promise<void> {
   await succeeded(project.omega("up", { stack, environment: { OMEGA_NODES: "real" } }));
 }
 
-/** One of the service's replicas. */
-async function pod(): Promise<string> {
-  const pods = await kubectl("-n", namespace, "get", "pods", "-l", "app.kubernetes.io/name=api", "-o", "name");
-  return pods.split("\n")[0] ?? "";
+interface Pod {
+  metadata: { name: string; deletionTimestamp?: string };
+  spec: { nodeName: string };
+}
+
+/** The service's replica on the last node, because the first node has the load's sender. */
+async function pod(): Promise<Pod> {
+  const selector = ["-l", "app.kubernetes.io/name=api", "--sort-by=.spec.nodeName"];
+  const { items } = await project.json<{ items: Pod[] }>("-n", namespace, "get", "pods", ...selector);
+  const last = items.filter(({ metadata }) => metadata.deletionTimestamp === undefined).at(-1);
+  if (last === undefined) throw new Error("The service has no pod.");
+  return last;
 }
 
 /** One replica misbehaves. A new one takes its place afterwards. */
@@ -81,7 +93,7 @@ const replica = (name: string, mode: string): Failure => ({
       "-n",
       namespace,
       "exec",
-      await pod(),
+      (await pod()).metadata.name,
       "-c",
       "api",
       "--",
@@ -123,31 +135,31 @@ const link = (state: string): void => {
   const index = node.charCodeAt(node.length - 3) - "a".charCodeAt(0) + 1;
   execFileSync("ip", ["-n", network.name, "link", "set", `node${index}`, state]);
 };
-/** A node with a replica, but not the first one, which has the load's sender. */
-const nodeOfPod = async (): Promise<void> => {
-  const nodes = await kubectl("-n", namespace, "get", "pods", "-o", "jsonpath={.items[*].spec.nodeName}");
-  node = nodes.split(" ").sort().at(-1) ?? "";
-};
+
+const alsoHedged = (failure: Failure): Failure[] => [
+  failure,
+  { ...failure, name: `${failure.name}, with hedging`, path: "/hedged" },
+];
 
 const failures: Failure[] = [
   { name: "nothing", begin: async () => undefined, end: async () => undefined },
   { name: "rolling update of the service", begin: () => restart(namespace, "api"), end: async () => undefined },
   replica("one replica ends", "ends"),
-  replica("one replica hangs", "hangs"),
+  ...alsoHedged(replica("one replica hangs", "hangs")),
   replica("one replica takes 2 s for each answer", "slow"),
   replica("one replica answers 500", "fails"),
   {
     name: "a node is drained",
     begin: async () => {
-      await nodeOfPod();
+      node = (await pod()).spec.nodeName;
       await kubectl("drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=120s");
     },
     end: async () => void (await kubectl("uncordon", node)),
   },
-  {
+  ...alsoHedged({
     name: "a node is lost",
     begin: async () => {
-      await nodeOfPod();
+      node = (await pod()).spec.nodeName;
       link("down");
     },
     end: async () => {
@@ -155,7 +167,7 @@ const failures: Failure[] = [
       await kubectl("wait", `node/${node}`, "--for=condition=Ready", "--timeout=120s");
       await restart(namespace, "api");
     },
-  },
+  }),
   {
     name: "rolling update of the gateway",
     begin: () => restart(gatewayNamespace, "gateway"),

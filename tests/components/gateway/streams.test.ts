@@ -63,6 +63,9 @@ test.each<[Partial<GatewayRoute>, string[]]>([
   [{ idleSeconds: 60 }, []],
   [{ idleSeconds: 3601 }, ["idleSeconds"]],
   [{ timeoutMilliseconds: 1000, maxBodyBytes: 2048 }, ["timeoutMilliseconds", "maxBodyBytes"]],
+  [{ hedgeMilliseconds: 1000 }, ["hedgeMilliseconds"]],
+  [{ kind: RouteKind.Request, hedgeMilliseconds: 1000 }, []],
+  [{ kind: RouteKind.Request, hedgeMilliseconds: 10_000 }, ["hedgeMilliseconds"]],
   [{ kind: RouteKind.Request, idleSeconds: 60 }, ["idleSeconds"]],
 ])("a stream with %j has problems at %j", (change, keys) => {
   const found = routeProblems([{ ...live, ...change }], hosts).map(({ path }) => path);

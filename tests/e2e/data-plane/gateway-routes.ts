@@ -26,6 +26,7 @@ export const routes: GatewayRoute[] = [
       { service: "search-next", weight: 20 },
     ],
   },
+  { name: "hedged", path: "/hedged", isPublic: true, hedgeMilliseconds: 500, backends: [{ service: "help" }] },
   { name: "cart", path: "/carts", cors: { origins: [site] }, backends: [{ service: "cart" }] },
 ];
 export const services = [

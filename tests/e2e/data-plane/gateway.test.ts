@@ -227,10 +227,34 @@ describe("a request that takes too much is refused", () => {
 
 test("a service that takes too long is not waited for, whatever the caller asks", async () => {
   fixture.upstream("order").behaviour = { kind: "hang" };
-  const began = Date.now();
-  const answer = await order({ headers: { "x-envoy-upstream-rq-timeout-ms": "10000" } });
+  // Zero would switch the timeout off.
+  const answer = await order({ headers: { "x-envoy-upstream-rq-timeout-ms": "0" } });
   expect(answer).toMatchObject({ status: 504, headers: refusalHeaders });
-  expect(Date.now() - began).toBeLessThan(9000);
+});
+
+describe("a route that hedges", () => {
+  test("answers a read whose first try hangs", async () => {
+    const upstream = fixture.upstream("help");
+    upstream.behaviour = () => ({ kind: upstream.requests.length === 1 ? "hang" : "answer" });
+    expect(await statusOf({ path: "/hedged" })).toBe(200);
+  });
+
+  test("still takes the answer of a slow first try", async () => {
+    const upstream = fixture.upstream("help");
+    upstream.behaviour = () =>
+      upstream.requests.length === 1 ? { kind: "answer", afterMilliseconds: 2000 } : { kind: "hang" };
+    expect(await statusOf({ path: "/hedged" })).toBe(200);
+  });
+
+  test.each<GatewayCall>([{ path: "/hedged", method: "POST", body: "{}" }, { path: "/catalog/admin/help" }])(
+    "leaves writes and other routes with one try: %j",
+    async (call) => {
+      fixture.upstream("help").behaviour = { kind: "answer", afterMilliseconds: 1000 };
+      const headers = { "x-envoy-hedge-on-per-try-timeout": "true", "x-envoy-upstream-rq-per-try-timeout-ms": "100" };
+      expect(await statusOf({ ...call, headers })).toBe(200);
+      expect(fixture.upstream("help").requests).toHaveLength(1);
+    },
+  );
 });
 
 describe("a service that fails", () => {
