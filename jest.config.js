@@ -1,3 +1,6 @@
+// So that tests do the same as root. Those of real nodes choose for themselves.
+process.env.OMEGA_NODES = "simulated";
+
 const compile = (syntax) => ["@swc/jest", { jsc: { target: "es2022", parser: { syntax } } }];
 // What a rehearsal keeps here is its own: jest would take an etcd's snapshots for stale ones of tests.
 const ignored = ["<rootDir>/.rehearsal/"];

@@ -39,7 +39,7 @@ const engine: Options = {
   ...stack,
   ...regions,
   ...kubeconfig,
-  nodes: text("<kind>", "simulated, or real: pods run in containers here. Default: simulated"),
+  nodes: text("<kind>", "simulated, or real: pods run in containers here. Default: real for small stacks, as root"),
   charts: text("<how>", "In your own cluster: recorded, or installed by Helm. Default: recorded"),
 };
 

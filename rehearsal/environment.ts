@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { commandLine, optionName } from "./command-line";
+import { commandLine, option, optionName } from "./command-line";
 import { type ControlPlaneOptions, startControlPlanes } from "./control-plane";
 import { readKubeconfig } from "./control-plane/kubeconfig";
 import { definitionsFolder, definitionsOf, ownDefinitions } from "./definitions";
@@ -9,12 +9,13 @@ import { runWithInput } from "./engine/command";
 import type { PlannedResource } from "./engine/plan";
 import { type EngineTools } from "./engine/session";
 import { rehearsedClusters } from "./engine/stack-file";
+import { storedResources } from "./engine/state";
 import { UserError } from "./errors";
 import { readFileIfExists, writePrivateFile } from "./files";
 import { projectRoot, type RehearsalPaths } from "./paths";
 import { stackKubeconfig, workFolder } from "./project";
 import { chartsFolder, helmIn } from "./nodes/charts";
-import { nodesFor, wantsRealNodes } from "./nodes/choice";
+import { nodesFor, reasonToSimulate } from "./nodes/choice";
 import { realCluster, type RealNodes } from "./nodes/nodes";
 import { provideNodeTools } from "./nodes/tools";
 import type { Screen } from "./screen";
@@ -118,12 +119,23 @@ export function clustersOf(paths: RehearsalPaths, stack: string, isReal = hasRea
  *
  * @param resources of its plan, for a stack that may be new
  */
-export async function chooseNodes(paths: RehearsalPaths, stack: string, resources: PlannedResource[]): Promise<number> {
+export async function chooseNodes(
+  paths: RehearsalPaths,
+  stack: string,
+  resources: PlannedResource[],
+  log: Log,
+): Promise<number> {
   if (ownKubeconfig() !== undefined || rehearsedClusters(projectRoot, stack).length === 0) return 0;
-  const known = readFileIfExists(clusterFile(paths, stack));
-  const isReal =
-    known !== undefined && !process.env.OMEGA_NODES ? known === realNodesHere : await wantsRealNodes(resources);
-  return isReal ? nodesFor(resources) : 0;
+  const exists = existsSync(clusterFile(paths, stack)) || storedResources(paths, stack).length > 0;
+  if (exists && !process.env.OMEGA_NODES) return hasRealNodes(paths, stack) ? nodesFor(resources) : 0;
+  const reason = await reasonToSimulate(resources);
+  if (reason !== undefined) {
+    log(`nodes: simulated, because ${reason}`);
+    return 0;
+  }
+  log(`nodes: real, because this machine can run the stack. ${option("nodes", "simulated")} needs no images`);
+  await provideNodeTools({ log: unlessCached(log) });
+  return nodesFor(resources);
 }
 
 const hasRealNodes = (paths: RehearsalPaths, stack: string): boolean =>

@@ -1,9 +1,10 @@
+import { quantity } from "../../rehearsal/quantity";
 import { type Design, metadata, ofKind, type Resource, selects } from "../design";
 import type { Load } from "../load";
 import { minCopies, maxCopies, scalerOf } from "../parts/kubernetes";
 import { at, groupBy, isRecord, listAt, numberAt, type Properties, recordAt, sum, textAt } from "../values";
 import { assumptions, type Situation } from "./charge";
-import { gibibytes, type MachineSize, machineSize, quantity } from "./sizes";
+import { gibibytes, type MachineSize, machineSize } from "./sizes";
 
 /** Pods of one resource that always run. */
 export interface Pods {

@@ -1,3 +1,4 @@
+import { quantity } from "../../rehearsal/quantity";
 import { sizeFactor } from "../prices";
 
 /** GiB of memory for each vCPU, by the first letters of an instance family. */
@@ -20,18 +21,6 @@ export function machineSize(type: string): MachineSize | undefined {
   if (factor === undefined || memory === undefined) return undefined;
   // Burstable types below large have two vCPUs and less memory.
   return { vcpu: Math.max(family.startsWith("t") ? 2 : 1, 2 * factor), gibibytes: 2 * factor * memory };
-}
-
-const multiples: Record<string, number> = {
-  ...{ Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 },
-  ...{ k: 1e3, M: 1e6, G: 1e9, T: 1e12, m: 1e-3, "": 1 },
-};
-
-/** A Kubernetes quantity: `250m`, `2Gi`, 1. */
-export function quantity(value: unknown): number | undefined {
-  const [, number, unit = ""] = /^([0-9.]+)([A-Za-z]*)$/.exec(String(value)) ?? [];
-  const multiple = multiples[unit];
-  return number === undefined || multiple === undefined ? undefined : Number(number) * multiple;
 }
 
 export const gibibytes = (value: unknown): number | undefined => {

@@ -122,7 +122,7 @@ async function prepare(stack: string, times = new PhaseTimes()): Promise<Prepare
   log("ready");
   step("Clusters");
   const start = async (): Promise<[Session, Environment, PossibleOrphan[]]> => {
-    const environment = await provideEnvironment(paths, stack, log, await chooseNodes(paths, stack, resources));
+    const environment = await provideEnvironment(paths, stack, log, await chooseNodes(paths, stack, resources, log));
     log(environment.cluster === undefined ? "none" : `Kubernetes: ${environment.cluster}`);
     if (environment.realNodes) {
       const folder = join(paths.controlPlanes, realCluster);

@@ -1,25 +1,38 @@
 import { spawnSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
-import { platform } from "node:os";
+import { availableParallelism, platform, totalmem } from "node:os";
 import { option, optionName } from "../command-line";
 import type { PlannedResource } from "../engine/plan";
 import { UserError } from "../errors";
 import { findOnPath } from "../toolchain/command";
 import { builtImage } from "./own-images";
 import { answers, ownRegistry, registryOf } from "./registries";
+import { needBeyondNode } from "./small-stack";
 
 /**
- * Whether a stack's pods run in containers on this machine, by OMEGA_NODES. Default: they are simulated.
+ * Why a new stack's pods are simulated. Undefined: they run in containers on this machine. OMEGA_NODES chooses, and by default
+ * small stacks run where they can.
  *
  * @throws UserError if real nodes were chosen, and can't be had
  */
-export async function wantsRealNodes(resources: PlannedResource[]): Promise<boolean> {
-  const chosen = process.env.OMEGA_NODES || "simulated";
-  if (chosen === "simulated") return false;
-  if (chosen !== "real") throw new UserError(`${optionName("nodes")}: "${chosen}" must be real or simulated`);
-  const obstacle = obstacleInStack(resources) ?? obstacleOfMachine() ?? (await obstacleOfImages(imagesOf(resources)));
-  if (obstacle === undefined) return true;
-  throw new UserError(`${option("nodes", "real")}: ${obstacle}`);
+export async function reasonToSimulate(resources: PlannedResource[]): Promise<string | undefined> {
+  const chosen = process.env.OMEGA_NODES || undefined;
+  if (chosen === "simulated") return `you chose ${option("nodes", chosen)}`;
+  if (chosen !== undefined && chosen !== "real") {
+    throw new UserError(`${optionName("nodes")}: "${chosen}" must be real or simulated`);
+  }
+  const obstacle =
+    obstacleInStack(resources) ??
+    obstacleOfMachine() ??
+    (chosen === undefined ? obstacleOfDefault(resources) : undefined) ??
+    (await obstacleOfImages(imagesOf(resources)));
+  if (chosen === "real" && obstacle !== undefined) throw new UserError(`${option("nodes", "real")}: ${obstacle}`);
+  return obstacle;
+}
+
+function obstacleOfDefault(resources: PlannedResource[]): string | undefined {
+  const need = needBeyondNode(resources, { cpu: availableParallelism(), memory: totalmem() });
+  return need && `the stack needs ${need}. ${option("nodes", "real")} tries real ones`;
 }
 
 function obstacleInStack(resources: PlannedResource[]): string | undefined {
@@ -31,7 +44,9 @@ function obstacleInStack(resources: PlannedResource[]): string | undefined {
 export function obstacleOfMachine(): string | undefined {
   if (platform() !== "linux") return "containers need Linux";
   if (process.getuid?.() !== 0) return "only root can make nodes that run containers";
-  const missing = ["apt-get", "micromamba", "ip", "nsenter", "openssl", "unshare"].filter((name) => !findOnPath(name));
+  const missing = ["apt-get", "go", "micromamba", "ip", "nsenter", "openssl", "unshare"].filter(
+    (name) => !findOnPath(name),
+  );
   if (missing.length > 0) return `${missing.join(", ")} can't be found`;
   try {
     accessSync("/sys/fs/cgroup", constants.W_OK);

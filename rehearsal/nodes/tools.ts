@@ -32,7 +32,7 @@ const ofCharts = [
 /** All tools that `make up NODES=real` may need besides the usual ones. */
 export const toolsOfNodes: readonly ToolName[] = [...names, ...ofCharts];
 
-export async function provideNodeTools(screen?: Screen): Promise<NodeTools> {
+export async function provideNodeTools(screen?: Partial<Screen>): Promise<NodeTools> {
   const tools = await provideTools(names, screen);
   return {
     packages: tools["node-packages"],

@@ -14,7 +14,6 @@ jest.setTimeout(900_000);
 const image = "omega.local/test:1";
 const host = "api.example.com";
 const stacks = {
-  hello: { services: [{ name: "podinfo", image: "ghcr.io/stefanprodan/podinfo:6.7.1", port: 9898 }] },
   mesh: {
     ...{ scope: "single", environment: "test", regions: [{ name: "local" }] },
     operators: { highlyAvailable: false, prometheus: false, keda: false },
@@ -37,8 +36,9 @@ else test.skip(`pods in containers: ${obstacle}`, () => undefined);
 function onNodes(): void {
   const project = new ProjectCopy();
   const network = new Network(join(project.rehearsal, "control-planes", realCluster));
-  const environment = { OMEGA_NODES: "real" };
-  const up = (stack: keyof typeof stacks) => succeeded(project.omega("up", { stack, environment }));
+  /** @param OMEGA_NODES Default: the command chooses */
+  const up = (stack: string, OMEGA_NODES = "") =>
+    succeeded(project.omega("up", { stack, environment: { OMEGA_NODES } }));
 
   /** The command for work on this repository. */
   const nodes = (...argv: string[]) =>
@@ -132,7 +132,7 @@ function onNodes(): void {
       );
 
     beforeAll(async () => {
-      const [, command = ""] = /gateway: (curl .*)/.exec(await up("mesh")) ?? [];
+      const [, command = ""] = /gateway: (curl .*)/.exec(await up("mesh", "real")) ?? [];
       request = command.split(" ");
     });
 
