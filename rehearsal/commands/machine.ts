@@ -31,6 +31,8 @@ export async function setup(): Promise<void> {
 }
 
 export async function stop(): Promise<void> {
+  // Its data lives only as long as its pods.
+  if (await removeShop(projectOfShop(rehearsalPaths()))) console.log("The shop has ended.");
   const stopped = await stopControlPlanes(rehearsalPaths());
   console.log(
     stopped.length === 0 ? "There is no control plane." : `Stopped: ${stopped.join(", ")}. Their data stays.`,

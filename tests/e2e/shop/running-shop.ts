@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { Network } from "../../../rehearsal/nodes/network";
 import { realCluster } from "../../../rehearsal/nodes/nodes";
 import { insideCluster } from "../../../rehearsal/nodes/inside";
 import { provideTools } from "../../../rehearsal/toolchain";
@@ -25,8 +26,9 @@ export class RunningShop {
   }
 
   async stop(): Promise<void> {
-    await this.project.omega("shop", { argv: ["down"] });
+    const network = new Network(join(this.rehearsal, "control-planes", realCluster));
     await this.project.remove();
+    if (network.exists()) throw new Error("make stop has left the shop's nodes.");
   }
 
   async kubectl(...argv: string[]): Promise<string> {
