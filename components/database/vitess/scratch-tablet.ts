@@ -151,7 +151,7 @@ export function scratchSidecars(
           "topo-global-root": `/vitess/${cluster}/global`,
           "init-tablet-type": "spare",
           "mysqlctl-socket": sockets.agent,
-          "db-socket": sockets.mysql,
+          // No `db-socket`: with it the tablet ignores my.cnf, which has the socket too, and refuses to restore.
           "service-map": "grpc-queryservice,grpc-tabletmanager,grpc-updatestream",
           port: "15000",
           "grpc-port": "15999",

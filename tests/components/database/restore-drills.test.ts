@@ -127,6 +127,8 @@ esac`;
         const flag = (name: string) => new RegExp(`--${name}=(\\S+)`).exec(call)?.[1] ?? "";
         expect(flag("init-db-name-override")).toBe(flag("init-keyspace"));
         expect(call).toContain("--restore-from-backup=true");
+        // With one of these, Vitess takes MySQL for somebody else's, and refuses to restore.
+        expect(String(call)).not.toMatch(/--db-(socket|host)/);
         return { restored: `${flag("init-keyspace")}/${flag("init-shard")}`, alias: flag("tablet-path") };
       });
       expect(tablets.map(({ restored }) => restored)).toEqual(restores);
