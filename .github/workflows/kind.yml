@@ -56,7 +56,9 @@ jobs:
           nohup "$(go env GOPATH)/bin/cloud-provider-kind" > load-balancers.log 2>&1 &
       - name: Make the stack
         run: |
-          node --require tsx/cjs tests/real/stacks.ts "$STACK" > "Pulumi.$STACK.yaml"
+          # Not straight into its file: dev is made from the one that it replaces.
+          node --require tsx/cjs tests/real/stacks.ts "$STACK" > stack.yaml
+          mv stack.yaml "Pulumi.$STACK.yaml"
           pulumi stack init "$STACK"
       - name: Update it
         run: pulumi up --stack "$STACK" --yes --non-interactive

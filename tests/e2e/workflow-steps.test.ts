@@ -37,6 +37,15 @@ function runStep(file: string, step: string, programs: Record<string, string>, e
   return { status, stdout, calls: readFileSync(called, "utf8").trim().split("\n") };
 }
 
+test("kind.yml reads dev's file before it replaces it", () => {
+  const file = join(folder, "Pulumi.dev.yaml");
+  writeFileSync(file, "sample\n");
+  const programs = { node: 'echo "reduced $(cat Pulumi.dev.yaml)"', pulumi: "" };
+  const { status } = runStep("kind.yml", "Make the stack", programs, { STACK: "dev" });
+  rmSync(join(folder, "node"));
+  expect([status, readFileSync(file, "utf8")]).toEqual([0, "reduced sample\n"]);
+});
+
 describe("the comment of assess.yml", () => {
   /** `gh api` of a pull request with these comments; `--jq` is a filter for jq. */
   const comment = (comments: object[]) => {
