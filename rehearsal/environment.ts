@@ -15,7 +15,7 @@ import { readFileIfExists, writePrivateFile } from "./files";
 import { projectRoot, type RehearsalPaths } from "./paths";
 import { stackKubeconfig, workFolder } from "./project";
 import { chartsFolder, helmIn } from "./nodes/charts";
-import { nodesFor, reasonToSimulate } from "./nodes/choice";
+import { chosenNodes, nodesFor, reasonToSimulate } from "./nodes/choice";
 import { realCluster, type RealNodes } from "./nodes/nodes";
 import { provideNodeTools } from "./nodes/tools";
 import type { Screen } from "./screen";
@@ -49,6 +49,8 @@ export const allTools: ToolName[] = ["pulumi", ...clusterTools, "pulumi-language
  * wait for builds. Later steps find them in the cache.
  */
 export async function prepareTools(stacks: readonly string[], { log, during }: Screen): Promise<void> {
+  // Refuses a mistyped value before those minutes.
+  chosenNodes();
   const hasClusters = stacks.some((stack) => rehearsedClusters(projectRoot, stack).length > 0);
   const forClusters: ToolName[] = ownKubeconfig() !== undefined ? ["kubectl"] : hasClusters ? [...clusterTools] : [];
   await provideTools(["pulumi", ...forClusters], { log: unlessCached(log), during });
@@ -127,13 +129,15 @@ export async function chooseNodes(
 ): Promise<number> {
   if (ownKubeconfig() !== undefined || rehearsedClusters(projectRoot, stack).length === 0) return 0;
   const exists = existsSync(clusterFile(paths, stack)) || storedResources(paths, stack).length > 0;
-  if (exists && !process.env.OMEGA_NODES) return hasRealNodes(paths, stack) ? nodesFor(resources) : 0;
+  if (exists && chosenNodes() === undefined) return hasRealNodes(paths, stack) ? nodesFor(resources) : 0;
   const reason = await reasonToSimulate(resources);
   if (reason !== undefined) {
     log(`nodes: simulated, because ${reason}`);
     return 0;
   }
-  log(`nodes: real, because this machine can run the stack. ${option("nodes", "simulated")} needs no images`);
+  if (chosenNodes() === undefined) {
+    log(`nodes: real, because this machine can run the stack. ${option("nodes", "simulated")} needs no images`);
+  }
   await provideNodeTools({ log: unlessCached(log) });
   return nodesFor(resources);
 }

@@ -6,7 +6,7 @@ import { languageHostFolder, openSession } from "../engine/session";
 import { allTools, clustersOf, controlPlaneOptions, ownKubeconfig, provideEnvironment } from "../environment";
 import { UserError } from "../errors";
 import { examinationReport } from "../examination-report";
-import { obstacleOfMachine } from "../nodes/choice";
+import { chosenNodes, obstacleOfMachine } from "../nodes/choice";
 import { toolsOfNodes } from "../nodes/tools";
 import { projectRoot, rehearsalPaths } from "../paths";
 import { policyPack } from "../policy-pack";
@@ -14,7 +14,7 @@ import { screen } from "../screen";
 import { projectOfShop, removeShop } from "../shop/place";
 import { examineTools, provideTools, type ToolName } from "../toolchain";
 
-const hasRealNodes = (): boolean => process.env.OMEGA_NODES === "real";
+const hasRealNodes = (): boolean => chosenNodes() === "real";
 
 const wantedTools = (): ToolName[] => (hasRealNodes() ? [...allTools, ...toolsOfNodes] : allTools);
 

@@ -139,13 +139,13 @@ export class ProcessGroup {
     this.save();
   }
 
-  /** Sends SIGTERM, and after ten seconds SIGKILL. */
+  /** Sends SIGTERM, and after ten seconds SIGKILL. Also to its children, such as a forwarder's for open connections. */
   async stop(name: string): Promise<void> {
     const recorded = this.processes[name];
     if (recorded && isRunning(recorded)) {
-      process.kill(recorded.pid, "SIGTERM");
+      process.kill(-recorded.pid, "SIGTERM");
       if (!(await ended(recorded, 10_000))) {
-        process.kill(recorded.pid, "SIGKILL");
+        process.kill(-recorded.pid, "SIGKILL");
         await ended(recorded, 2_000);
       }
     }

@@ -9,6 +9,13 @@ import { builtImage } from "./own-images";
 import { answers, ownRegistry, registryOf } from "./registries";
 import { needBeyondNode } from "./small-stack";
 
+/** By OMEGA_NODES. Undefined: the command chooses. */
+export function chosenNodes(): "real" | "simulated" | undefined {
+  const chosen = process.env.OMEGA_NODES || undefined;
+  if (chosen === undefined || chosen === "real" || chosen === "simulated") return chosen;
+  throw new UserError(`${optionName("nodes")}: "${chosen}" must be real or simulated`);
+}
+
 /**
  * Why a new stack's pods are simulated. Undefined: they run in containers on this machine. OMEGA_NODES chooses, and by default
  * small stacks run where they can.
@@ -16,11 +23,8 @@ import { needBeyondNode } from "./small-stack";
  * @throws UserError if real nodes were chosen, and can't be had
  */
 export async function reasonToSimulate(resources: PlannedResource[]): Promise<string | undefined> {
-  const chosen = process.env.OMEGA_NODES || undefined;
+  const chosen = chosenNodes();
   if (chosen === "simulated") return `you chose ${option("nodes", chosen)}`;
-  if (chosen !== undefined && chosen !== "real") {
-    throw new UserError(`${optionName("nodes")}: "${chosen}" must be real or simulated`);
-  }
   const obstacle =
     obstacleInStack(resources) ??
     obstacleOfMachine() ??

@@ -97,7 +97,7 @@ export async function provideImages(
     const build = builtImage(name);
     const isOwn = registryOf(name) === ownRegistry;
     if (build !== undefined && (isOwn || !(await answers(registryOf(name))))) {
-      const why = isOwn ? "" : `, because ${registryOf(name)} can't be reached`;
+      const why = isOwn ? "" : `, because ${registryOf(name)} can't be reached. Its version may differ from the tag`;
       log(`${name} is built here from its source${why}`);
       built.push(await build());
       continue;
