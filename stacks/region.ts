@@ -66,10 +66,10 @@ export function buildRegion(config: PlatformConfig, region: RegionSection): Regi
   const regional = regionCluster(config, region);
   const { name: cluster, options, withCloudObjects, defaults, cloud } = regional;
   const after = (...dependsOn: pulumi.Resource[]) => ({ ...options, dependsOn });
-  const operators = buildOperators(config, cloud, after(...defaults));
-  const mesh = buildMesh(config, options);
   // Priorities hold for the whole cluster, so these pods would evict others.
   const priorities = config.scope === Scope.Services ? [] : [new PriorityClasses("priorities", {}, options)];
+  const operators = buildOperators(config, cloud, after(...defaults, ...priorities));
+  const mesh = buildMesh(config, after(...priorities));
   const namespaces = buildNamespaces(config, region, cloud, after(...mesh));
   const namespace = namespaces.shared;
   // A pod must start after its namespace's policies, or it would be outside the mesh.

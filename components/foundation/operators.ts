@@ -40,6 +40,8 @@ export interface OperatorsArgs {
   strimzi?: boolean;
   /** Default false: only where there is a cache on it. */
   dragonfly?: boolean;
+  /** PriorityClass of the controllers, Prometheus and Alertmanager, so that services don't evict them. Default none. */
+  priorityClassName?: string;
   metrics?: MetricsStorage;
 }
 
@@ -71,7 +73,11 @@ export class Operators extends pulumi.ComponentResource {
     const { metricsServer = true, keda = true, chaosMesh = false } = args;
     const { argoRollouts = false, strimzi = false, dragonfly = false } = args;
     assertNoProblems(`Operators "${name}"`, metricsProblems(metrics));
-    const valuesArgs = { highlyAvailable, isMonitored: args.isMonitored ?? prometheus };
+    const valuesArgs = {
+      highlyAvailable,
+      isMonitored: args.isMonitored ?? prometheus,
+      priorityClassName: args.priorityClassName,
+    };
 
     const askers = argoRollouts ? [charts.argoRollouts.namespace] : [];
     const release = (isWanted: boolean, chart: Chart, values: pulumi.Inputs, dependsOn: pulumi.Resource[] = []) =>

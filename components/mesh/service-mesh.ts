@@ -16,6 +16,11 @@ export interface ServiceMeshArgs {
   closed?: boolean;
   /** Namespace of an `Observability` that gets the proxies' traces. Default: there are no traces. */
   observabilityNamespace?: string;
+  /**
+   * PriorityClass of istiod, at least as high as the services'. Otherwise they evict it from a full cluster, and then no sidecar
+   * starts. Default none.
+   */
+  priorityClassName?: string;
 }
 
 const chartRepository = "https://blob.istio.io/istio-release/charts";
@@ -84,8 +89,11 @@ export class ServiceMesh extends pulumi.ComponentResource {
             PILOT_JWT_PUB_KEY_REFRESH_INTERVAL: "1m",
           },
         },
-        // Without this, namespaces with the standard "restricted" would refuse the proxy's container.
-        global: { proxy: { seccompProfile: { type: "RuntimeDefault" } } },
+        global: {
+          priorityClassName: args.priorityClassName,
+          // Without this, namespaces with the standard "restricted" would refuse the proxy's container.
+          proxy: { seccompProfile: { type: "RuntimeDefault" } },
+        },
         meshConfig: {
           outboundTrafficPolicy: { mode: "REGISTRY_ONLY" },
           ...(args.observabilityNamespace === undefined ? {} : meshTelemetryConfig(args.observabilityNamespace)),

@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { monitoringNamespace, Operators, ServiceMesh } from "../../components";
+import { Bulkhead, priorityClassName } from "../../components/mesh/bulkheads";
 import type { RegionCloud } from "../foundation/cluster";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { kedaRole } from "./keda-role";
@@ -21,6 +22,10 @@ const noOperators: RegionOperators = {
   dragonfly: [],
 };
 
+/** So that services do not evict what they depend on. The scope `services` has no priorities. */
+const priorityOf = ({ scope }: PlatformConfig): string | undefined =>
+  scope === Scope.Services ? undefined : priorityClassName(Bulkhead.Critical);
+
 export function buildOperators(
   config: PlatformConfig,
   cloud: RegionCloud | undefined,
@@ -40,7 +45,11 @@ export function buildOperators(
   };
   if (config.scope === Scope.Services && !Object.values(wanted).includes(true)) return noOperators;
   const args = { ...wanted, highlyAvailable, metrics, isMonitored: wanted.prometheus || isMonitored(config) };
-  return new Operators("operators", { ...args, ...kedaRole(config, cloud) }, options);
+  return new Operators(
+    "operators",
+    { ...args, priorityClassName: priorityOf(config), ...kedaRole(config, cloud) },
+    options,
+  );
 }
 
 /** Istio, unless the cluster has it or nothing needs it. */
@@ -48,6 +57,7 @@ export function buildMesh(config: PlatformConfig, options: pulumi.ComponentResou
   if (!installs("istio", config)) return [];
   const args = {
     highlyAvailable: config.operators.highlyAvailable,
+    priorityClassName: priorityOf(config),
     closed: config.scope !== Scope.Services,
     observabilityNamespace: config.observability && monitoringNamespace,
   };

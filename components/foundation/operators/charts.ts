@@ -93,6 +93,7 @@ export interface ValuesArgs {
   highlyAvailable: boolean;
   /** Prometheus' operator is there, so that monitors can be. */
   isMonitored: boolean;
+  priorityClassName?: string;
 }
 
 /**

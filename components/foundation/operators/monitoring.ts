@@ -48,7 +48,7 @@ const ports = (protocol: string, ...numbers: number[]) => numbers.map((port) => 
 
 /** @param further namespaces whose pods ask Prometheus */
 export function prometheusValues(
-  { highlyAvailable }: Pick<ValuesArgs, "highlyAvailable">,
+  { highlyAvailable, priorityClassName }: Omit<ValuesArgs, "isMonitored">,
   metrics: MetricsStorage,
   further: string[] = [],
 ) {
@@ -56,6 +56,7 @@ export function prometheusValues(
   const { memoryGibibytes, storageClassName } = metrics;
   const [reserved, most] = memoryGibibytes === undefined ? [1, 4] : [memoryGibibytes, memoryGibibytes];
   const replicated = {
+    priorityClassName,
     replicas: highlyAvailable ? 2 : 1,
     podAntiAffinity: "soft",
     podAntiAffinityTopologyKey: "topology.kubernetes.io/zone",

@@ -6,7 +6,10 @@ import { charts, resources, type ValuesArgs } from "./charts";
 const kept = { "helm.sh/resource-policy": "keep" };
 
 /** @param isGatewayApiInstalled lets issuers answer ACME challenges by an HTTPRoute. */
-export function certManagerValues({ highlyAvailable, isMonitored }: ValuesArgs, isGatewayApiInstalled: boolean) {
+export function certManagerValues(
+  { highlyAvailable, isMonitored, priorityClassName }: ValuesArgs,
+  isGatewayApiInstalled: boolean,
+) {
   const component = (name: string, replicas: number, memoryMebibytes: number) => ({
     replicaCount: highlyAvailable ? replicas : 1,
     topologySpreadConstraints: zoneSpread({ "app.kubernetes.io/name": name }),
@@ -16,6 +19,7 @@ export function certManagerValues({ highlyAvailable, isMonitored }: ValuesArgs, 
   });
   return {
     ...component("cert-manager", 2, 256),
+    global: priorityClassName === undefined ? undefined : { priorityClassName },
     crds: { enabled: true, keep: true },
     config: {
       apiVersion: "controller.config.cert-manager.io/v1alpha1",
@@ -56,13 +60,17 @@ export function metricsServerValues({ highlyAvailable, isMonitored }: ValuesArgs
  *
  * @param roleArn in AWS: pods that are older than their role never get it, so that another one must start others
  */
-export function kedaValues({ highlyAvailable, isMonitored }: ValuesArgs, roleArn?: pulumi.Input<string>) {
+export function kedaValues(
+  { highlyAvailable, isMonitored, priorityClassName }: ValuesArgs,
+  roleArn?: pulumi.Input<string>,
+) {
   const replicaCount = highlyAvailable ? 2 : 1;
   const budget = highlyAvailable ? { maxUnavailable: 1 } : {};
   const monitored = { enabled: isMonitored, podMonitor: { enabled: isMonitored } };
   return {
     crds: { install: true, additionalAnnotations: kept },
     operator: { replicaCount },
+    priorityClassName,
     ...(roleArn === undefined ? {} : { podAnnotations: { keda: { "omega-platform/role": roleArn } } }),
     metricsServer: { replicaCount },
     webhooks: { replicaCount },
@@ -105,11 +113,12 @@ export function chaosMeshValues({ highlyAvailable }: ValuesArgs) {
 }
 
 /** It asks Prometheus itself, and needs no dashboard, whose users would need no review. */
-export function argoRolloutsValues({ highlyAvailable, isMonitored }: ValuesArgs) {
+export function argoRolloutsValues({ highlyAvailable, isMonitored, priorityClassName }: ValuesArgs) {
   return {
     installCRDs: true,
     keepCRDs: true,
     controller: {
+      priorityClassName,
       replicas: highlyAvailable ? 2 : 1,
       pdb: highlyAvailable ? { enabled: true, maxUnavailable: 1 } : { enabled: false },
       topologySpreadConstraints: zoneSpread({ "app.kubernetes.io/name": "argo-rollouts" }),
@@ -120,11 +129,12 @@ export function argoRolloutsValues({ highlyAvailable, isMonitored }: ValuesArgs)
 }
 
 /** Of all namespaces. Its containers are restricted by the chart itself. */
-export function strimziValues({ highlyAvailable, isMonitored }: ValuesArgs) {
+export function strimziValues({ highlyAvailable, isMonitored, priorityClassName }: ValuesArgs) {
   return {
     replicas: highlyAvailable ? 2 : 1,
     leaderElection: { enable: true },
     watchAnyNamespace: true,
+    priorityClassName,
     // A bus's users are where its clients are, whose Secrets their passwords are; off, there would be no users at all.
     extraEnvs: [{ name: "STRIMZI_ENTITY_OPERATOR_WATCHED_NAMESPACE_ENABLED", value: "true" }],
     podDisruptionBudget: highlyAvailable ? { enabled: true, minAvailable: 1 } : { enabled: false },
@@ -152,7 +162,7 @@ export function drainCleanerValues({ highlyAvailable }: Pick<ValuesArgs, "highly
 }
 
 /** Its own metrics are behind a proxy that asks the cluster whether Prometheus may read them. */
-export function dragonflyValues({ highlyAvailable, isMonitored }: ValuesArgs) {
+export function dragonflyValues({ highlyAvailable, isMonitored, priorityClassName }: ValuesArgs) {
   const { chart, namespace } = charts.prometheus;
   return {
     crds: { install: true, keep: true },
@@ -168,6 +178,7 @@ export function dragonflyValues({ highlyAvailable, isMonitored }: ValuesArgs) {
     },
     rbacProxy: { resources: resources("10m", 64) },
     manager: {
+      priorityClassName,
       topologySpreadConstraints: zoneSpread({ "app.kubernetes.io/name": "dragonfly-operator" }),
       resources: resources("20m", 256),
     },

@@ -124,7 +124,7 @@ describe("charts that are in no package registry, whose values are compared with
       // A new version: look in its values.yaml and templates for the keys, then correct the list's version and source.
       expect([source, version]).toEqual([source, pinned.find(({ chart }) => chart.endsWith(name))?.version]);
       const operators = { chaosMesh: true, argoRollouts: true, strimzi: true, dragonfly: true };
-      const everything = { ...operators, metrics: { storageClassName: "gp3" } };
+      const everything = { ...operators, priorityClassName: "high", metrics: { storageClassName: "gp3" } };
       for (const highlyAvailable of [true, false]) {
         const { releases } = await make({ ...everything, highlyAvailable, kedaRoleArn: "arn" });
         const values = releases.find(({ props }) => String(props.chart).endsWith(name))?.props.values;

@@ -186,6 +186,12 @@ function onNodes(): void {
       expect(await askPod(network.name, `${items[0]?.status.podIP}:9898/version`)).toContain("version");
     });
 
+    test("istiod's priority is as high as the gateway's", async () => {
+      const priority = (namespace: string, ...selector: string[]) =>
+        project.kubectl("-n", namespace, "get", "pods", ...selector, "-o", "jsonpath={.items[0].spec.priority}");
+      expect(await priority("istio-system", "-l", "app=istiod")).toBe(await priority("gateway"));
+    });
+
     test("autoscalers have real metrics", async () => {
       await project.kubectl("-n", "shop", "wait", "--for=condition=ScalingActive", "hpa/front", "--timeout=120s");
     });
