@@ -19,6 +19,9 @@ test.each([
   [{ replicas: { min: 40, max: 50 } }, "CPU"],
   [{ replicas: 1, volumes: [{ path: "/data", gibibytes: 1 }] }, "volumes"],
 ])("a service with %j needs %s", async (settings, need) => {
-  const { resources } = await planned("hello", { "omega:services": [{ ...service, ...settings }] });
+  const { resources } = await planned("hello", {
+    "omega:operators": { metricsServer: false },
+    "omega:services": [{ ...service, ...settings }],
+  });
   expect(needBeyondNode(resources, node)).toContain(need);
 });
