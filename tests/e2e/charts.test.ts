@@ -181,6 +181,9 @@ test('namespaces that are held to the standard "restricted" admit the chart\'s p
   const metadata = { name: "restricted", labels: { "pod-security.kubernetes.io/enforce": "restricted" } };
   rehearsal.kubectl("create -f -", { apiVersion: "v1", kind: "Namespace", metadata });
   rehearsal.kubectl("wait --for=create serviceaccount/default --namespace=restricted --timeout=60s");
+  const { resources } = await planned("dev", {}, false);
+  const classes = resources.filter(({ type }) => type.endsWith(":PriorityClass")).map(({ props }) => props);
+  rehearsal.kubectl("create -f -", { apiVersion: "v1", kind: "List", items: classes });
   const restricted = rendered.filter(({ chart }) => chart === "cert-manager");
   const items = restricted.flatMap(({ objects }) =>
     podsOf(objects).map(({ spec, metadata: { labels } }, index) => ({
