@@ -10,6 +10,7 @@ import { policyPack } from "../policy-pack";
 import { workFolder } from "../project";
 import { compiledPolicyPack, installPlugins } from "../providers/install";
 import { runWithInput } from "./command";
+import { connectBeforePrograms } from "./connection";
 import { loadProgram } from "./program";
 import { readStackFile } from "./stack-file";
 import { storedState } from "./state";
@@ -89,6 +90,7 @@ export async function openSession(paths: RehearsalPaths, tools: EngineTools, sta
   const environment = { ...engineEnvironment(paths, tools), PULUMI_OPTION_CONFIG_FILE: file };
   // The program runs in this process, where SDKs read variables that a language host would pass on, such as KUBECONFIG.
   Object.assign(process.env, environment);
+  connectBeforePrograms();
   const workspace = await LocalWorkspace.create({
     ...{ workDir: workDirectory, pulumiHome: paths.pulumiHome, envVars: environment },
     ...{ program: loadProgram(projectRoot), pulumiCommand: commandAt(join(paths.pulumiHome, "cli/bin/pulumi")) },

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import net from "node:net";
 import { join } from "node:path";
 import * as aws from "@pulumi/aws";
 import * as cloudflare from "@pulumi/cloudflare";
@@ -176,4 +177,15 @@ test("faults fail, throttle and crash as told", async () => {
   writeFileSync(faults, "[]");
   // The cloud has it, the state does not: what a real crash leaves behind.
   expect(await up()).toContain("ResourceAlreadyExistsException");
+});
+
+test("an update whose first connections to the engine fail deletes nothing", async () => {
+  const stack = await stackNamed("connection", async () => void new random.RandomId("kept", { byteLength: 4 }));
+  await stack.up();
+  const reset = () => new net.Socket().destroy(new Error("ECONNRESET"));
+  const connect = jest.spyOn(net, "connect").mockImplementationOnce(reset).mockImplementationOnce(reset);
+  const { summary } = await stack.up();
+  expect(Object.keys(summary.resourceChanges ?? {})).toEqual(["same"]);
+  expect(connect.mock.calls.length).toBeGreaterThan(2);
+  connect.mockRestore();
 });

@@ -14,6 +14,7 @@ import { dirname, join } from "node:path";
 import { parse, stringify } from "yaml";
 import { LocalWorkspace, PulumiCommand, type PulumiFn, type Stack } from "@pulumi/pulumi/automation";
 import { definitionsFolder } from "../../rehearsal/definitions";
+import { connectBeforePrograms } from "../../rehearsal/engine/connection";
 import { engineEnvironment } from "../../rehearsal/engine/session";
 import { LocalClusters } from "../../rehearsal/engines/clusters";
 import { type Outcome, run } from "../../rehearsal/engines/outcome";
@@ -169,6 +170,7 @@ export class TestRehearsal extends LocalClusters {
     const workDir = join(this.paths.root, "work", name);
     mkdirSync(workDir, { recursive: true });
     const tools = { pulumi, customResourceDefinitions: this.charts, kubeconfig: this.paths.kubeconfig };
+    connectBeforePrograms();
     return LocalWorkspace.createOrSelectStack(
       { stackName: name, projectName: "test", program },
       {
