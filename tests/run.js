@@ -4,6 +4,7 @@ const { spawnSync } = require("node:child_process");
 const { existsSync, mkdtempSync, readFileSync, rmSync } = require("node:fs");
 const { tmpdir } = require("node:os");
 const { join, relative } = require("node:path");
+const { stripVTControlCharacters } = require("node:util");
 
 // No test asserts a time: what a busy machine takes long for is no failure.
 const projects = {
@@ -48,16 +49,13 @@ for (const project of only === undefined ? ["unit", "e2e"] : [only]) {
   passed += numPassedTests;
   // A file that doesn't load has no tests that could fail.
   failed += Math.max(numFailedTests, numFailedTestSuites, status === 0 ? 0 : 1);
-  for (const { name, startTime, endTime, status: result, assertionResults } of testResults) {
+  for (const { name, startTime, endTime, status: result, assertionResults, message } of testResults) {
     const file = relative(__dirname, name);
     times.push([Math.max(0, endTime - startTime) / 1000, file]);
     const failed = assertionResults.filter(({ status }) => status === "failed").map(({ fullName }) => fullName);
-    if (result === "failed")
-      failures.push(
-        ...(failed.length === 0 ? ["outside its tests, so it doesn't load or doesn't end"] : failed).map(
-          (test) => `${file}: ${test}`,
-        ),
-      );
+    const outside = /Test suite failed to run\s+(.*)/.exec(stripVTControlCharacters(message))?.[1];
+    if (outside !== undefined || failed.length === 0) failed.push(`outside its tests: ${outside ?? "no reason given"}`);
+    if (result === "failed") failures.push(...failed.map((test) => `${file}: ${test}`));
   }
 }
 rmSync(results, { recursive: true });
