@@ -89,7 +89,15 @@ function fromModule(version: string, module: string, folder: string, diskMegabyt
 
 /** Without clients for the clouds in which it could find targets, which are two thirds of the build. */
 function prometheus(program: string, diskMegabytes: number): Tool {
-  const options = { package: `cmd/${program}`, tags: "remove_all_sd" };
+  // The tag leaves promtool's check of Kubernetes' discovery, which needs a whole client.
+  const changes = {
+    "cmd/promtool/main.go": {
+      '\t"github.com/prometheus/prometheus/discovery/kubernetes"\n': "",
+      "case *kubernetes.SDConfig:": "case nil:",
+      "checkTLSConfig(c.HTTPClientConfig.TLSConfig, checkSyntaxOnly)": "error(nil)",
+    },
+  };
+  const options = { package: `cmd/${program}`, tags: "remove_all_sd", changes };
   return { version: "0.316.0", sources: [goProgram("github.com/prometheus/prometheus", options)], diskMegabytes };
 }
 
@@ -240,7 +248,12 @@ export const catalog = {
   "cert-manager-chart": charts(certManagerVersion, "github.com/cert-manager/cert-manager", "deploy/charts"),
   "chaos-mesh-chart": charts(chaosMeshVersion, "github.com/chaos-mesh/chaos-mesh", "helm"),
   "metrics-server-chart": charts("0.9.0", "sigs.k8s.io/metrics-server", "charts"),
-  "kube-score": fromModule("1.20.0", "github.com/zegl/kube-score", "cmd/kube-score", 17),
+  "kube-score": {
+    version: "1.20.0",
+    // With its own versions of modules, because it reads kinds that Kubernetes' newer ones have dropped.
+    sources: [goProgram("github.com/zegl/kube-score", { package: "cmd/kube-score", replacements: {} })],
+    diskMegabytes: 17,
+  },
   kubeconform: fromModule("0.8.0", "github.com/yannh/kubeconform", "cmd/kubeconform", 10),
   promtool: prometheus("promtool", 89),
   prometheus: prometheus("prometheus", 105),

@@ -1,6 +1,7 @@
 import { mkdir, mkdtemp, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { missingOnPath } from "./command";
+import sharedModules from "./programs/shared-modules.json";
 import type { Source, Work } from "./tool";
 
 export interface GoProgram {
@@ -29,9 +30,29 @@ const settings = {
   GOARCH: "",
   GOBIN: "",
   GOFLAGS: "-mod=mod",
+  // The compiler collects garbage less often, until its memory reaches the limit.
+  GOGC: "400",
+  GOMEMLIMIT: "2GiB",
   GOOS: "",
   GOWORK: "off",
 };
+
+/**
+ * The compiler needs a third less time without inlining, and less still without optimizing. The last pattern that matches a package
+ * applies. All tools have the same flags, because Go's cache keeps a package once for each set of them.
+ */
+const compilerFlags = Object.entries({
+  "-l": ["all"],
+  // Large, and mostly generated code that the tools never call.
+  "-l -N": [
+    "k8s.io/api/...",
+    "k8s.io/client-go/...",
+    "github.com/aws/...",
+    "github.com/envoyproxy/go-control-plane/...",
+  ],
+  // Where an update spends its time.
+  "": ["std", "google.golang.org/protobuf/...", "github.com/pulumi/pulumi/pkg/v3/resource/..."],
+}).flatMap(([flags, patterns]) => patterns.map((pattern) => `-gcflags=${pattern}=-dwarf=false ${flags}`.trim()));
 
 /** Size of Go's module and build caches after building every tool of the first catalogue, at most. */
 const cachesMegabytes = 9_000;
@@ -62,9 +83,12 @@ export function goFiles(module: string, files: readonly string[]): Source {
 /** The build uses a module of its own, because Go can't install a program by its path if its module has `replace` lines. */
 async function build(module: string, program: GoProgram, work: Work): Promise<void> {
   const { versionVariable, stagingVersion, replacements, changes, modules = {} } = program;
-  const required = Object.entries({ [module]: work.version, ...modules });
+  const hasReplaceLines = stagingVersion !== undefined || replacements !== undefined;
+  // Go compiles a package again for each version of anything that it imports. With the same min versions, the tools share one
+  // build of Kubernetes' client and of gRPC. A module with `replace` lines needs its own versions.
+  const required = Object.entries({ ...(hasReplaceLines ? {} : sharedModules), [module]: work.version, ...modules });
   const goMod = ["module rehearsal", "go 1.26", ...required.map(([name, version]) => `require ${name} v${version}`)];
-  if (stagingVersion !== undefined || replacements !== undefined) {
+  if (hasReplaceLines) {
     const { Dir, GoMod } = await download(module, work);
     const upstream = await readFile(GoMod, "utf8");
     // Modules with checksums in go.sum need no request to Go's checksum database, which no longer has some of them.
@@ -91,11 +115,12 @@ async function build(module: string, program: GoProgram, work: Work): Promise<vo
     return false;
   });
   const linkerFlags = `-s -w${versionVariable === undefined ? "" : ` -X ${versionVariable}=v${work.version}`}`;
-  const flags = ["-v", "-trimpath", "-ldflags", linkerFlags, "-o", join(work.output, work.name)];
+  const cacheKey = ["-trimpath", ...compilerFlags];
+  const flags = ["-v", ...cacheKey, "-ldflags", linkerFlags, "-o", join(work.output, work.name)];
   // Puts temporary files of a killed build into our scratch folder, and not into the system's.
   const GOTMPDIR = await mkdtemp(join(work.scratch, "go-"));
   await work.inTurn(async () => {
-    const stale = ["list", "-deps", "-trimpath", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}", mainPackage];
+    const stale = ["list", "-deps", ...cacheKey, "-f", "{{if .Stale}}{{.ImportPath}}{{end}}", mainPackage];
     const compiled = compiledPackages(await work.run("go", stale, environment));
     const take = (line: string): boolean => {
       const progress = compiled(line);

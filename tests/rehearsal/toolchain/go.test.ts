@@ -63,7 +63,7 @@ test("a program is built in a module that requires it and replaces what upstream
     ].join("\n"),
   );
   const build = calls.at(-1);
-  expect(build?.parameters).toEqual([
+  expect(build?.parameters.filter((parameter) => !parameter.startsWith("-gcflags="))).toEqual([
     "build",
     "-v",
     "-trimpath",
@@ -74,6 +74,16 @@ test("a program is built in a module that requires it and replaces what upstream
     "k8s.io/kubernetes/cmd/tool",
   ]);
   expect(build?.environment).toMatchObject({ CGO_ENABLED: "0", GOFLAGS: "-mod=mod", GOBIN: "", GOWORK: "off" });
+});
+
+test("programs share min versions of modules, except those with replace lines of their own", async () => {
+  writeFileSync(join(sandbox.root, "go.mod"), "module example.org/tool");
+  const sharesClient = async (program: Parameters<typeof goProgram>[1]) => {
+    const work = workIn(mkdtempSync(join(sandbox.root, "work-")), sandbox.root, []);
+    await goProgram("example.org/tool", program).make(work);
+    return readFileSync(join(work.scratch, "go.mod"), "utf8").includes("require k8s.io/client-go ");
+  };
+  expect([await sharesClient({}), await sharesClient({ replacements: {} })]).toEqual([true, false]);
 });
 
 test("a program can be built from changed files, and a text that isn't there is an error", async () => {
