@@ -10,6 +10,7 @@ export interface GuestRoutesArgs {
   /** Name of the services' mesh namespace, which must be one of the gateway's `guests`. */
   namespace: pulumi.Input<string>;
   gateway: Omit<GatewayReference, "gatewayName"> & { gatewayName?: string };
+  /** Without `hedgeMilliseconds`. Only the gateway's own limits of sizes and streams apply to them. */
   routes: GatewayRoute[];
 }
 
@@ -30,7 +31,11 @@ export class GuestRoutes extends pulumi.ComponentResource {
     super("omega:index:GuestRoutes", name, {}, options);
     const { namespace, routes } = args;
     const gateway = { gatewayName: defaultGatewayName, ...args.gateway };
-    assertNoProblems(`GuestRoutes "${name}"`, routeProblems(routes, gateway.hosts));
+    const reason = "needs a setting of the gateway itself: leave it out, or move the route to the gateway's routes";
+    const hedged = routes.flatMap(({ hedgeMilliseconds }, index) =>
+      hedgeMilliseconds === undefined ? [] : [{ path: `routes[${index}].hedgeMilliseconds`, reason }],
+    );
+    assertNoProblems(`GuestRoutes "${name}"`, [...routeProblems(routes, gateway.hosts), ...hedged]);
     for (const route of routes) {
       const parts = httpRoute(route, namespace, gateway);
       new KubernetesHttpRoute(`${name}-${route.name}`, parts, { parent: this });

@@ -8,6 +8,7 @@ import {
   gatewayCaller,
   type GatewayRoute,
   gatewayWorkload,
+  GuestRoutes,
   IssuerKind,
   RateLimiter,
 } from "../../../components";
@@ -349,4 +350,12 @@ test("an authority without https or zones is refused", () => {
     zones: [],
   };
   expect(() => new CertificateIssuer("gateway", { namespace: "gateway", acme })).toThrow(/acme\.server.*acme\.zones/);
+});
+
+test("a guest's route can't hedge, because it can't change the gateway", () => {
+  const gateway = { namespace: "gateway", hosts: ["api.example.com"] };
+  const routes = [catalog, { ...order, hedgeMilliseconds: 500 }];
+  expect(() => new GuestRoutes("routes", { namespace: "team", gateway, routes })).toThrow(
+    "routes[1].hedgeMilliseconds",
+  );
 });
