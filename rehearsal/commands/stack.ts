@@ -11,7 +11,7 @@ import { partOption } from "../engine/regions";
 import { openSession, type Session } from "../engine/session";
 import { imagesOfOperators, startOperators } from "../engines/operators/start";
 import { storedResources, whatStays } from "../engine/state";
-import { addresses } from "../nodes/addresses";
+import { addresses, closeAddresses } from "../nodes/addresses";
 import { installedCharts, prepareCharts } from "../nodes/charts";
 import { imagesOf } from "../nodes/choice";
 import { realCluster } from "../nodes/nodes";
@@ -60,7 +60,7 @@ export async function up(stack: string, argv: string[] = []): Promise<void> {
   if (argv.includes(partOption)) return;
   console.log(summary(stack, storedResources(rehearsalPaths(), stack), environment));
   if (environment.realNodes)
-    console.log(await addresses(rehearsalPaths(), plan.resources, environment.realNodes.tools));
+    console.log(await addresses(rehearsalPaths(), stack, plan.resources, environment.realNodes.tools));
 }
 
 export async function preview(stack: string): Promise<void> {
@@ -84,6 +84,7 @@ export async function down(stack: string): Promise<void> {
   step("Destroy");
   await report(engine.destroy(session, storedResources(rehearsalPaths(), stack)));
   forgetOrphans(session);
+  if (environment.realNodes) await closeAddresses(rehearsalPaths(), stack);
   if (stays) return;
   forgetCluster(rehearsalPaths(), stack);
   if (environment.hasSimulatedNodes || environment.realNodes)

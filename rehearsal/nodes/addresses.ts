@@ -5,7 +5,7 @@ import { readKubeconfig } from "../control-plane/kubeconfig";
 import { waitFor } from "../control-plane/wait";
 import type { PlannedResource } from "../engine/plan";
 import type { RehearsalPaths } from "../paths";
-import { forwardService, isReachable, type NodeTools, realCluster } from "./nodes";
+import { forwardService, isReachable, type NodeTools, realCluster, stopForwarding } from "./nodes";
 
 interface Service {
   metadata: { name: string; namespace: string };
@@ -26,9 +26,11 @@ const ofKind = (plan: readonly PlannedResource[], kind: string): PlannedResource
  */
 export async function addresses(
   paths: RehearsalPaths,
+  stack: string,
   plan: readonly PlannedResource[],
   tools: NodeTools,
 ): Promise<string> {
+  await closeAddresses(paths, stack);
   const api = clusterApi(paths);
   const folder = join(paths.controlPlanes, realCluster);
   const names = ofKind(plan, "Service").map(({ props }) => (props as unknown as Service).metadata);
@@ -47,11 +49,18 @@ export async function addresses(
     if (port === undefined || address === "None") continue;
     const target = { address, port };
     await waitFor(`${name}, which doesn't answer at port ${port}`, () => isReachable(folder, target, tools), 120);
-    const own = await forwardService(folder, { name: `${namespace}-${name}`, ...target }, tools);
+    const own = await forwardService(folder, { name: `${prefixOf(stack)}${namespace}-${name}`, ...target }, tools);
     lines.push(`  - ${name}: ${port === 443 ? requestThrough(own, plan) : `http://127.0.0.1:${own}`}`);
   }
   return ["", `Running here, until ${commandLine("stop")}:`, ...lines].join("\n");
 }
+
+/** No stack has this character in its name. */
+const prefixOf = (stack: string): string => `${stack}+`;
+
+/** Frees the ports of a stack's addresses. Otherwise requests to a Service that is gone would hang. */
+export const closeAddresses = (paths: RehearsalPaths, stack: string): Promise<void> =>
+  stopForwarding(join(paths.controlPlanes, realCluster), prefixOf(stack));
 
 /** A command that calls the first route. The gateway's certificate is from an authority that only the cluster knows. */
 function requestThrough(port: number, plan: readonly PlannedResource[]): string {

@@ -24,6 +24,7 @@ for path in /etc/cni/net.d /opt/cni/bin /var/lib/cni /var/lib/kubelet /var/log/p
 done
 cp /run/node/network.conflist /etc/cni/net.d/10-node.conflist
 cp -rsf "$packages/usr/lib/cni/." /opt/cni/bin
+install -D "$(dirname "$0")/volume.sh" /run/volume-plugins/omega~folder/folder
 # Debian gives programs these names only when it installs their package.
 mkdir /run/bin
 for name in ip{,6}tables{,-save,-restore}; do

@@ -188,7 +188,7 @@ export async function forwardService(
   { socat }: NodeTools,
 ): Promise<number> {
   const processes = new ProcessGroup(folder);
-  const process = `forwarding-${name}`;
+  const process = `${forwarding}-${name}`;
   await processes.stop(process);
   let own = target.port;
   while (!(await isPortFree(own))) own++;
@@ -198,6 +198,12 @@ export async function forwardService(
     args: [`TCP4-LISTEN:${own},bind=127.0.0.1,reuseaddr,fork`, fromNode(folder, target)],
   });
   return own;
+}
+
+/** Ends the forwarding of Services whose names begin with a prefix. */
+export async function stopForwarding(folder: string, prefix: string): Promise<void> {
+  const processes = new ProcessGroup(folder);
+  for (const name of processes.names()) if (name.startsWith(`${forwarding}-${prefix}`)) await processes.stop(name);
 }
 
 /** Starts what is missing of the nodes, and gives them the images that every cluster needs. */

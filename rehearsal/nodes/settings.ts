@@ -104,6 +104,7 @@ export function nodePrograms(
       `--kubeconfig=${folder}/kubelet.kubeconfig`,
       `--hostname-override=${name}`,
       `--node-ip=${nodeAddress(index)}`,
+      "--volume-plugin-dir=/run/volume-plugins",
     ],
     "kube-proxy": [tools.kubeProxy, `--config=${folder}/kube-proxy.yaml`],
     // Only its enforcement of network policies.

@@ -14,7 +14,6 @@ const builtIn =
 export function needBeyondNode(resources: PlannedResource[], node: Capacity): string | undefined {
   const objects = resources.filter(({ type }) => type.startsWith("kubernetes:"));
   if (objects.some(({ type }) => !builtIn.test(type))) return "charts or operators";
-  if (objects.some(({ type }) => kindOf(type) === "PersistentVolumeClaim")) return "volumes";
   if (awaitedSecrets(objects).length > 0) return "Secrets that it doesn't create";
   // An update runs old and new pods side by side.
   if (requested(objects, "cpu") > node.cpu / 2) return "more than half of this machine's CPU";

@@ -42,9 +42,9 @@ spec:
               name: {{ .metadata.name | Quote }}
               namespace: {{ .metadata.namespace | Quote }}
               uid: {{ .metadata.uid | Quote }}
-            # On nodes that run containers, this folder is the rehearsal's own.
-            hostPath:
-              path: /var/lib/kubelet/simulated-volumes/{{ .metadata.uid }}
+            # Nodes that run containers have this driver: rehearsal/nodes/volume.sh.
+            flexVolume:
+              driver: omega/folder
             {{ if $node }}
             nodeAffinity:
               required:

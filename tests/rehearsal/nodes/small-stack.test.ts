@@ -17,7 +17,6 @@ test("dev needs more", async () => {
 test.each([
   [{ replicas: 40 }, "CPU"],
   [{ replicas: { min: 40, max: 50 } }, "CPU"],
-  [{ replicas: 1, volumes: [{ path: "/data", gibibytes: 1 }] }, "volumes"],
 ])("a service with %j needs %s", async (settings, need) => {
   const { resources } = await planned("hello", {
     "omega:operators": { metricsServer: false },
