@@ -30,9 +30,9 @@ interface Service {
 /** Whether the service's code is here. */
 export const hasCode = (service: string): boolean => existsSync(join(shopFolder, service, "index.ts"));
 
-/** With two, a service goes on while one is killed. On fewer processors, so many pods would only wait for each other. */
-const replicas = availableParallelism() < 4 ? 1 : { min: 2, max: 3 };
-const small = { replicas, resources: { cpu: "100m" }, consumerLag: null };
+/** With two pods, a service goes on while one is killed. On few processors only one has two: more would wait for each other. */
+const replicasOf = ({ name }: Service) => (availableParallelism() < 4 && name !== "catalog" ? 1 : { min: 2, max: 3 });
+const small = { resources: { cpu: "100m" }, consumerLag: null };
 
 /**
  * Writes a project for the shop: the program is this project's, and the stack has what the services store, their images, and the keys
@@ -58,7 +58,9 @@ export function writeProject(folder: string, stack: string): void {
   ];
   const config = files.map(configurationOf).reduce(merge) as Record<string, unknown>;
   const services = (config["omega:services"] as Service[]).map((service) =>
-    hasCode(service.name) ? merge(service, { ...small, image: imageOf(service) }) : service,
+    hasCode(service.name)
+      ? merge(service, { ...small, replicas: replicasOf(service), image: imageOf(service) })
+      : service,
   );
   const ofTokens = { "omega:gateway": { authentication: { jwksUri: null, jwks } } };
   const complete = merge({ ...config, "omega:services": services }, ofTokens);

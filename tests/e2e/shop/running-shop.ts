@@ -19,6 +19,10 @@ export class RunningShop {
     return join(this.project.rehearsal, "shop/.rehearsal");
   }
 
+  get network(): Network {
+    return new Network(join(this.rehearsal, "control-planes", realCluster));
+  }
+
   async start(): Promise<void> {
     const printed = await succeeded(this.project.omega("shop"));
     console.log(printed);
@@ -26,9 +30,8 @@ export class RunningShop {
   }
 
   async stop(): Promise<void> {
-    const network = new Network(join(this.rehearsal, "control-planes", realCluster));
     await this.project.remove();
-    if (network.exists()) throw new Error("make stop has left the shop's nodes.");
+    if (this.network.exists()) throw new Error("make stop has left the shop's nodes.");
   }
 
   async kubectl(...argv: string[]): Promise<string> {

@@ -7,9 +7,10 @@ import { waitFor } from "../../../rehearsal/control-plane/wait";
 import { obstacleOfMachine } from "../../../rehearsal/nodes/choice";
 import { provideTools } from "../../../rehearsal/toolchain";
 import { Customer } from "./customer";
+import { meshTests } from "./mesh";
 import { RunningShop } from "./running-shop";
 
-// `make shop` as its users have it: all services in pods, and a browser before them.
+// `make shop` as its users have it: all services in pods, and a browser before them. All tests of the platform on real nodes share it.
 
 jest.setTimeout(1_800_000);
 
@@ -101,6 +102,8 @@ function inPods(): void {
     expect([...answers, await customer.submit(cart, id)].filter(({ status }) => status === 201)).toHaveLength(1);
     await customer.until(id, "dispatched");
   });
+
+  describe("its mesh", () => meshTests(shop));
 
   test("orders go on while pods are killed, and Kubernetes replaces these", async () => {
     const killed = ["inventory", "payment"];
