@@ -49,8 +49,8 @@ export function callPolicyProblems(args: CallPolicyArgs, path: string): Argument
   return problems;
 }
 
-/** Errors before a request reached the service, which can always be repeated. */
-export const unreached = ["connect-failure", "refused-stream", "reset-before-request"];
+/** Errors before a request reached the service, which can always be repeated. The headers are in `unreachedPatches`. */
+export const unreached = ["connect-failure", "refused-stream", "reset-before-request", "retriable-headers"];
 /**
  * Errors after which the service may have done the work: `unavailable` and `cancelled` are gRPC statuses that a service itself
  * can answer.

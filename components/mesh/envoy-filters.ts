@@ -29,11 +29,14 @@ export function connectionManagerPatch(context: ListenerContext, settings: pulum
   };
 }
 
+/** Contexts of proxies that choose a replica. */
+const callers = ["SIDECAR_OUTBOUND", "GATEWAY"];
+
 /**
  * Keeps requests away from a replica that hangs. By default Envoy compares the open requests of only two replicas, and while replicas
  * warm up, open requests count too little.
  */
-export const leastRequestPatches: EnvoyPatch[] = ["SIDECAR_OUTBOUND", "GATEWAY"].map((context) => ({
+export const leastRequestPatches: EnvoyPatch[] = callers.map((context) => ({
   applyTo: "CLUSTER",
   match: { context },
   patch: {
@@ -46,3 +49,34 @@ export const leastRequestPatches: EnvoyPatch[] = ["SIDECAR_OUTBOUND", "GATEWAY"]
     },
   },
 }));
+
+/** In a sidecar's own answer when it can't connect to its service. */
+const unreachedHeader = "x-omega-unreached";
+
+/**
+ * A sidecar outlives its service's process, and answers 503 in its place. It marks these answers, so that the caller's proxy repeats
+ * writes too. That proxy removes the mark, because a service that passed it on would be called twice.
+ */
+export const unreachedPatches: EnvoyPatch[] = [
+  connectionManagerPatch("SIDECAR_INBOUND", {
+    local_reply_config: {
+      mappers: [
+        {
+          filter: { response_flag_filter: { flags: ["UF"] } },
+          headers_to_add: [{ header: { key: unreachedHeader, value: "true" } }],
+        },
+      ],
+    },
+  }),
+  ...callers.map((context): EnvoyPatch => ({
+    applyTo: "HTTP_ROUTE",
+    match: { context, routeConfiguration: { vhost: { route: { action: "ROUTE" } } } },
+    patch: {
+      operation: "MERGE",
+      value: {
+        route: { retry_policy: { retriable_headers: [{ name: unreachedHeader, present_match: true }] } },
+        response_headers_to_remove: [unreachedHeader],
+      },
+    },
+  })),
+];

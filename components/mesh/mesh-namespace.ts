@@ -1,6 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { leastRequestPatches } from "./envoy-filters";
+import { leastRequestPatches, unreachedPatches } from "./envoy-filters";
 import { AuthorizationPolicy, EnvoyFilter, MutualTlsMode, PeerAuthentication } from "./istio";
 
 export interface MeshNamespaceArgs {
@@ -76,7 +76,10 @@ export class MeshNamespace extends pulumi.ComponentResource {
       );
       new EnvoyFilter(
         `${name}-load-balancing`,
-        { metadata: { name: "load-balancing", ...inNamespace }, spec: { configPatches: leastRequestPatches } },
+        {
+          metadata: { name: "load-balancing", ...inNamespace },
+          spec: { configPatches: [...leastRequestPatches, ...unreachedPatches] },
+        },
         { parent: this },
       );
       new kubernetes.networking.v1.NetworkPolicy(

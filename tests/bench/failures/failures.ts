@@ -24,7 +24,7 @@ const stack = "failures";
 const sections = {
   ...{ scope: "single", environment: "test", regions: [{ name: "local" }] },
   operators: { highlyAvailable: false, prometheus: false, keda: false },
-  gateway: { hosts: [host], sources: ["10.88.0.0/16"], size: "small" },
+  gateway: { hosts: [host], sources: ["10.88.0.0/16"], size: "small", replicas: { min: 2, max: 2 } },
   cache: {},
   services: [
     {
@@ -182,6 +182,10 @@ const failures: Failure[] = [
 type Results = Record<"reads" | "writes", { sent: number; failed: Record<string, number> }>;
 
 async function measure({ path = "/items", begin, end }: Failure): Promise<Results> {
+  // Autoscalers add the second replicas after the update, and a failure before may have left one missing.
+  const hasTwo = ["--for=jsonpath={.status.readyReplicas}=2", "--timeout=300s"];
+  await kubectl("-n", namespace, "wait", "deployments", "--all", ...hasTwo);
+  await kubectl("-n", gatewayNamespace, "wait", "deployment/gateway", ...hasTwo);
   const balancer = 'jsonpath={.items[?(@.spec.type=="LoadBalancer")].status.loadBalancer.ingress[0].ip}';
   const address = await kubectl("-n", gatewayNamespace, "get", "services", "-o", balancer);
   const load = [join(__dirname, "load.js"), `https://${host}${path}`, address, String(seconds)];

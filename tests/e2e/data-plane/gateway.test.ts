@@ -267,7 +267,9 @@ describe("a service that fails", () => {
     // A service that speaks gRPC may answer this after it has written.
     const { body } = await proxy.admin("/config_dump?resource=dynamic_route_configs");
     const conditions = [...body.matchAll(/"retry_on": "(.*?)"/g)].map(([, each]) => each);
-    expect(new Set(conditions)).toEqual(new Set(["connect-failure,refused-stream,reset-before-request"]));
+    expect(new Set(conditions)).toEqual(
+      new Set(["connect-failure,refused-stream,reset-before-request,retriable-headers"]),
+    );
   });
 
   test("is called again for a read", async () => {
