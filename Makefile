@@ -63,7 +63,7 @@ test check: node_modules
 # The end-to-end tests, on the real engines.
 test-engines: node_modules
 	@node --require tsx/cjs tests/tools.ts
-	@node tests/run.js e2e
+	@node tests/run.js e2e,shop
 
 # Those that wait for minutes to pass, or need a tool that takes minutes to build.
 test-long: node_modules

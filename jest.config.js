@@ -36,8 +36,10 @@ module.exports = {
       ...shared,
       displayName: "e2e",
       testMatch: ["<rootDir>/tests/e2e/**/*.test.ts"],
-      testPathIgnorePatterns: ["/tests/e2e/long/"],
+      testPathIgnorePatterns: ["/tests/e2e/long/", "/tests/e2e/shop/"],
     },
+    // Its pods use two processors fully, and would starve a test beside them.
+    { ...shared, displayName: "shop", testMatch: ["<rootDir>/tests/e2e/shop/*.test.ts"] },
     { ...shared, displayName: "long", testMatch: ["<rootDir>/tests/e2e/long/*.test.ts"] },
   ],
 };

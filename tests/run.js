@@ -1,4 +1,4 @@
-// Runs the tests of a jest project (by default the unit tests and then the end-to-end tests), with further options for jest. Ends
+// Runs the tests of jest projects, with commas between their names (by default all but `long`), and further options for jest. Ends
 // with the time of each file, the names of failed tests and one line that counts all tests.
 const { spawnSync } = require("node:child_process");
 const { existsSync, mkdtempSync, readFileSync, rmSync } = require("node:fs");
@@ -11,9 +11,10 @@ const projects = {
   // A worker keeps the modules and plans of its files: a new one takes over before Node's heap is full.
   unit: ["--maxWorkers=100%", "--testTimeout=60000", "--workerIdleMemoryLimit=2GB"],
   e2e: ["--maxWorkers=2", `--testSequencer=${join(__dirname, "e2e/longest-first.js")}`],
+  shop: ["--runInBand"],
   long: ["--runInBand"],
 };
-const [only, ...further] = process.argv.slice(2);
+const [only = "unit,e2e,shop", ...further] = process.argv.slice(2);
 // Jest takes an option that comes twice for a list.
 const optionsOf = (project) =>
   projects[project].filter((option) => !further.some((other) => other.split("=")[0] === option.split("=")[0]));
@@ -24,7 +25,7 @@ const times = [];
 const failures = [];
 let passed = 0;
 let failed = 0;
-for (const project of only === undefined ? ["unit", "e2e"] : [only]) {
+for (const project of only.split(",")) {
   const file = join(results, `${project}.json`);
   const { signal, status } = spawnSync(
     process.execPath,

@@ -14,7 +14,7 @@ const ofLongTests: string[] = [
   "pulumi-resource-kubernetes",
   "rollouts-controller",
 ] satisfies ToolName[];
-/** For tests/e2e/nodes, which not every machine can run. */
+/** For tests/e2e/nodes and tests/e2e/shop, which not every machine can run. */
 const ofNodes: string[] = [
   "coredns",
   "install-cni",

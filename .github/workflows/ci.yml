@@ -47,7 +47,7 @@ jobs:
         with:
           path: ~/.cache/omega-toolchain
           key: toolchain-${{ hashFiles('rehearsal/toolchain/**') }}
-      # As root, so that the tests in tests/e2e/nodes can make nodes that run containers.
+      # As root, so that the tests in tests/e2e/nodes and shop can make nodes that run containers.
       - run: sudo env "PATH=$PATH" "HOME=$HOME" make test-engines
       - name: Let the cache read the engines
         if: always()

@@ -1,12 +1,19 @@
 const { default: Sequencer } = require("@jest/test-sequencer");
 
-/**
- * By the minutes that they took, so that no worker is left with a long one at the end. `nodes` and `shop` need both processors, so
- * they aren't neighbours.
- */
+/** By the minutes that they took, so that no worker is left with a long one at the end. */
 const longest = [
-  ...["nodes", "recovery", "shop", "up", "changes", "saas", "stacks", "rate-limit", "dead-letters", "data-safety"],
-  ...["kubernetes-provider", "examples", "production", "contract", "registry", "broker", "outbox", "providers"],
+  ...["recovery", "up", "changes", "saas", "stacks", "rate-limit", "dead-letters", "data-safety"],
+  ...[
+    "kubernetes-provider",
+    "examples",
+    "production",
+    "contract",
+    "registry",
+    "broker",
+    "outbox",
+    "providers",
+    "nodes",
+  ],
 ];
 
 /** Jest's own order needs the times of an earlier run, which a new machine lacks. */
