@@ -52,7 +52,7 @@ export async function addresses(
     const own = await forwardService(folder, { name: `${prefixOf(stack)}${namespace}-${name}`, ...target }, tools);
     lines.push(`  - ${name}: ${port === 443 ? requestThrough(own, plan) : `http://127.0.0.1:${own}`}`);
   }
-  return ["", `Running here, until ${commandLine("stop")}:`, ...lines].join("\n");
+  return ["", `Running here, until ${commandLine("down", { stack })} or ${commandLine("stop")}:`, ...lines].join("\n");
 }
 
 /** No stack has this character in its name. */

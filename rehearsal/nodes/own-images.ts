@@ -97,8 +97,10 @@ export async function provideImages(
     const build = builtImage(name);
     const isOwn = registryOf(name) === ownRegistry;
     if (build !== undefined && (isOwn || !(await answers(registryOf(name))))) {
-      const why = isOwn ? "" : `, because ${registryOf(name)} can't be reached. Its version may differ from the tag`;
-      log(`${name} is built here from its source${why}`);
+      const why = isOwn
+        ? ""
+        : `, because ${registryOf(name)} can't be reached. Its program may be another version, or a stand-in`;
+      log(`${name} is made here${why}`);
       built.push(await build());
       continue;
     }
