@@ -1,13 +1,12 @@
 import { PolicyPack } from "@pulumi/policy";
-import { crossGuard, refuseUnknownNames, uncheckedTypesPolicy } from "./pack/crossguard";
+import { crossGuard, packPolicy, readConfiguration, uncheckedTypesPolicy } from "./pack/crossguard";
 import { readPropertiesOnce } from "./pack/properties";
 import { policies } from "./rules";
 
-refuseUnknownNames();
+readConfiguration();
 readPropertiesOnce();
 
 new PolicyPack("omega-policies", {
   description: "Checks a stack against the Omega principles",
-  // The last one reports the types that no other policy checks.
-  policies: [...policies.map(crossGuard), uncheckedTypesPolicy],
+  policies: [...policies.map(crossGuard), uncheckedTypesPolicy, packPolicy],
 });

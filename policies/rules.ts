@@ -1,7 +1,8 @@
 import type { Level, PackConfig } from "./pack/config";
 import { needsPolicy } from "./pack/ignored-types";
 import { assertLevels, levelOf, settingsOf } from "./pack/levels";
-import type { Policy, ResourceUnderTest, Violation } from "./pack/policy";
+import { isEnforced, packName, parsePackSettings } from "./pack/pack-settings";
+import { type Policy, type ResourceUnderTest, type Violation, withoutDuplicates } from "./pack/policy";
 import * as all from "./policies";
 import { isChecked } from "./resources/kubernetes";
 
@@ -37,6 +38,7 @@ export function evaluate(
     return { ...policy, settings };
   });
   if (errors.length > 0) throw new Error(errors.join("\n"));
+  const pack = parsePackSettings(settingsOf(config, packName));
   return configured.flatMap(({ metadata, settings, resource, stack }) => {
     const level = levelOf(config, metadata);
     if (level === "disabled") {
@@ -47,8 +49,10 @@ export function evaluate(
       ...(stack ? stack(resources, settings, today) : []),
     ];
     // Both rules of a policy may report the same violation.
-    const violations = new Map(found.map((violation) => [`${violation.urn} ${violation.message}`, violation]));
-    return [...violations.values()].map((violation) => ({ ...violation, level }));
+    return withoutDuplicates(found).map((violation) => ({
+      ...violation,
+      level: isEnforced(violation.since, pack) ? level : "advisory",
+    }));
   });
 }
 

@@ -1,7 +1,8 @@
-import type { PolicyResource, ResourceValidationPolicy, StackValidationPolicy } from "@pulumi/policy";
+import type { PolicyResource, ReportViolation, ResourceValidationPolicy, StackValidationPolicy } from "@pulumi/policy";
 import { AnalyzerService } from "@pulumi/pulumi/proto/analyzer_grpc_pb";
 import { policies, unreadTypes } from "../rules";
 import { assertLevels, uncheckedTypesName } from "./levels";
+import { isEnforced, packName, packSettings, parsePackSettings } from "./pack-settings";
 import type { Policy, ResourceUnderTest, Violation } from "./policy";
 import { nameOf, withGivenNames } from "./preview-names";
 import { withoutProxy } from "./properties";
@@ -51,19 +52,33 @@ export const uncheckedTypesPolicy: StackValidationPolicy = {
   },
 };
 
+/** The engine accepts settings only under the name of a policy. */
+export const packPolicy: StackValidationPolicy = {
+  name: packName,
+  description: "Has the settings that apply to all policies.",
+  enforcementLevel: "advisory",
+  severity: "low",
+  configSchema: { properties: packSettings },
+  validateStack: () => {},
+};
+
+let pack = parsePackSettings({});
+
 /**
- * Makes unknown names in `--policy-pack-config` an error. The SDK gives each policy only its own part, so a misspelt name would have no
+ * Reads the settings of the whole pack, and makes unknown names in `--policy-pack-config` an error. The SDK gives each policy only its own part, so a misspelt name would have no
  * effect. This reads the engine's request before the SDK does, and throws as the SDK itself would.
  */
-export function refuseUnknownNames(): void {
+export function readConfiguration(): void {
   const { configure } = AnalyzerService;
   const { requestDeserialize } = configure;
   configure.requestDeserialize = (bytes) => {
     const request = requestDeserialize(bytes);
     const names = [...request.getPolicyconfigMap().keys()];
+    const given = request.getPolicyconfigMap().get(packName)?.getProperties()?.toJavaScript() ?? {};
     request.getPolicyconfigMap = new Proxy(request.getPolicyconfigMap, {
       apply: (method, target, argv) => {
         assertLevels(Object.fromEntries(names.map((name) => [name, {}])), policies);
+        pack = parsePackSettings(given);
         const groups = names.filter((name) => name.includes(":"));
         if (groups.length === 0) return Reflect.apply(method, target, argv);
         throw new Error(
@@ -101,6 +116,14 @@ function toStack(resources: readonly Delivered[]): readonly ResourceUnderTest[] 
   return latest.stack;
 }
 
-function reportTo(report: (message: string, urn?: string) => void): (violation: Violation) => void {
-  return ({ message, urn }) => report(message, urn);
+function reportTo(report: ReportViolation): (violation: Violation) => void {
+  return ({ message, urn, since }) => {
+    if (isEnforced(since, pack)) report(message, urn);
+    else advise(report, `${message} This check is advisory until ${packName}.enforceVersion is ${since}.`, urn);
+  };
+}
+
+/** Reports an advisory violation whatever the policy's level. The SDK accepts this form, although its types leave it out. */
+function advise(report: ReportViolation, message: string, urn: string | undefined): void {
+  Reflect.apply(report, undefined, [{ message, urn, enforcementLevel: "advisory" }]);
 }

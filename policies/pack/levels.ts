@@ -1,4 +1,5 @@
 import type { Level, PackConfig } from "./config";
+import { packName } from "./pack-settings";
 import { families, type Metadata, type Policy } from "./policy";
 
 /** The policy that reports types without a policy. */
@@ -17,7 +18,7 @@ const groupNames = [
 
 /** Throws an error for unknown names and levels. Otherwise a misspelt one would have no effect. */
 export function assertLevels(config: object, policies: readonly Policy[]): void {
-  const names = [...policies.map(({ metadata }) => metadata.name), uncheckedTypesName, ...groupNames];
+  const names = [...policies.map(({ metadata }) => metadata.name), uncheckedTypesName, packName, ...groupNames];
   const unknownNames = Object.keys(config).filter((name) => !names.includes(name));
   const errors = unknownNames.map((unknownName) => {
     const similar = names.filter((name) => wordsOf(name).some((word) => wordsOf(unknownName).includes(word)));
@@ -61,6 +62,6 @@ export function expandedConfig(config: PackConfig, policies: readonly Policy[]):
     const level = levelOf(config, metadata);
     return [metadata.name, Object.keys(settings).length === 0 ? level : { enforcementLevel: level, ...settings }];
   });
-  const unread = config[uncheckedTypesName];
-  return Object.fromEntries(unread === undefined ? own : [...own, [uncheckedTypesName, unread]]);
+  const others = Object.entries(config).filter(([name]) => [uncheckedTypesName, packName].includes(name));
+  return Object.fromEntries([...own, ...others]);
 }

@@ -9,6 +9,7 @@ import {
   type Schema,
   type Settings,
 } from "./config";
+import type { Version } from "./pack-settings";
 
 /** Groups of policies whose level can be set together. */
 export const families = ["workloads", "traffic", "data", "edge", "tenants", "aws"] as const;
@@ -17,8 +18,10 @@ export const families = ["workloads", "traffic", "data", "edge", "tenants", "aws
 export interface Metadata {
   readonly name: string;
   readonly family: (typeof families)[number];
-  /** The default level, if it isn't mandatory. New policies start as advisory. */
+  /** The default level, if it isn't mandatory. */
   readonly level?: Level;
+  /** The version that added the policy. It is advisory until the setting `enforceVersion` reaches that version. */
+  readonly since?: Version;
   readonly principle: "Ω1" | "Ω2" | "Ω3" | "Ω4" | "Ω5" | "Ω6" | "Ω7";
   readonly severity: Severity;
   /** What the policy requires, in one sentence. */
@@ -55,7 +58,13 @@ export interface Finding {
   reason: string;
   /** Replaces the policy's general fix. */
   fix?: string;
+  /** The version that added this check to an older policy. It is advisory until the setting `enforceVersion` reaches that version. */
+  since?: Version;
 }
+
+/** Marks findings of a check that this version added. */
+export const addedIn = (since: Version, findings: readonly Finding[]): Finding[] =>
+  findings.map((finding) => ({ ...finding, since }));
 
 export interface Violation {
   policy: string;
@@ -66,6 +75,8 @@ export interface Violation {
   /** Names the policy, the resource, the path, the reason and the fix. */
   message: string;
   fix: string;
+  /** The version that added the check, if it wasn't the first. */
+  since?: Version;
 }
 
 /** A policy as its file defines it. `C` is the type of its settings. */
@@ -160,7 +171,7 @@ function toViolations(
 ): Violation[] {
   if (findings.length === 0) return [];
   const day = today.toISOString().slice(0, 10);
-  const violations = findings.flatMap(({ resource, path, reason, fix = metadata.fix }) => {
+  const violations = findings.flatMap(({ resource, path, reason, fix = metadata.fix, since = metadata.since }) => {
     const matching = exempt.filter((exemption) => applies(exemption, resource, path));
     if (matching.some((exemption) => day <= exemption.expires)) {
       return [];
@@ -170,9 +181,19 @@ function toViolations(
     );
     const { type, name, urn } = resource;
     const message = `${metadata.name}: ${name} (${type}) ${path}: ${reason}.${expired.join("")} Fix: ${fix}.`;
-    return [{ policy: metadata.name, resource: name, type, urn, path, message, fix }];
+    return [{ policy: metadata.name, resource: name, type, urn, path, message, fix, since }];
   });
-  return [...new Map(violations.map((violation) => [`${violation.urn} ${violation.message}`, violation])).values()];
+  return withoutDuplicates(violations);
+}
+
+/** If an old and a new check report the same violation, it counts as old. */
+export function withoutDuplicates(violations: readonly Violation[]): Violation[] {
+  const kept = new Map<string, Violation>();
+  for (const violation of violations) {
+    const key = `${violation.urn} ${violation.message}`;
+    if (!kept.has(key) || violation.since === undefined) kept.set(key, violation);
+  }
+  return [...kept.values()];
 }
 
 /** Whether the name of the resource's stack matches one of the patterns. */

@@ -19,7 +19,7 @@ type Columns = Record<string, (policy: Policy) => string>;
 const policyColumns: Columns = {
   Policy: ({ metadata }) => `[\`${metadata.name}\`](${metadata.url})`,
   Severity: ({ metadata }) => String(metadata.severity),
-  Level: ({ metadata }) => metadata.level ?? "mandatory",
+  Level: ({ metadata }) => `${metadata.level ?? "mandatory"}${metadata.since ? ` from ${metadata.since}` : ""}`,
   Requires: ({ metadata }) => metadata.description,
   "Protects from": ({ metadata }) => metadata.protects,
 };

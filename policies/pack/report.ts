@@ -17,8 +17,9 @@ const severities = ["critical", "high", "medium", "low"];
 function summarize(verdicts: readonly Verdict[]): Line[] {
   const rank = ({ level, severity }: Line): number => (level === "mandatory" ? 0 : 10) + severities.indexOf(severity);
   return policies
-    .flatMap(({ metadata }): Line[] => {
-      const own = verdicts.filter(({ policy }) => policy === metadata.name);
+    .flatMap(({ metadata }) => ["mandatory", "advisory"].map((level) => ({ metadata, level })))
+    .flatMap(({ metadata, level }): Line[] => {
+      const own = verdicts.filter((verdict) => verdict.policy === metadata.name && verdict.level === level);
       const [first] = own;
       if (first === undefined) return [];
       const resources = [...new Set(own.map(({ resource }) => resource))];

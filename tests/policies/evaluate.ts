@@ -22,4 +22,4 @@ const off = Object.fromEntries(
 
 /** The pack's `evaluate` with these policies, and with those that the configuration names. */
 export const evaluate: typeof evaluateAll = (resources, config, today) =>
-  evaluateAll(resources, { ...off, ...config }, today);
+  evaluateAll(resources, { ...off, pack: { enforceVersion: "latest" }, ...config }, today);

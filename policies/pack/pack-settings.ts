@@ -1,0 +1,36 @@
+import { assertConfig, defaultsOf, type Schema } from "./config";
+
+/** The key of the configuration with the settings of the whole pack. */
+export const packName = "pack";
+
+/** The versions of the pack that added checks, oldest first. */
+export const versions = ["0.1.0", "0.2.0"] as const;
+
+export type Version = (typeof versions)[number];
+
+/** Settings that apply to all policies. */
+export interface PackSettings {
+  enforceVersion: Version | "latest";
+}
+
+export const packSettings: Record<keyof PackSettings, Schema> = {
+  enforceVersion: {
+    type: "string",
+    enum: [...versions, "latest"],
+    default: "0.1.0",
+    description: "Checks that were added after this version of the pack are advisory, whatever their policy's level.",
+  },
+};
+
+/** The given settings with defaults. Throws if they are invalid. */
+export function parsePackSettings(given: object): PackSettings {
+  const settings: unknown = { ...defaultsOf(packSettings), ...given };
+  assertConfig<PackSettings>(packName, packSettings, settings);
+  return settings;
+}
+
+/** Whether a check that was added in this version has its policy's level. Otherwise it is advisory. */
+export function isEnforced(since: Version | undefined, { enforceVersion }: PackSettings): boolean {
+  if (since === undefined || enforceVersion === "latest") return true;
+  return versions.indexOf(since) <= versions.indexOf(enforceVersion);
+}
