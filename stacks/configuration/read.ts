@@ -3,6 +3,7 @@ import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { parse } from "yaml";
 import type { DataLayout } from "./previous";
+import { encryptedPaths, misplacedSecret, wasEncrypted } from "../secrets/misplaced-secrets";
 import { readServiceSecrets } from "../secrets/service-secrets";
 import { Scope, type SecretKey, secretKeys } from "../schema";
 import type { ConfigurationError } from "./configuration-error";
@@ -34,7 +35,7 @@ export function readConfiguration(
   previous: DataLayout,
   relatedStacks: RelatedStacks = noRelatedStacks,
 ): PlatformConfig {
-  const own = ownSections();
+  const own = ownSections(projectDirectory);
   const ofServices = own.get("serviceSecrets");
   const given = Object.keys(secretKeys)
     .filter(isSecretKey)
@@ -52,15 +53,8 @@ export function readConfiguration(
   const { secrets: serviceSecrets, errors: misplaced } = readServiceSecrets(ofServices, sections);
   errors.push(...found, ...misplaced);
   if (sections === undefined || errors.length > 0) {
-    const lines = errors.map(({ path: found, reason }) => {
-      const path = overridden.writtenPath(found);
-      const section = path.replace(/[.[].*/, "");
-      const isInherited = section in inherited && !own.has(section);
-      return `  ${path}: ${reason}${isInherited ? ` (in Pulumi.${String(own.get("inherits"))}.yaml)` : ""}`;
-    });
-    throw new pulumi.RunError(
-      `Pulumi.${pulumi.getStack()}.yaml has ${count(errors.length, "error")}:\n${lines.join("\n")}`,
-    );
+    const asWritten = errors.map(({ path, reason }) => ({ path: overridden.writtenPath(path), reason }));
+    throw refusal(asWritten, own, inherited);
   }
   const { scope } = sections;
   const engineWarnings = () => [
@@ -96,12 +90,45 @@ export function readConfiguration(
   };
 }
 
-const ownSections = (): Map<string, unknown> =>
-  new Map(
+function refusal(
+  errors: ConfigurationError[],
+  own: ReadonlyMap<string, unknown>,
+  inherited: Record<string, unknown>,
+): pulumi.RunError {
+  const lines = errors.map(({ path, reason }) => {
+    const section = path.replace(/[.[].*/, "");
+    const isInherited = section in inherited && !own.has(section);
+    return `  ${path}: ${reason}${isInherited ? ` (in Pulumi.${String(own.get("inherits"))}.yaml)` : ""}`;
+  });
+  return new pulumi.RunError(
+    `Pulumi.${pulumi.getStack()}.yaml has ${count(errors.length, "error")}:\n${lines.join("\n")}`,
+  );
+}
+
+/**
+ * What the engine passes to the program.
+ *
+ * @throws pulumi.RunError if a section has an encrypted value. That comes before all other checks, because their errors quote values.
+ */
+function ownSections(projectDirectory: string): Map<string, unknown> {
+  const own = new Map(
     Object.entries(pulumi.runtime.allConfig())
       .filter(([key]) => key.startsWith(prefix))
       .map(([key, value]) => [key.slice(prefix.length), decode(value)]),
   );
+  const decrypted = [...own.keys()].filter((key) => !isSecretKey(key) && wasEncrypted(`${prefix}${key}`));
+  const inherited = inherit(own.get("inherits"), projectDirectory, []);
+  const paths = [
+    ...decrypted.flatMap((key) => {
+      // The engine names only the section. The file has the place, unless the value comes from elsewhere, e.g. from Pulumi ESC.
+      const found = encryptedPaths(stackFiles(projectDirectory)[pulumi.getStack()]?.[key], key);
+      return found.length > 0 ? found : [key];
+    }),
+    ...Object.entries(inherited).flatMap(([key, value]) => (own.has(key) ? [] : encryptedPaths(value, key))),
+  ];
+  if (paths.length > 0) throw refusal(paths.map(misplacedSecret), own, inherited);
+  return own;
+}
 
 /** The sections in any stack's file and in the one that it inherits from, unchecked and without overrides. */
 export function sectionsOfStack(projectDirectory: string, stack: string): Record<string, unknown> {
@@ -111,7 +138,7 @@ export function sectionsOfStack(projectDirectory: string, stack: string): Record
 
 /** The sections in the stack's file and in the one that it inherits from, unchecked. */
 export function writtenSections(projectDirectory: string): Record<string, unknown> {
-  const own = Object.fromEntries(ownSections());
+  const own = Object.fromEntries(ownSections(projectDirectory));
   return overrideServices({ ...inherit(own.inherits, projectDirectory, []), ...own }).sections;
 }
 
