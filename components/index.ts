@@ -2,6 +2,7 @@ import { needPeers } from "./shared/peers";
 
 needPeers("omega-platform", ["@pulumi/kubernetes", "@pulumi/pulumi"]);
 
+export type { CacheMonitoring } from "./cache/alerts";
 export {
   cacheTags,
   type CachedAnswer,
@@ -13,7 +14,8 @@ export {
 } from "./cache/answers";
 export { CacheEngine, EvictionPolicy } from "./cache/engine";
 export type { CachePlacement } from "./cache/elasticache/engine";
-export { type CacheMonitoring, type CacheUse, RegionalCache, type RegionalCacheArgs } from "./cache/regional-cache";
+export { type CacheUse, RegionalCache } from "./cache/regional-cache";
+export type { RegionalCacheArgs } from "./cache/settings";
 export type { Snapshots } from "./cache/snapshots";
 export {
   maximumStaleness,
@@ -42,6 +44,7 @@ export { Experiment } from "./chaos/experiment";
 export { requestFaults, type RequestFaultArgs } from "./chaos/faults";
 export type { ChaosLimits } from "./chaos/limits";
 export type { ChaosWindow } from "./chaos/workflow";
+export type { GatewayArgs, GatewayGuest, LoadBalancer } from "./gateway/gateway-args";
 export type { SecretVariable, StoreConnection, StoreEndpoint, StorePods } from "./shared/store-connection";
 export type { AwsPlacement } from "./data/placement";
 export type { ProtectionArgs } from "./shared/protection";
@@ -98,7 +101,7 @@ export {
   type IssuerReference,
 } from "./certificates/certificates";
 export type { TokenAuthentication } from "./gateway/authentication";
-export { Gateway, type GatewayArgs, gatewayCaller, type GatewayGuest, type LoadBalancer } from "./gateway/gateway";
+export { Gateway, gatewayCaller } from "./gateway/gateway";
 export { GuestRoutes, type GuestRoutesArgs } from "./gateway/guest-routes";
 export type { RequestLimits } from "./gateway/limits";
 export { gatewayPodLabels, gatewayWorkload } from "./gateway/proxy";

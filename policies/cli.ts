@@ -1,11 +1,11 @@
 #!/usr/bin/env node
 import { parseArgs } from "node:util";
-import { violationsIn, withBaseline } from "./pack/baseline";
+import { violationsIn, withBaseline } from "./baseline";
 import { isDate, type PackConfig } from "./pack/config";
 import { resourcesIn } from "./pack/input";
 import { readJson } from "./pack/json-file";
 import { expandedConfig, uncheckedTypesName } from "./pack/levels";
-import { markdownReport, textReport } from "./pack/report";
+import { markdownReport, textReport } from "./report";
 import { evaluate, policies, unreadTypes } from "./rules";
 
 const usage = `omega-policies check FILE [--config FILE] [--details | --markdown] [--outputs]

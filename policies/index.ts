@@ -1,5 +1,5 @@
 import { PolicyPack } from "@pulumi/policy";
-import { crossGuard, packPolicy, readConfiguration, uncheckedTypesPolicy } from "./pack/crossguard";
+import { crossGuard, packPolicy, readConfiguration, uncheckedTypesPolicy } from "./crossguard";
 import { readPropertiesOnce } from "./pack/properties";
 import { policies } from "./rules";
 

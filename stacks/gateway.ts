@@ -20,11 +20,11 @@ import { rateLimitProblems } from "../components/gateway/rate-limits";
 import { allBackends } from "../components/gateway/routes";
 import { listPlaces, placed } from "../components/shared/arguments";
 import type { RegionCaches } from "./cache";
+import { teamNamespace } from "./configuration/isolation";
 import { buildClusterSecret } from "./secrets/cluster-secrets";
 import type { PlatformConfig } from "./configuration/platform-config";
 import type { ConfigurationError } from "./configuration/configuration-error";
-import { isServing } from "./service/job-sections";
-import { teamNamespace } from "./teams/contracts";
+import { isServing } from "./configuration/job-sections";
 import type { GatewaySection, PlatformSections, RegionSection, Workload } from "./schema";
 
 /** Also the name of its ServiceAccount, which services admit. */

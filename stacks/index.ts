@@ -5,7 +5,7 @@ import { needPeers } from "../components/shared/peers";
 needPeers("omega-platform/stack", ["@pulumi/kubernetes", "@pulumi/pulumi"]);
 
 import { previousLayout } from "./configuration/previous";
-import { readConfiguration, writtenSections } from "./configuration/read";
+import { readConfiguration, writtenSections } from "./read";
 import { gatewayAddresses } from "./global";
 import { buildPlatform, type PlatformOutputs } from "./platform";
 import { findRelatedStacks } from "./teams/related-stacks";

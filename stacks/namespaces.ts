@@ -16,10 +16,10 @@ import {
   isDedicated,
   namespaceOf,
   namespacesElsewhere,
-} from "./service/isolation";
-import { hasMesh } from "./operators/needs";
+} from "./configuration/isolation";
+import { hasMesh } from "./configuration/operator-needs";
 import type { RegionSection, Workload } from "./schema";
-import { buildTeamSpaces } from "./teams/spaces";
+import { buildTeamSpaces } from "./team-spaces";
 
 /** A namespace with its services. */
 export interface NamespaceHome {

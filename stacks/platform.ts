@@ -5,7 +5,7 @@ import { buildGlobal, type GatewayAddresses } from "./global";
 import { buildRegion, outputsVersion, type RegionOutputs } from "./region";
 import { Scope } from "./schema";
 import { affectedBy } from "./teams/affected";
-import { buildTeamStack, type TeamOutputs } from "./teams/team-stack";
+import { buildTeamStack, type TeamOutputs } from "./team-stack";
 
 type Outputs = (RegionOutputs & Partial<EdgeOutputs>) | EdgeOutputs | TeamOutputs;
 

@@ -7,17 +7,16 @@ import { buildDatabases, type RegionDatabase } from "./database/database";
 import { entityTables, eventDeclarations } from "./entities";
 import { buildEventArchive } from "./events/archive";
 import { buildEvents, type Events } from "./events/events";
-import { namespaceOf } from "./service/isolation";
+import { namespaceOf, teamNamespace } from "./configuration/isolation";
 import type { RegionNamespaces } from "./namespaces";
 import type { LayoutOutput } from "./configuration/previous";
-import { isMonitored } from "./operators/needs";
+import { isMonitored } from "./configuration/operator-needs";
 import type { RegionOperators } from "./operators/operators";
 import { protectsData } from "./protection";
 import { type RegionSection, Scope, type Workload } from "./schema";
 import { shardLayout } from "./database/shard-layout";
 import { podRole } from "./foundation/pod-role";
-import { clientsOf } from "./teams/clients";
-import { teamNamespace } from "./teams/contracts";
+import { clientsOf } from "./configuration/team-clients";
 
 /** All stores of a region, and how its services use them. */
 export interface RegionStores {

@@ -1,5 +1,5 @@
 import type { Assessment } from "../assessment";
-import { comparisonTables } from "../compare";
+import { comparisonTables } from "./compare";
 import { isSinglePoint, type Loss } from "../failures";
 import { percent } from "../text";
 import { architecture, costCurve, escapeHtml } from "./drawings";

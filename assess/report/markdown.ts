@@ -1,5 +1,5 @@
 import type { Assessment } from "../assessment";
-import { comparisonTables } from "../compare";
+import { comparisonTables } from "./compare";
 import {
   adviceOf,
   billReport,

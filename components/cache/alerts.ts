@@ -1,7 +1,6 @@
 import { type Alert, alertGroup, defaultRunbooksUrl } from "../observability/alerts";
 import { type PodMonitorArgs, type RuleGroup, Severity } from "../observability/prometheus-operator";
-import type { CacheSettings } from "./settings";
-import { EvictionPolicy } from "./engine";
+import { type CacheSettings, EvictionPolicy } from "./engine";
 
 const job = "regional-cache";
 
@@ -148,4 +147,10 @@ function snapshotAlerts(args: CacheAlertArgs): CacheAlert[] {
       description: `No pod has written a snapshot for ${minutes} minutes: a restart of all of them would begin empty.`,
     },
   ];
+}
+
+/** Monitoring by the Prometheus operator. */
+export interface CacheMonitoring {
+  /** Where docs/runbooks.md is served. Default: its path in the repository. */
+  runbooksUrl?: string;
 }

@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { RecoveryObjectives } from "../data/recovery";
 import type { StoreEndpoint } from "../shared/store-connection";
-import type { CacheSettings } from "./settings";
+import type { Snapshots } from "./snapshots";
 
 export enum CacheEngine {
   /** In the cluster, run by the Dragonfly operator. */
@@ -33,4 +34,14 @@ export interface CacheServer {
   isClustered: boolean;
   /** Secret in the clients' namespace with the certificate authority. Default: a public authority. */
   authoritySecretName?: string;
+}
+
+/** The engine-independent settings, with all defaults. */
+export interface CacheSettings {
+  gibibytes: number;
+  replicas: number;
+  evictionPolicy: EvictionPolicy;
+  snapshots?: Snapshots & { everyMinutes: number };
+  recovery: RecoveryObjectives;
+  protectData: boolean;
 }

@@ -2,64 +2,14 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { assertNoProblems } from "../shared/arguments";
-import type { IssuerReference } from "../certificates/certificates";
 import type { StoreConnection } from "../shared/store-connection";
-import type { RecoveryObjectives } from "../data/recovery";
 import type { RedisAddress } from "../gateway/rate-limiter-pod";
 import { tierEnvironment } from "./answers";
 import { DragonflyEngine } from "./dragonfly/engine";
-import { type CachePlacement, ElastiCacheEngine } from "./elasticache/engine";
-import { CacheEngine, type CacheServer, type EvictionPolicy } from "./engine";
-import { cacheProblems, withDefaults } from "./settings";
-import type { Snapshots } from "./snapshots";
-import { type CacheProfile, cacheTiers, type TierSettings } from "./tiers";
-
-export interface RegionalCacheArgs {
-  engine: CacheEngine;
-  /** Name of the namespace for all objects of the cache in the cluster: a `DataNamespace`. Required for Dragonfly. */
-  namespace?: string;
-  /** Name of the namespace of its clients. */
-  clientsNamespace: string;
-  /** Namespaces of clients that are in another one, by the client's name. Default none. */
-  clientNamespaces?: Readonly<Record<string, string>>;
-  /** `app.kubernetes.io/name` of the clients' pods; no others are let in. */
-  clients: string[];
-  /**
-   * dragonfly: GiB of memory of each replica, three quarters of it for data. elasticache: GiB of data at most. Default 2, from 1
-   * to 512.
-   */
-  gibibytes?: number;
-  /** dragonfly: number of replicas, including the primary. Production needs at least 2. Default 3, from 1 to 10. */
-  replicas?: number;
-  /** Default: evicts the entries that are used least. */
-  evictionPolicy?: EvictionPolicy;
-  /**
-   * Copies on disk, so that a restarted cache isn't empty. Adding or removing this section recreates dragonfly without data.
-   * Default: no snapshots.
-   */
-  snapshots?: Snapshots;
-  /**
-   * Objectives for the loss of the whole cache. Default: writes since the last snapshot, or without snapshots all data, and ten
-   * minutes until pods are there again; half an hour on ElastiCache.
-   */
-  recovery?: RecoveryObjectives;
-  /** How long copies live. Services get these numbers in their environment. */
-  tiers?: TierSettings;
-  /** Default: no monitoring. ElastiCache's metrics are in CloudWatch. */
-  monitoring?: CacheMonitoring;
-  /** Issuer of the certificate. The clients' Secret `stores-trust` must contain its authority. Required for Dragonfly. */
-  issuer?: IssuerReference;
-  /** Where the cache is in AWS. Required for ElastiCache. */
-  placement?: CachePlacement;
-  /** true: an update that would delete the cache is refused. Set it if services can't rebuild what is in it. Default false. */
-  protectData?: boolean;
-}
-
-/** Monitoring by the Prometheus operator. */
-export interface CacheMonitoring {
-  /** Where docs/runbooks.md is served. Default: its path in the repository. */
-  runbooksUrl?: string;
-}
+import { ElastiCacheEngine } from "./elasticache/engine";
+import { CacheEngine, type CacheServer } from "./engine";
+import { cacheProblems, type RegionalCacheArgs, withDefaults } from "./settings";
+import { type CacheProfile, cacheTiers } from "./tiers";
 
 /** How a service uses the cache. */
 export interface CacheUse {

@@ -1,20 +1,11 @@
+import type { IssuerReference } from "../certificates/certificates";
 import { type ArgumentProblem, boundsProblems } from "../shared/arguments";
 import { type RecoveryObjectives, recoveryProblems } from "../data/recovery";
-import { CacheEngine, EvictionPolicy } from "./engine";
-import { placementProblems } from "./elasticache/engine";
-import type { RegionalCacheArgs } from "./regional-cache";
+import type { CacheMonitoring } from "./alerts";
+import { CacheEngine, type CacheSettings, EvictionPolicy } from "./engine";
+import { type CachePlacement, placementProblems } from "./elasticache/engine";
 import { isDaily, snapshotProblems, type Snapshots } from "./snapshots";
-import { cacheTiers, CacheProfile, tierProblems } from "./tiers";
-
-/** The engine-independent settings, with all defaults. */
-export interface CacheSettings {
-  gibibytes: number;
-  replicas: number;
-  evictionPolicy: EvictionPolicy;
-  snapshots?: Snapshots & { everyMinutes: number };
-  recovery: RecoveryObjectives;
-  protectData: boolean;
-}
+import { CacheProfile, cacheTiers, tierProblems, type TierSettings } from "./tiers";
 
 export const cacheDefaults = { gibibytes: 2, replicas: 3, snapshotMinutes: 30 };
 export const cacheBounds = { gibibytes: [1, 512], replicas: [1, 10] } as const;
@@ -76,4 +67,45 @@ function elastiCacheProblems({ evictionPolicy, snapshots, placement }: RegionalC
   if (placement === undefined)
     problems.push({ path: "placement", reason: "is missing: ElastiCache needs a VPC and subnets" });
   return [...problems, ...placementProblems("placement", placement)];
+}
+
+export interface RegionalCacheArgs {
+  engine: CacheEngine;
+  /** Name of the namespace for all objects of the cache in the cluster: a `DataNamespace`. Required for Dragonfly. */
+  namespace?: string;
+  /** Name of the namespace of its clients. */
+  clientsNamespace: string;
+  /** Namespaces of clients that are in another one, by the client's name. Default none. */
+  clientNamespaces?: Readonly<Record<string, string>>;
+  /** `app.kubernetes.io/name` of the clients' pods; no others are let in. */
+  clients: string[];
+  /**
+   * dragonfly: GiB of memory of each replica, three quarters of it for data. elasticache: GiB of data at most. Default 2, from 1
+   * to 512.
+   */
+  gibibytes?: number;
+  /** dragonfly: number of replicas, including the primary. Production needs at least 2. Default 3, from 1 to 10. */
+  replicas?: number;
+  /** Default: evicts the entries that are used least. */
+  evictionPolicy?: EvictionPolicy;
+  /**
+   * Copies on disk, so that a restarted cache isn't empty. Adding or removing this section recreates dragonfly without data.
+   * Default: no snapshots.
+   */
+  snapshots?: Snapshots;
+  /**
+   * Objectives for the loss of the whole cache. Default: writes since the last snapshot, or without snapshots all data, and ten
+   * minutes until pods are there again; half an hour on ElastiCache.
+   */
+  recovery?: RecoveryObjectives;
+  /** How long copies live. Services get these numbers in their environment. */
+  tiers?: TierSettings;
+  /** Default: no monitoring. ElastiCache's metrics are in CloudWatch. */
+  monitoring?: CacheMonitoring;
+  /** Issuer of the certificate. The clients' Secret `stores-trust` must contain its authority. Required for Dragonfly. */
+  issuer?: IssuerReference;
+  /** Where the cache is in AWS. Required for ElastiCache. */
+  placement?: CachePlacement;
+  /** true: an update that would delete the cache is refused. Set it if services can't rebuild what is in it. Default false. */
+  protectData?: boolean;
 }

@@ -1,9 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { AwsStatement, SecretVariable, StoreEndpoint } from "../shared/store-connection";
-import type { MirrorRequest } from "./event-mirror";
-import type { DeliveryRequest } from "./msk/delivery";
+import type { EventArchive } from "./event-archive";
 import type { EventClientPlan } from "./event-plan";
-import type { TopicSettings } from "./topics";
+import type { TopicKind, TopicSettings } from "./topics";
 
 /** TCP ports that brokers in the cluster listen on. */
 export const eventPorts = { clients: 9093, regions: 9094 };
@@ -67,4 +66,50 @@ export interface EventEngine {
   createDelivery(name: string, request: DeliveryRequest, options: pulumi.ComponentResourceOptions): void;
   accessOf(client: EventClientPlan): EventAccess;
   lagOf(client: EventClientPlan): LagSource;
+}
+
+/** The bus of another region. */
+export interface RegionalBus {
+  /** Name of the region. On Strimzi copies of its topics are `<region>.<topic>` here; MSK has aliases of its own. */
+  region: string;
+  /** Strimzi: `regions.domain` of that bus. */
+  domain?: string;
+  /** Strimzi: IPv4 block of its brokers. Default: anywhere. */
+  cidrBlock?: string;
+  /** MSK: ARN of its cluster, which must be shared with other regions. */
+  clusterArn?: pulumi.Input<string>;
+  /** MSK: subnets of its cluster. */
+  subnetIds?: pulumi.Input<string>[];
+  /** MSK: security groups of its cluster. */
+  securityGroupIds?: pulumi.Input<string>[];
+}
+
+export interface MirrorRequest {
+  region: string;
+  sources: RegionalBus[];
+  topics: string[];
+  groups: string[];
+  /** Number of services that publish to these topics, in each region. */
+  publishers: number;
+}
+
+/** Throughput of each service at each broker. More is delayed. */
+export interface ClientQuotas {
+  /** Bytes per second that a service may write. Default 10,485,760, from 1024 to 1,099,511,627,776. */
+  producerBytesPerSecond?: number;
+  /** Bytes per second that a service may read. Default 20,971,520, from 1024 to 1,099,511,627,776. */
+  consumerBytesPerSecond?: number;
+}
+
+export interface ArchivedTopic {
+  name: string;
+  /** Kind of the topic, which decides how long the archive keeps it. Default stream. */
+  kind?: TopicKind | undefined;
+  /** The topic's resource, which is created first. Default: the topic exists. */
+  resource?: pulumi.Resource;
+}
+
+export interface DeliveryRequest {
+  archive: EventArchive;
+  topics: ArchivedTopic[];
 }

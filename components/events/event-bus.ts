@@ -9,12 +9,18 @@ import { type RecoveryObjectives, recoveryProblems } from "../data/recovery";
 import type { ConsumerLag } from "../service/autoscaling";
 import type { EventAlertRulesArgs } from "./alert-rules";
 import { brokerProblems, type Brokers, brokerSettings } from "./brokers";
-import type { ClientRequest, EventEngine, MskSource, RegionalAccess } from "./engine";
+import type {
+  ClientQuotas,
+  ClientRequest,
+  DeliveryRequest,
+  EventEngine,
+  MirrorRequest,
+  MskSource,
+  RegionalAccess,
+} from "./engine";
 import { MskEngine, mskProblems } from "./msk/engine";
 import { StrimziEngine } from "./strimzi/engine";
-import type { MirrorRequest } from "./event-mirror";
 import { type EventClientPlan, eventsVariable } from "./event-plan";
-import type { DeliveryRequest } from "./msk/delivery";
 import { quotasBounds } from "./strimzi/client";
 import type { RemoteStorage } from "./strimzi/remote-storage";
 import type { TopicSettings } from "./topics";
@@ -24,14 +30,6 @@ export enum EventBusEngine {
   Strimzi = "strimzi",
   /** Amazon MSK with Express brokers. */
   Msk = "msk",
-}
-
-/** Throughput of each service at each broker. More is delayed. */
-export interface ClientQuotas {
-  /** Bytes per second that a service may write. Default 10,485,760, from 1024 to 1,099,511,627,776. */
-  producerBytesPerSecond?: number;
-  /** Bytes per second that a service may read. Default 20,971,520, from 1024 to 1,099,511,627,776. */
-  consumerBytesPerSecond?: number;
 }
 
 export interface EventBusArgs extends ProtectionArgs {

@@ -1,23 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import type { RegionalBus } from "./engine";
 import type { EventBus } from "./event-bus";
 import type { EventPlan } from "./event-plan";
-
-/** The bus of another region. */
-export interface RegionalBus {
-  /** Name of the region. On Strimzi copies of its topics are `<region>.<topic>` here; MSK has aliases of its own. */
-  region: string;
-  /** Strimzi: `regions.domain` of that bus. */
-  domain?: string;
-  /** Strimzi: IPv4 block of its brokers. Default: anywhere. */
-  cidrBlock?: string;
-  /** MSK: ARN of its cluster, which must be shared with other regions. */
-  clusterArn?: pulumi.Input<string>;
-  /** MSK: subnets of its cluster. */
-  subnetIds?: pulumi.Input<string>[];
-  /** MSK: security groups of its cluster. */
-  securityGroupIds?: pulumi.Input<string>[];
-}
 
 export interface EventMirrorArgs {
   bus: EventBus;
@@ -31,15 +16,6 @@ export interface EventMirrorArgs {
   sources: RegionalBus[];
   /** Topics to copy. Retries and dead letters aren't copied. */
   plan: EventPlan;
-}
-
-export interface MirrorRequest {
-  region: string;
-  sources: RegionalBus[];
-  topics: string[];
-  groups: string[];
-  /** Number of services that publish to these topics, in each region. */
-  publishers: number;
 }
 
 /**

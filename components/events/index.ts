@@ -6,15 +6,15 @@ needPeers("omega-platform/events", ["@pulumi/kubernetes", "@pulumi/pulumi"]);
 
 export { DataNamespace, type DataNamespaceArgs, PodSecurity } from "../data/data-namespace";
 export { InternalAuthority, type InternalAuthorityArgs } from "../data/internal-authority";
-export { ArchiveDelivery, type ArchiveDeliveryArgs } from "./archive/archive-delivery";
-export { EventArchive, type EventArchiveArgs } from "./archive/event-archive";
+export { ArchiveDelivery, type ArchiveDeliveryArgs } from "./archive-delivery";
+export { EventArchive, type EventArchiveArgs } from "./event-archive";
 export { type Brokers, BrokerSize } from "./brokers";
-export type { MskSource, RegionalAccess } from "./engine";
+export type { ClientQuotas, MskSource, RegionalAccess, RegionalBus } from "./engine";
 export { type DataSchema, DataType } from "./data-schema";
 export { EventAlerts, type EventAlertsArgs } from "./event-alerts";
-export { type ClientQuotas, EventBus, type EventBusArgs, EventBusEngine } from "./event-bus";
+export { EventBus, type EventBusArgs, EventBusEngine } from "./event-bus";
 export { EventClient, type EventClientArgs } from "./event-client";
-export { EventMirror, type EventMirrorArgs, type RegionalBus } from "./event-mirror";
+export { EventMirror, type EventMirrorArgs } from "./event-mirror";
 export {
   type EventClientPlan,
   type EventContract,

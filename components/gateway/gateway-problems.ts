@@ -2,7 +2,7 @@ import { isIPv4, isIPv6 } from "node:net";
 import { autoscalingBounds, replicaProblems } from "../service/autoscaling";
 import { type ArgumentProblem, boundsProblems, wholeNumberProblems } from "../shared/arguments";
 import type { TokenAuthentication } from "./authentication";
-import type { GatewayArgs } from "./gateway";
+import type { GatewayArgs } from "./gateway-args";
 import { internet, isOpen } from "./internet";
 import { requestLimitBounds } from "./limits";
 import { isHost, isLabel, Problems, routeProblems } from "./route-problems";

@@ -10,8 +10,8 @@ import {
 } from "../mesh/istio";
 import { jwtRule, protectedRules, publicRules } from "./authentication";
 import { edgeTenantPatch, visitorsHostPatch } from "./edge-patches";
-import type { GatewayArgs } from "./gateway";
 import { KubernetesGateway, KubernetesHttpRoute, type ObjectReference, type RedirectRule } from "./gateway-api";
+import type { GatewayArgs } from "./gateway-args";
 import { httpRoute, listenerName } from "./http-route";
 import { isOpen, plainListenerName, plainRule } from "./internet";
 import { limitPatches, serviceHeadersPatch } from "./limits";

@@ -3,7 +3,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { Bulkhead, priorityClassName } from "../mesh/bulkheads";
 import { restricted, zoneSpread } from "../service/pod";
 import { containerResources, resourceRequirements, type Size } from "../service/size";
-import type { GatewayArgs } from "./gateway";
+import type { GatewayArgs } from "./gateway-args";
 import { isOpen } from "./internet";
 import { requestLimits, type RequestLimits } from "./limits";
 import type { GatewayWorkload } from "./rate-limiter-access";

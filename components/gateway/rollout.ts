@@ -1,6 +1,6 @@
 import type { types } from "@pulumi/kubernetes";
 import { rollingUpdate } from "../service/availability";
-import type { LoadBalancer } from "./gateway";
+import type { LoadBalancer } from "./gateway-args";
 
 const targetType = "service.beta.kubernetes.io/aws-load-balancer-nlb-target-type";
 

@@ -4,7 +4,7 @@ import { defaultAutoscaling, horizontalPodAutoscalerSpec } from "../service/auto
 import { disruptionBudgetSpec } from "../service/availability";
 import { Size } from "../service/size";
 import { podAccount } from "../service/platform-pods";
-import type { GatewayArgs } from "./gateway";
+import type { GatewayArgs } from "./gateway-args";
 import { isOpen, openAnnotation, plainPort } from "./internet";
 import { gatewayNetworkPolicySpec } from "./network-policy";
 import { gatewayPodLabels, gatewayPodSpec, proxiesBefore, proxyConfiguration, tlsPort } from "./proxy";

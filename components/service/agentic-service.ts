@@ -1,15 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { assertNoProblems } from "../shared/arguments";
-import type { AdaptiveArgs } from "../mesh/adaptive";
-import type { BreakerArgs } from "../mesh/breaker";
-import type { Bulkhead, Protocol } from "../mesh/bulkheads";
-import type { Caller, RequestFault } from "../mesh/routing";
-import type { TenantTier } from "../shared/tenant-tier";
+import type { AgenticServiceArgs } from "./agentic-service-args";
 import { argumentProblems } from "./argument-problems";
-import type { Autoscaling, ConsumerLag, Replicas } from "./autoscaling";
-import type { ServiceContract } from "./contract";
-import type { ServiceVolume } from "./files";
-import type { Isolation } from "./isolation";
 import {
   createAddress,
   createAutoscaler,
@@ -21,61 +13,6 @@ import {
   serviceObjects,
 } from "./objects";
 import { withConnections } from "./outside";
-import type { FurtherPort } from "./ports";
-import type { ReleaseArgs } from "./release";
-import type { WorkloadArgs } from "./workload";
-
-export interface AgenticServiceArgs extends WorkloadArgs {
-  contract: ServiceContract;
-  /** TCP port for calls of others. 0 for a worker, which nobody calls. Default 8080. */
-  port?: number;
-  /** TCP port at which the container listens. Default: port. From 1 to 65,535. */
-  targetPort?: number;
-  /** Protocol of the port. tcp is for all that isn't HTTP. Default http1. */
-  protocol?: Protocol;
-  /** Further ports. */
-  ports?: FurtherPort[];
-  /** Default 2 to 100. With exactly one, the old pod stops before the new one starts. */
-  replicas?: Replicas;
-  /** When the autoscaler adds replicas. */
-  autoscaling?: Autoscaling;
-  /** False: there are always `replicas.min` replicas. Default true. */
-  isAutoscaled?: boolean;
-  /** Topics whose lag adds replicas, in addition to `autoscaling`. Needs KEDA. Default none. */
-  consumerLag?: ConsumerLag;
-  /** Disks that keep their data when the pod is replaced. They need exactly one replica, and have no backups. */
-  volumes?: ServiceVolume[];
-  /** Whether an update that would delete its volumes is refused. Default true. */
-  protectData?: boolean;
-  /**
-   * Class of the service: how many calls it takes at once, and whose pods are evicted last. Use critical for what users can't do
-   * without. Default standard.
-   */
-  bulkhead?: Bulkhead;
-  /** Serves only this tier's tenants: its pods count for the tier's quota, see `TenantTiers`. Default: all tenants. */
-  tier?: TenantTier;
-  /** Circuit breaker for each replica. */
-  breaker?: BreakerArgs;
-  /** Protects the service from overload. */
-  adaptive?: AdaptiveArgs;
-  /**
-   * Seconds after which an unfinished rollout has failed. Default: 600, or four times health.startupSeconds if that is more. From
-   * 1 to 3600.
-   */
-  rolloutSeconds?: number;
-  /**
-   * Gives a new version a growing share of the replicas, and returns to the old one if more requests fail than the service's
-   * objective allows. Needs Argo Rollouts and a `ReleaseAnalysis`. Default: a new version replaces the old one as soon as it is
-   * ready.
-   */
-  release?: ReleaseArgs;
-  /** Services that may call it. No others can. Default none. */
-  callers?: Caller[];
-  /** Dedicated: no other service is in its namespace. Policies check that by the label of its pods. Default shared. */
-  isolation?: Isolation;
-  /** Faults for requests that name one in a header. Default none. */
-  faults?: RequestFault[];
-}
 
 /**
  * "Agentic" means that the service looks after itself; no language model is involved. It publishes its contract, restarts when
@@ -120,5 +57,3 @@ export class AgenticService extends pulumi.ComponentResource {
     this.registerOutputs({ host: this.host });
   }
 }
-
-export const serviceBounds = { rolloutSeconds: [1, 3600] } as const;

@@ -1,7 +1,7 @@
 import { breakerBounds } from "../mesh/breaker";
 import { type ArgumentProblem, boundsProblems } from "../shared/arguments";
 import { Protocol } from "../mesh/bulkheads";
-import { type AgenticServiceArgs, serviceBounds } from "./agentic-service";
+import { type AgenticServiceArgs, serviceBounds } from "./agentic-service-args";
 import { autoscalingBounds, consumerLagBounds, isSingle, maxReplicas, replicaProblems } from "./autoscaling";
 import { contractProblems } from "./contract";
 import { noPort, portProblems, portsOf } from "./ports";

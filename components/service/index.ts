@@ -17,7 +17,8 @@ export type { Caller, RequestFault } from "../mesh/routing";
 export { ServiceMesh, type ServiceMeshArgs } from "../mesh/service-mesh";
 export { ServiceTraffic, type ServiceTrafficArgs } from "../mesh/service-traffic";
 export { TcpBoundary, type TcpBoundaryArgs } from "../mesh/tcp-boundary";
-export { AgenticService, type AgenticServiceArgs } from "./agentic-service";
+export { AgenticService } from "./agentic-service";
+export type { AgenticServiceArgs } from "./agentic-service-args";
 export {
   type Autoscaling,
   type ConsumedTopic,

@@ -2,7 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { Bulkhead, priorityClassName, Protocol, tierPriorityClassName } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
-import type { AgenticServiceArgs } from "./agentic-service";
+import type { AgenticServiceArgs } from "./agentic-service-args";
 import {
   allowKedaTakeover,
   defaultAutoscaling,

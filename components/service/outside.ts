@@ -1,6 +1,6 @@
 import type { StoreConnection } from "../shared/store-connection";
 import { externalConnection, type HostAndPort } from "../mesh/external-host";
-import type { AgenticServiceArgs } from "./agentic-service";
+import type { AgenticServiceArgs } from "./agentic-service-args";
 
 /** Hosts outside the mesh, each once: those that are called with HTTP, and those to which proxies only see connections. */
 export function splitExternalHosts<Call extends HostAndPort>(

@@ -1,8 +1,8 @@
-import { stacksSetting } from "../pack/config";
+import { stacksSetting, topologyKeySetting } from "../pack/config";
 import { definePolicy, type Finding, isInStacks, type Resource } from "../pack/policy";
 import { stores } from "../resources/data-stores";
 import { entryForKind, isSingleReplica, ofKind } from "../resources/kubernetes";
-import { spreadRules, spreadsOver, topologyKeySetting } from "../resources/pods";
+import { spreadRules, spreadsOver } from "../resources/pods";
 import {
   checkRequirements,
   type Expectation,

@@ -127,3 +127,10 @@ export function isDate(text: string): boolean {
   const time = /^\d{4}-\d{2}-\d{2}$/.test(text) ? Date.parse(text) : Number.NaN;
   return !Number.isNaN(time) && new Date(time).toISOString().startsWith(text);
 }
+
+export const topologyKeySetting: Schema = {
+  type: "string",
+  minLength: 1,
+  default: "topology.kubernetes.io/zone",
+  description: "Node label that identifies the failure domain.",
+};

@@ -1,12 +1,8 @@
+import { versions, type Version } from "../resources/resource";
 import { assertConfig, defaultsOf, type Schema } from "./config";
 
 /** The key of the configuration with the settings of the whole pack. */
 export const packName = "pack";
-
-/** The versions of the pack that added checks, oldest first. */
-export const versions = ["0.1.0", "0.2.0"] as const;
-
-export type Version = (typeof versions)[number];
 
 /** Settings that apply to all policies. */
 export interface PackSettings {

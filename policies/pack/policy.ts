@@ -1,5 +1,6 @@
 import type { Severity } from "@pulumi/policy";
-import { type Answer, isRecord, matchesPattern, toValue, unknown, type Value } from "../resources/values";
+import type { Finding, Resource, Version } from "../resources/resource";
+import { isRecord, matchesPattern, toValue, unknown } from "../resources/values";
 import {
   assertConfig,
   defaultsOf,
@@ -9,7 +10,8 @@ import {
   type Schema,
   type Settings,
 } from "./config";
-import type { Version } from "./pack-settings";
+
+export type { Finding, Resource };
 
 /** Groups of policies whose level can be set together. */
 export const families = ["workloads", "traffic", "data", "edge", "tenants", "aws"] as const;
@@ -40,26 +42,6 @@ export interface ResourceUnderTest {
   props: Record<string, unknown>;
   /** Whether the option `protect` is on. Leave it out if you don't know. */
   isProtected?: boolean;
-}
-
-/** A resource for rules, with unknown values marked. */
-export interface Resource {
-  type: string;
-  name: string;
-  urn: string;
-  props: Value;
-  isProtected: Answer;
-}
-
-/** A property of a resource that breaks a rule. */
-export interface Finding {
-  resource: Resource;
-  path: string;
-  reason: string;
-  /** Replaces the policy's general fix. */
-  fix?: string;
-  /** The version that added this check to an older policy. It is advisory until the setting `enforceVersion` reaches that version. */
-  since?: Version;
 }
 
 /** Marks findings of a check that this version added. */

@@ -1,4 +1,4 @@
-import type { Resource } from "../pack/policy";
+import type { Resource } from "./resource";
 import { at, isMissing, list, parsedJson, unknown, type Value } from "./values";
 
 /** AWS types for accounts, networks, clusters and permissions. Those for data are in data-stores.ts. */

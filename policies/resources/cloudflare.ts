@@ -1,5 +1,5 @@
-import type { Resource } from "../pack/policy";
 import { ofKind } from "./kubernetes";
+import type { Resource } from "./resource";
 import { type Answer, at, equal, every, list, not, some, unknown, type Value } from "./values";
 
 const token = <M extends string, T extends string>(module: M, type: T): `cloudflare:index/${M}:${T}` =>

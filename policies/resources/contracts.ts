@@ -1,5 +1,5 @@
-import type { Resource } from "../pack/policy";
 import { ofKind } from "./kubernetes";
+import type { Resource } from "./resource";
 import { at, parsedJson, type Value } from "./values";
 
 /** A service's contract, which is JSON in a ConfigMap: its name, class, calls and data. */

@@ -1,8 +1,8 @@
-import type { Finding, Resource } from "../pack/policy";
 import { aws } from "./aws";
 import { entryForKind, kindOf } from "./kubernetes";
 import { containersOf, podOf } from "./pods";
 import { pathStep } from "./requirements";
+import type { Finding, Resource } from "./resource";
 import { findSecretInVariable, isSecretName } from "./secrets";
 import { at, isRecord, list, parsedJson, type Value } from "./values";
 

@@ -1,5 +1,5 @@
-import type { Resource } from "../pack/policy";
 import { namespaceOf, objectName, ofKind } from "./kubernetes";
+import type { Resource } from "./resource";
 import {
   type Answer,
   append,

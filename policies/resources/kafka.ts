@@ -1,7 +1,7 @@
-import type { Finding, Resource } from "../pack/policy";
 import { stores } from "./data-stores";
 import { kindOf, objectName, ofKind } from "./kubernetes";
 import { pathStep, withAlternative } from "./requirements";
+import type { Finding, Resource } from "./resource";
 import {
   type Answer,
   at,

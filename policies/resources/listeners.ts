@@ -1,7 +1,7 @@
-import type { Finding, Resource } from "../pack/policy";
 import { aws } from "./aws";
 import { ofKind } from "./kubernetes";
 import { checkRequirements, describeValue, isLike, type Requirements, valuesAt } from "./requirements";
+import type { Finding, Resource } from "./resource";
 import {
   type Answer,
   at,

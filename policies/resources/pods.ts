@@ -1,6 +1,5 @@
-import type { Schema } from "../pack/config";
-import type { Resource } from "../pack/policy";
 import { kindOf, markAsChecked, namespaceOf, selects } from "./kubernetes";
+import type { Resource } from "./resource";
 import { type Answer, at, equal, every, list, present, some, unknown, type Value } from "./values";
 
 /** A pod, or the pod template of a workload. */
@@ -90,13 +89,6 @@ export function leadsToGateway(service: Resource, resources: readonly Resource[]
     }),
   );
 }
-
-export const topologyKeySetting: Schema = {
-  type: "string",
-  minLength: 1,
-  default: "topology.kubernetes.io/zone",
-  description: "Node label that identifies the failure domain.",
-};
 
 /** Spread constraints and anti-affinities of a pod. An unknown list becomes one unknown rule. */
 export function spreadRules(pod: Value): Value[] {

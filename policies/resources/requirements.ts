@@ -1,5 +1,5 @@
-import type { Finding, Resource } from "../pack/policy";
 import { entryForKind } from "./kubernetes";
+import type { Finding, Resource } from "./resource";
 import { type Answer, at, empty, isMissing, list, numberOf, textOf, unknown, type Value } from "./values";
 
 /**

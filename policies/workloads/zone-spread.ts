@@ -1,7 +1,7 @@
-import { stacksSetting } from "../pack/config";
+import { stacksSetting, topologyKeySetting } from "../pack/config";
 import { definePolicy, isInStacks, type Finding, type Resource } from "../pack/policy";
 import { hasReason, isSingleReplica, replicatedWorkloads, selects } from "../resources/kubernetes";
-import { bindingSpreadRules, spreadRules, spreadsOver, topologyKeySetting } from "../resources/pods";
+import { bindingSpreadRules, spreadRules, spreadsOver } from "../resources/pods";
 import { type Answer, at, every, some, type Value } from "../resources/values";
 
 interface SpreadConfig {

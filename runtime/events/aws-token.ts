@@ -1,4 +1,4 @@
-import type { TokenProvider } from "./settings";
+import type { OauthbearerProviderResponse } from "kafkajs";
 
 /**
  * Tokens with which a service signs in to Amazon MSK with its IAM role. A token is a URL that is signed for the cluster's action
@@ -14,3 +14,6 @@ export function awsTokenProvider(region: string): TokenProvider {
     return { value: token };
   };
 }
+
+/** Returns a token whenever the client needs a new one, e.g. one signed for AWS IAM. */
+export type TokenProvider = () => Promise<OauthbearerProviderResponse>;

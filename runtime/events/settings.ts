@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
-import type { OauthbearerProviderResponse } from "kafkajs";
 import { z } from "zod";
-import { awsTokenProvider } from "./aws-token";
+import { awsTokenProvider, type TokenProvider } from "./aws-token";
 
 const retryTopic = z.object({ topic: z.string(), delayMilliseconds: z.int().positive() });
 
@@ -20,9 +19,6 @@ export type Subscription = z.infer<typeof subscription>;
 
 /** The topic of each event type, or `<subject>.*`, that the service publishes, and its subscriptions. */
 export type EventRoutes = z.infer<typeof events>;
-
-/** Returns a token whenever the client needs a new one, e.g. one signed for AWS IAM. */
-export type TokenProvider = () => Promise<OauthbearerProviderResponse>;
 
 export interface Credentials {
   username: string;

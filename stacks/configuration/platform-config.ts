@@ -1,10 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { ImageRegistry } from "../../components";
 import type { PlatformSections, SecretKey } from "../schema";
-import type { ServiceSecrets } from "../secrets/service-secrets";
-import type { ForeignService } from "../teams/calls";
-import type { RelatedStacks } from "../teams/related-stacks";
+import type { ConfigurationError } from "./configuration-error";
 import type { DataLayout } from "./previous";
+import type { Contracts, PlatformOutput, PublishedService } from "./stack-outputs";
 
 /** A stack file's settings, checked and with their defaults. */
 export interface PlatformConfig extends Omit<PlatformSections, "imageRegistry"> {
@@ -18,3 +17,35 @@ export interface PlatformConfig extends Omit<PlatformSections, "imageRegistry"> 
   /** Services of other stacks that this one's services call. */
   foreign: ForeignService[];
 }
+
+/** The region that a stack joins. */
+export interface JoinedRegion {
+  /** As the stack file names it. */
+  stack: string;
+  /** As which it joins. */
+  team: string;
+  platform: PlatformOutput;
+  /** Of a cluster that the platform made. */
+  kubeconfig?: string;
+}
+
+/** What is known of the other stacks of a region before anything is registered. */
+export interface RelatedStacks {
+  joined?: JoinedRegion;
+  /** By team, of those that have been updated; the region's own under `ofRegion`. */
+  contracts: Readonly<Record<string, Contracts>>;
+  /** Teams at this stack's last update. Only of a region. */
+  formerTeams: PlatformOutput["teams"];
+  /** What others may use of this stack, as its last update had it. */
+  formerDefinitions: NonNullable<Contracts["definitions"]>;
+  errors: ConfigurationError[];
+}
+
+/** A service of another stack that one of this stack calls. */
+export interface ForeignService extends PublishedService {
+  name: string;
+  team: string;
+}
+
+/** Values by Secret and key. */
+export type ServiceSecrets = Record<string, Record<string, pulumi.Output<string>>>;

@@ -1,5 +1,5 @@
 import { CacheEngine, DatabaseEngine, EventBusEngine } from "../../components";
-import { hasMesh } from "../operators/needs";
+import { hasMesh } from "./operator-needs";
 import { ClusterSource, type PlatformSections } from "../schema";
 
 /** Settings that only other engines read. They are accepted all the same, so that changing `engine` is enough, also back. */

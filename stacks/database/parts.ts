@@ -1,4 +1,4 @@
-import { dedicatedNamespace, dedicatedServices } from "../service/isolation";
+import { dedicatedNamespace, dedicatedServices } from "../configuration/isolation";
 import type { DatabaseSection, Workload } from "../schema";
 
 type PartService = Pick<Workload, "name" | "isolation" | "ofTeam" | "replicas" | "bulkhead" | "database">;

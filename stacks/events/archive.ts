@@ -9,8 +9,8 @@ import {
   type TopicDeclaration,
   TopicKind,
 } from "../../components";
-import { defaultExpiryDays } from "../../components/events/archive/event-archive";
-import type { ArchivedTopic } from "../../components/events/msk/delivery";
+import { defaultExpiryDays } from "../../components/events/event-archive";
+import type { ArchivedTopic } from "../../components/events/engine";
 import { brokerAccount } from "../../components/events/strimzi/cluster";
 import type { RegionCloud } from "../foundation/cluster";
 import type { ConfigurationError } from "../configuration/configuration-error";

@@ -29,7 +29,7 @@ import type { ConfigurationError } from "../configuration/configuration-error";
 import { eventDeclarations } from "../entities";
 import type { RegionArchive } from "./archive";
 import { buildEventOperator, operatorClients, operatorName } from "./operator";
-import { namespaceOf } from "../service/isolation";
+import { namespaceOf } from "../configuration/isolation";
 import { clientNamespaces } from "../namespaces";
 import { podRole } from "../foundation/pod-role";
 import { copiedPlan, isCopied, keptElsewhereErrors, regionalAccess, regionErrors, sourcesOf } from "./regions";

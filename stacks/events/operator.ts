@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type EventBus, EventOperator, type EventPlan } from "../../components";
-import { operatorName } from "../../components/events/operator/rights";
+import { operatorName } from "../../components/events/operator-rights";
 import type { RegionCloud } from "../foundation/cluster";
 import { podRole } from "../foundation/pod-role";
 import type { EventsSection } from "../schema";

@@ -4,7 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { AutoModeDefaults, Cluster, DataClass, type DataKeys, type LogKeeping } from "../../components";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { awsTags, buildAlarmTopic, buildDataKeys, buildSafeguards, regionId, regionNetwork } from "./foundation";
-import { dedicatedServices } from "../service/isolation";
+import { dedicatedServices } from "../configuration/isolation";
 import { protectsData } from "../protection";
 import { fullName } from "../references";
 import { ClusterSource, type RegionSection, Scope } from "../schema";

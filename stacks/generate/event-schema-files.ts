@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { eventSchemasFolder } from "../../components/events/event-schemas";
 import { schemaDocument } from "../../components/events/registry/registrations";
-import { sectionsOfStack } from "../configuration/read";
+import { sectionsOfStack } from "../read";
 import { platformSchemas } from "../events/schemas";
 import { sections } from "../schema";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
 import { callersOf } from "../../components/service/contract-graph";
-import { isDedicated, namespaceOf } from "../service/isolation";
+import { isDedicated, namespaceOf } from "../configuration/isolation";
 import { markdownTable } from "./markdown-table";
 import { databaseSchema } from "../schema/database";
 import { eventsSchema } from "../schema/events";

@@ -4,7 +4,7 @@ import { Bulkhead, priorityClassName } from "../../components/mesh/bulkheads";
 import type { RegionCloud } from "../foundation/cluster";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { kedaRole } from "./keda-role";
-import { installs, isMonitored, type OperatorName } from "./needs";
+import { installs, isMonitored, type OperatorName } from "../configuration/operator-needs";
 import { Scope } from "../schema";
 
 /** Custom resources depend on the list of their operator. It is empty if this stack doesn't install it. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { defaultLockDays, maxLockDays } from "../../components/events/archive/event-archive";
+import { defaultLockDays, maxLockDays } from "../../components/events/event-archive";
 import { argumentsOf, dnsLabel, whole } from "./common";
 
 export const eventArchiveSchema = z

@@ -3,7 +3,7 @@ import { Bulkhead, ExternalProtocol, Isolation, Protocol, Size } from "../../com
 import { breakerBounds, breakerDefaults } from "../../components/mesh/breaker";
 import { defaultTimeoutMilliseconds } from "../../components/mesh/bulkheads";
 import { callBounds, callDefaults } from "../../components/mesh/call-policy";
-import { serviceBounds } from "../../components/service/agentic-service";
+import { serviceBounds } from "../../components/service/agentic-service-args";
 import {
   autoscalingBounds,
   consumerLagBounds,

@@ -1,13 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
 import { ClusterSecret } from "../../components";
-import type { PlatformConfig } from "../configuration/platform-config";
+import type { PlatformConfig, ServiceSecrets } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { RegionNamespaces } from "../namespaces";
 import type { PlatformSections, Workload } from "../schema";
-
-/** Values by Secret and key. */
-export type ServiceSecrets = Record<string, Record<string, pulumi.Output<string>>>;
 
 const given = z.record(z.string(), z.record(z.string(), z.string().min(1)));
 

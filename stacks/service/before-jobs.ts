@@ -1,9 +1,9 @@
 import { Bulkhead, ExternalProtocol, type ServiceDependency } from "../../components";
 import { reachable } from "../../components/service/contract-graph";
 import type { PlatformConfig } from "../configuration/platform-config";
-import { hasMesh } from "../operators/needs";
+import { hasMesh } from "../configuration/operator-needs";
 import type { Workload } from "../schema";
-import { isBeforeUpdate } from "./job-sections";
+import { isBeforeUpdate } from "../configuration/job-sections";
 
 type Part = Omit<Workload, "dependencies"> & { dependencies: ServiceDependency[] };
 type Sections = Parameters<typeof hasMesh>[0] & Pick<PlatformConfig, "jobs">;

@@ -3,7 +3,7 @@ import { ServiceJob } from "../../components";
 import { calledServices } from "../../components/service/contract-graph";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { splitExternalHosts } from "../../components/service/outside";
-import { isBeforeUpdate, isJob } from "./job-sections";
+import { isBeforeUpdate, isJob } from "../configuration/job-sections";
 import type { JobRun } from "../schema/jobs";
 import { type ServiceContext, workloadArgs } from "./workloads";
 

@@ -5,7 +5,7 @@ import { isSingle } from "../../components/service/autoscaling";
 import { workloadProblems } from "../../components/service/workload";
 import { placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import { isJob, isServing } from "./job-sections";
+import { isJob, isServing } from "../configuration/job-sections";
 import { ClusterSource, type PlatformSections, type Workload } from "../schema";
 
 /** Problems of the services' settings, and calls to services that accept none. */

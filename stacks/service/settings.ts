@@ -10,7 +10,7 @@ import { dependencyDeadline, healthPaths, metricsPath, type ServiceContract } fr
 import { callersOf } from "../../components/service/contract-graph";
 import { terminationDrainSeconds } from "../../components/service/pod";
 import type { PlatformConfig } from "../configuration/platform-config";
-import { isServing } from "./job-sections";
+import { isServing } from "../configuration/job-sections";
 import { calledNamespace, type RegionNamespaces } from "../namespaces";
 import { foreignCallers } from "../teams/calls";
 import { telemetryUrl } from "../teams/contracts";

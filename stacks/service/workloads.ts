@@ -4,7 +4,7 @@ import { calledServices } from "../../components/service/contract-graph";
 import type { RegionCloud } from "../foundation/cluster";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { placementArgs, type RegionNamespaces } from "../namespaces";
-import { hasMesh } from "../operators/needs";
+import { hasMesh } from "../configuration/operator-needs";
 import { podRole } from "../foundation/pod-role";
 import { sagaEnvironment } from "../events/sagas";
 import type { Workload } from "../schema";

@@ -1,10 +1,11 @@
 import { commonTypes } from "../../components/events/event-types";
 import { textDigest } from "../../components/service/configuration-digest";
+import type { RelatedStacks } from "../configuration/platform-config";
+import type { Contracts } from "../configuration/stack-outputs";
 import { eventDeclarations } from "../entities";
 import { platformSchemas } from "../events/schemas";
 import type { PlatformSections } from "../schema";
-import type { Contracts } from "./contracts";
-import { type RelatedStacks, ownerTitle } from "./related-stacks";
+import { ownerTitle } from "./related-stacks";
 
 /** Something of this stack that other stacks use. */
 interface Offer {

@@ -2,11 +2,13 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Bulkhead } from "../../components";
 import { isHostOf, isWithin } from "../../components/gateway/authentication";
 import type { ConfigurationError } from "../configuration/configuration-error";
+import type { RelatedStacks } from "../configuration/platform-config";
+import type { Contracts, PublishedRoute } from "../configuration/stack-outputs";
 import { isSameStack } from "../references";
 import { ClusterSource, type PlatformSections, Scope } from "../schema";
-import { dedicatedServices } from "../service/isolation";
-import { type Contracts, type PublishedRoute, stackOfTeam, teamNamespace } from "./contracts";
-import { type RelatedStacks, ofRegion, ownerTitle } from "./related-stacks";
+import { dedicatedServices, teamNamespace } from "../configuration/isolation";
+import { stackOfTeam } from "./contracts";
+import { ofRegion, ownerTitle } from "./related-stacks";
 
 const shareHost = (one: PublishedRoute, other: PublishedRoute, all: readonly string[]): boolean => {
   const hosts = other.hosts ?? all;

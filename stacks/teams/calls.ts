@@ -2,15 +2,11 @@ import { Bulkhead, type Caller, Protocol } from "../../components";
 import { callPolicy } from "../../components/mesh/call-policy";
 import type { ServiceNode } from "../../components/service/contract-graph";
 import type { ConfigurationError } from "../configuration/configuration-error";
+import { teamNamespace } from "../configuration/isolation";
+import type { ForeignService, RelatedStacks } from "../configuration/platform-config";
 import type { PlatformSections, Workload } from "../schema";
-import { contractsOf, type PublishedService, teamNamespace } from "./contracts";
-import { type RelatedStacks, ofRegion, ownerTitle } from "./related-stacks";
-
-/** A service of another stack that one of this stack calls. */
-export interface ForeignService extends PublishedService {
-  name: string;
-  team: string;
-}
+import { contractsOf } from "./contracts";
+import { ofRegion, ownerTitle } from "./related-stacks";
 
 type Dependency = Workload["dependencies"][number];
 

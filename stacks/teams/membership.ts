@@ -5,13 +5,14 @@ import { podsInRollout } from "../../components/service/availability";
 import { containerResources, proxyResources } from "../../components/service/size";
 import { listPlaces, placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
+import type { JoinedRegion, RelatedStacks } from "../configuration/platform-config";
+import type { PlatformOutput, PublishedRoute } from "../configuration/stack-outputs";
 import { backendErrors, gatewayName, placesOfRoutes, routesOf } from "../gateway";
 import type { PlatformSections, Workload } from "../schema";
-import { isDedicated } from "../service/isolation";
-import { isJob } from "../service/job-sections";
+import { isDedicated } from "../configuration/isolation";
+import { isJob } from "../configuration/job-sections";
 import { routeRefusal } from "./boundaries";
-import type { PlatformOutput, PublishedRoute } from "./contracts";
-import { type JoinedRegion, type RelatedStacks, ofRegion } from "./related-stacks";
+import { ofRegion } from "./related-stacks";
 
 type Grant = PlatformOutput["teams"][string];
 

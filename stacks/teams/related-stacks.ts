@@ -1,35 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
-import type { ConfigurationError } from "../configuration/configuration-error";
-import { type Contracts, contractsSchema, type PlatformOutput, platformSchema, stackOfTeam } from "./contracts";
+import type { JoinedRegion, RelatedStacks } from "../configuration/platform-config";
+import { contractsSchema, platformSchema } from "../configuration/stack-outputs";
+import { stackOfTeam } from "./contracts";
 import { fullName, ownName } from "../references";
 import { plainOutputs } from "./plain-outputs";
 
 /** Of outputs, as this release reads them. */
 const knownVersion = 1;
-
-/** The region that a stack joins. */
-export interface JoinedRegion {
-  /** As the stack file names it. */
-  stack: string;
-  /** As which it joins. */
-  team: string;
-  platform: PlatformOutput;
-  /** Of a cluster that the platform made. */
-  kubeconfig?: string;
-}
-
-/** What is known of the other stacks of a region before anything is registered. */
-export interface RelatedStacks {
-  joined?: JoinedRegion;
-  /** By team, of those that have been updated; the region's own under `ofRegion`. */
-  contracts: Readonly<Record<string, Contracts>>;
-  /** Teams at this stack's last update. Only of a region. */
-  formerTeams: PlatformOutput["teams"];
-  /** What others may use of this stack, as its last update had it. */
-  formerDefinitions: NonNullable<Contracts["definitions"]>;
-  errors: ConfigurationError[];
-}
 
 /** Where there would be a team's name, which has no brackets. */
 export const ofRegion = "(region)";

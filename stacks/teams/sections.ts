@@ -1,6 +1,6 @@
 import type { ConfigurationError } from "../configuration/configuration-error";
+import type { RelatedStacks } from "../configuration/platform-config";
 import { Scope } from "../schema";
-import type { RelatedStacks } from "./related-stacks";
 
 /** What a stack that joins a region says itself; all else is the region's. */
 const ownSections = ["scope", "inherits", "platform", "cluster", "services", "jobs", "load", "decision"];

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { comparisonTables } from "../../assess/compare";
+import { comparisonTables } from "../../assess/report/compare";
 import { readStatement } from "../../assess/load";
 import { publicPrices } from "../../assess/prices";
 import { assess } from "../../assess/assessment";

@@ -6,7 +6,7 @@ import { evaluate } from "../../policies/rules";
 import { planProgram } from "../../rehearsal/engine/plan";
 import { projectRoot } from "../../rehearsal/paths";
 import { formatStacksWithMessages } from "../../rehearsal/stack-traces";
-import { readConfiguration } from "../../stacks/configuration/read";
+import { readConfiguration } from "../../stacks/read";
 import { buildPlatform } from "../../stacks/platform";
 import { emptyLayout } from "../../stacks/configuration/previous";
 import { type Dimension, platformOf } from "./plan-platform";

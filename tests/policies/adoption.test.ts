@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
-import { violationsIn, withBaseline } from "../../policies/pack/baseline";
+import { violationsIn, withBaseline } from "../../policies/baseline";
 import { expandedConfig } from "../../policies/pack/levels";
-import { markdownReport, textReport } from "../../policies/pack/report";
+import { markdownReport, textReport } from "../../policies/report";
 import { evaluate as evaluateAll, type PackConfig, policies, unreadTypes } from "../../policies/rules";
 import { resourcesIn } from "../../policies/pack/input";
 import { one, plantedDefects, subjects } from "./defects";

@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import type { Counts } from "../../policies/pack/readme";
+import type { Counts } from "../../policies/readme";
 import { evaluate, type ResourceUnderTest } from "../../policies/rules";
 import { one, subjects } from "./defects";
 import { mutant } from "./fixture";

@@ -1,5 +1,5 @@
 import { unknownCheckingProxy } from "@pulumi/policy";
-import { crossGuard, uncheckedTypesPolicy } from "../../policies/pack/crossguard";
+import { crossGuard, uncheckedTypesPolicy } from "../../policies/crossguard";
 import { policies, type ResourceUnderTest } from "../../policies/rules";
 import { settled } from "./evaluate";
 import { compliant, mutant } from "./fixture";

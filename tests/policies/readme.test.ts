@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Counts, render } from "../../policies/pack/readme";
+import { type Counts, render } from "../../policies/readme";
 import { policies } from "../../policies/rules";
 import { countDefects } from "./count-defects";
 

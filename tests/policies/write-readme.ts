@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { render } from "../../policies/pack/readme";
+import { render } from "../../policies/readme";
 import { countDefects } from "./count-defects";
 
 /** Pages with tables that are generated from the policies. */

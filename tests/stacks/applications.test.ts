@@ -5,7 +5,7 @@ import { evaluate } from "../policies/evaluate";
 import { type Plan, planProgram } from "../../rehearsal/engine/plan";
 import { configurationLines, readStackFile, stackNames } from "../../rehearsal/engine/stack-file";
 import { projectRoot } from "../../rehearsal/paths";
-import { readConfiguration } from "../../stacks/configuration/read";
+import { readConfiguration } from "../../stacks/read";
 import { buildPlatform } from "../../stacks/platform";
 import { previousLayout } from "../../stacks/configuration/previous";
 import { planned as ofPlatform, plannedFile } from "./planned";

@@ -4,7 +4,7 @@ import type { RedisAddress } from "../../components";
 import { type PlannedResource, planProgram } from "../../rehearsal/engine/plan";
 import { buildCaches } from "../../stacks/cache";
 import type { RegionCloud } from "../../stacks/foundation/cluster";
-import { validate } from "../../stacks/configuration/validation";
+import { validate } from "../../stacks/validation";
 import { firstConfig } from "./first-config";
 
 const service = (name: string, given: object = {}) => ({

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type Plan, planProgram } from "../../rehearsal/engine/plan";
 import { configurationLines, readStackFile, stackNames } from "../../rehearsal/engine/stack-file";
 import { projectRoot } from "../../rehearsal/paths";
-import { readConfiguration } from "../../stacks/configuration/read";
+import { readConfiguration } from "../../stacks/read";
 import { gatewayAddresses } from "../../stacks/global";
 import { buildPlatform } from "../../stacks/platform";
 import { previousLayout } from "../../stacks/configuration/previous";

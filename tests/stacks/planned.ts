@@ -1,7 +1,7 @@
 import { type Plan, planProgram } from "../../rehearsal/engine/plan";
 import { readStackFile, type StackFile } from "../../rehearsal/engine/stack-file";
 import { projectRoot } from "../../rehearsal/paths";
-import { readConfiguration, writtenSections } from "../../stacks/configuration/read";
+import { readConfiguration, writtenSections } from "../../stacks/read";
 import { gatewayAddresses } from "../../stacks/global";
 import { buildPlatform } from "../../stacks/platform";
 import { previousLayout } from "../../stacks/configuration/previous";

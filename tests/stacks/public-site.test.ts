@@ -2,10 +2,10 @@ import type { DestinationRuleArgs } from "../../components/mesh/istio";
 import { evaluate } from "../policies/evaluate";
 import { type Plan, planProgram } from "../../rehearsal/engine/plan";
 import { projectRoot } from "../../rehearsal/paths";
-import { readConfiguration } from "../../stacks/configuration/read";
+import { readConfiguration } from "../../stacks/read";
 import { buildPlatform } from "../../stacks/platform";
 import { emptyLayout } from "../../stacks/configuration/previous";
-import { validate } from "../../stacks/configuration/validation";
+import { validate } from "../../stacks/validation";
 
 jest.setTimeout(60_000);
 

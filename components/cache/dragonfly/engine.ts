@@ -9,10 +9,9 @@ import { PodMonitor, PrometheusRule } from "../../observability/prometheus-opera
 import { clientPeers } from "../../service/network-policy";
 import { restricted, zoneSpread } from "../../service/pod";
 import { podAccount } from "../../service/platform-pods";
-import { cacheAlerts, cacheMonitorSpec } from "../alerts";
+import { cacheAlerts, type CacheMonitoring, cacheMonitorSpec } from "../alerts";
 import { dragonflyImage, dragonflyPodSecurity } from "./image";
 import { Dragonfly, type DragonflySpec } from "./operator";
-import type { CacheMonitoring } from "../regional-cache";
 import { replicaSize } from "../size";
 import { snapshotSchedule } from "../snapshots";
 import { CertificateReload } from "./certificate-reload";

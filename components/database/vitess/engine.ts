@@ -1,13 +1,12 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { Certificate, type IssuerReference, serverCertificateSpec } from "../../certificates/certificates";
+import { Certificate, serverCertificateSpec } from "../../certificates/certificates";
 import type { StoreEndpoint } from "../../shared/store-connection";
 import { dataOptions } from "../../shared/protection";
-import { recoveryAnnotations, type RecoveryObjectives } from "../../data/recovery";
+import { recoveryAnnotations } from "../../data/recovery";
 import { Bulkhead } from "../../mesh/bulkheads";
 import { TcpBoundary } from "../../mesh/tcp-boundary";
 import { PodMonitor, PrometheusRule } from "../../observability/prometheus-operator";
-import type { BackupArgs } from "../backups";
 import { DatabaseEngine, ReadPreference } from "../capabilities";
 import { vitessContent } from "./content";
 import { engineDialects } from "../dialect";
@@ -16,6 +15,7 @@ import { databasesOf, TenantIsolation } from "../tenancy";
 import { accessFiles, accessRules } from "./access";
 import { vitessAlerts } from "./alerts";
 import { shardsOf, type VitessKeyspacePlan, vitessClusterSpec } from "./cluster-spec";
+import type { VitessEngineArgs } from "./engine-args";
 import { initDatabaseScript } from "./init-database";
 import { vitessFiles, vitessMigrationScript } from "./migration-script";
 import {
@@ -32,29 +32,15 @@ import {
   vitessUserId,
 } from "./objects";
 import { restoreDrills } from "./restore-drill";
-import type { Durability } from "./topology";
 import { createUsers } from "./users";
 import { VitessCluster } from "./vitess-cluster";
 import {
   type ClientAccess,
   type DatabaseClient,
   type DatabaseEngineAccess,
-  type EngineArgs,
   tenantPlaceholder,
   usersOf,
 } from "../engine";
-
-export interface VitessEngineArgs extends EngineArgs {
-  zones: string[];
-  durability: Durability;
-  batchReplicas: number;
-  gatewayReplicas: number;
-  operatorNamespace: string;
-  image: pulumi.Input<string>;
-  backups: BackupArgs;
-  recovery: RecoveryObjectives;
-  issuer: IssuerReference;
-}
 
 const authoritySecretName = "stores-trust";
 

@@ -1,11 +1,11 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { vitessContent } from "./content";
-import type { VitessEngineArgs } from "./engine";
 import { drillName, drillSchedule, drillTimes, oneAfterAnother, restoreSeconds, rowsScript } from "../drills";
 import { jobPod, withFinish } from "../jobs";
 import { shardRanges } from "../shards";
 import { databasesOf } from "../tenancy";
+import type { VitessEngineArgs } from "./engine-args";
 import { controlHost, vitessUserId } from "./objects";
 import {
   scratchClaim,

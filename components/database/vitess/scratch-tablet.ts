@@ -1,8 +1,8 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { createHash } from "node:crypto";
-import type { VitessEngineArgs } from "./engine";
 import { restricted } from "../../service/pod";
+import type { VitessEngineArgs } from "./engine-args";
 import { topologyHost } from "./objects";
 import { resourceRequirements } from "../../service/size";
 import { memoryOptions, vitessSize } from "./sizes";

@@ -2,22 +2,10 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { createAlarm } from "../../foundation/alarm";
 import { keptLogs, type LogKeeping } from "../../foundation/log-retention";
-import { archiveFolders, type EventArchive } from "../archive/event-archive";
+import { archiveFolders } from "../event-archive";
+import type { DeliveryRequest } from "../engine";
 import { TopicKind } from "../topics";
 import { mskArn } from "./access";
-
-export interface ArchivedTopic {
-  name: string;
-  /** Kind of the topic, which decides how long the archive keeps it. Default stream. */
-  kind?: TopicKind | undefined;
-  /** The topic's resource, which is created first. Default: the topic exists. */
-  resource?: pulumi.Resource;
-}
-
-export interface DeliveryRequest {
-  archive: EventArchive;
-  topics: ArchivedTopic[];
-}
 
 export interface MskDeliveryArgs extends DeliveryRequest {
   clusterArn: pulumi.Input<string>;

@@ -12,18 +12,25 @@ import { recoveryAnnotations, type RecoveryObjectives } from "../../data/recover
 import { keptLogs, type LogKeeping } from "../../foundation/log-retention";
 import { PodRole } from "../../foundation/pod-role";
 import { type Brokers, brokerSettings, type BrokerSettings, BrokerSize } from "../brokers";
-import type { MirrorRequest } from "../event-mirror";
 import type { EventClientPlan } from "../event-plan";
 import { clientStatements, observerStatements } from "./access";
 import { MskClient } from "./client";
-import { type DeliveryRequest, MskDelivery } from "./delivery";
+import { MskDelivery } from "./delivery";
 import { exporterName, KafkaExporter } from "./exporter";
 import { readersOf, readersPolicy } from "./readers";
 import { serverProperties, topicConfiguration } from "./settings";
 import { MskReplicator } from "./replicator";
-import { operatorName, operatorPatterns } from "../operator/rights";
+import { operatorName, operatorPatterns } from "../operator-rights";
 import type { TopicSettings } from "../topics";
-import type { ClientRequest, EventAccess, EventEngine, LagSource, MskSource } from "../engine";
+import type {
+  ClientRequest,
+  DeliveryRequest,
+  EventAccess,
+  EventEngine,
+  LagSource,
+  MirrorRequest,
+  MskSource,
+} from "../engine";
 
 export interface MskEngineArgs extends ProtectionArgs {
   namespace: string;

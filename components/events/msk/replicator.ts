@@ -2,7 +2,7 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import type { AwsStatement } from "../../shared/store-connection";
 import { createAlarm } from "../../foundation/alarm";
-import type { MirrorRequest } from "../event-mirror";
+import type { MirrorRequest } from "../engine";
 import { mskArn } from "./access";
 
 export interface MskReplicatorArgs extends MirrorRequest {

@@ -9,7 +9,7 @@ import { onlyReaching, podAccount } from "../../service/platform-pods";
 import type { EventBus } from "../event-bus";
 import type { Subscription } from "../subscriptions";
 import { keptJobs, operatorJobSpec } from "./job";
-import { operatorName, operatorPlan } from "./rights";
+import { operatorName, operatorPlan } from "../operator-rights";
 
 export interface EventOperatorArgs {
   bus: EventBus;

@@ -6,7 +6,7 @@ import { Bulkhead, priorityClassName } from "../../mesh/bulkheads";
 import { proxyAnnotations, restricted, restrictedPod, undisturbed } from "../../service/pod";
 import { resourceRequirements } from "../../service/size";
 import { storeAccess } from "../../service/stores";
-import { operatorName } from "./rights";
+import { operatorName } from "../operator-rights";
 
 export interface OperatorJob {
   image: pulumi.Input<string>;

@@ -5,8 +5,6 @@ import { recoveryAnnotations, type RecoveryObjectives } from "../../data/recover
 import { charts } from "../../foundation/operators/charts";
 import { PodMonitor } from "../../observability/prometheus-operator";
 import type { BrokerSettings } from "../brokers";
-import type { ClientQuotas } from "../event-bus";
-import type { MirrorRequest } from "../event-mirror";
 import type { EventClientPlan } from "../event-plan";
 import {
   brokerLabels,
@@ -29,11 +27,13 @@ import { Kafka, KafkaNodePool, KafkaRebalance, KafkaTopic } from "./resources";
 import { StrimziClient } from "./client";
 import type { TopicSettings } from "../topics";
 import {
+  type ClientQuotas,
   type ClientRequest,
   type EventAccess,
   type EventEngine,
   eventPorts,
   type LagSource,
+  type MirrorRequest,
   type RegionalAccess,
 } from "../engine";
 

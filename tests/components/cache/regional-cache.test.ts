@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { RegionalCacheArgs } from "../../../components/cache/settings";
 import { IssuerKind } from "../../../components/certificates/certificates";
-import { RegionalCache, type RegionalCacheArgs } from "../../../components/cache/regional-cache";
+import { RegionalCache } from "../../../components/cache/regional-cache";
 import { CacheEngine, EvictionPolicy } from "../../../components/cache/engine";
 import { CacheProfile } from "../../../components/cache/tiers";
 import type { StoreConnection } from "../../../components/shared/store-connection";

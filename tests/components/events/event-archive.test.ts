@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { EventBusEngine, IssuerKind } from "../../../components";
-import { ArchiveDelivery } from "../../../components/events/archive/archive-delivery";
-import { EventArchive, type EventArchiveArgs } from "../../../components/events/archive/event-archive";
+import { ArchiveDelivery } from "../../../components/events/archive-delivery";
+import { EventArchive, type EventArchiveArgs } from "../../../components/events/event-archive";
 import { EventBus, type EventBusArgs } from "../../../components/events/event-bus";
 import { EventTopic } from "../../../components/events/event-topic";
 import type { RemoteStorage } from "../../../components/events/strimzi/remote-storage";

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { BrokerSize } from "../../../components/events/brokers";
+import type { RegionalBus } from "../../../components/events/engine";
 import {
   connectionsPerReplica,
   EventBus,
@@ -7,7 +8,6 @@ import {
   EventBusEngine,
   eventBusProblems,
 } from "../../../components/events/event-bus";
-import type { RegionalBus } from "../../../components/events/event-mirror";
 import { propsByName } from "../props";
 import { build, graphOf, msk, plan, strimzi } from "./fixture";
 

@@ -1,8 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { RegionalBus } from "../../../components/events/engine";
 import { EventAlerts } from "../../../components/events/event-alerts";
 import { EventBus, type EventBusArgs, EventBusEngine } from "../../../components/events/event-bus";
 import { EventClient } from "../../../components/events/event-client";
-import { EventMirror, type RegionalBus } from "../../../components/events/event-mirror";
+import { EventMirror } from "../../../components/events/event-mirror";
 import { type EventContract, eventPlan } from "../../../components/events/event-plan";
 import { EventTopic } from "../../../components/events/event-topic";
 import { type TopicDeclaration, TopicKind } from "../../../components/events/topics";

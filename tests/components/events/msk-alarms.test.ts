@@ -1,5 +1,5 @@
-import { ArchiveDelivery } from "../../../components/events/archive/archive-delivery";
-import { EventArchive } from "../../../components/events/archive/event-archive";
+import { ArchiveDelivery } from "../../../components/events/archive-delivery";
+import { EventArchive } from "../../../components/events/event-archive";
 import { EventBus } from "../../../components/events/event-bus";
 import { connectionWarning } from "../../../components/events/msk/connections";
 import { type PlannedResource, planProgram } from "../../../rehearsal/engine/plan";

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { TopicRight } from "../../../components/events/event-plan";
 import { clientStatements } from "../../../components/events/msk/access";
-import { operatorPatterns, operatorPlan } from "../../../components/events/operator/rights";
+import { operatorPatterns, operatorPlan } from "../../../components/events/operator-rights";
 import { aclsOf } from "../../../components/events/strimzi/client";
 import { plan, topics } from "./fixture";
 

@@ -1,5 +1,6 @@
 import { CacheEngine } from "../../../components/cache/engine";
-import { RegionalCache, type RegionalCacheArgs } from "../../../components/cache/regional-cache";
+import { RegionalCache } from "../../../components/cache/regional-cache";
+import type { RegionalCacheArgs } from "../../../components/cache/settings";
 import type { CacheProfile } from "../../../components/cache/tiers";
 import { IssuerKind } from "../../../components/certificates/certificates";
 import { planProgram } from "../../../rehearsal/engine/plan";

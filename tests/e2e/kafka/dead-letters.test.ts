@@ -1,6 +1,6 @@
 import { waitFor } from "../../../rehearsal/control-plane/wait";
 import { type EventEnvelope, failureHeaders, type Subscription } from "../../../runtime/events";
-import { operatorName } from "../../../components/events/operator/rights";
+import { operatorName } from "../../../components/events/operator-rights";
 import type { KafkaCluster } from "../../../rehearsal/engines/kafka/cluster";
 import { declare } from "./declared";
 import { startStrimzi } from "../../../rehearsal/engines/kafka/operators";

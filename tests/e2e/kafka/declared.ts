@@ -8,7 +8,7 @@ import {
   type TopicDeclaration,
 } from "../../../components";
 import { eventPlan, eventsVariable } from "../../../components/events/event-plan";
-import { operatorName, operatorPlan } from "../../../components/events/operator/rights";
+import { operatorName, operatorPlan } from "../../../components/events/operator-rights";
 import { planProgram } from "../../../rehearsal/engine/plan";
 import type { EventRoutes } from "../../../runtime/events";
 import type { DeclaredObject } from "../../../rehearsal/engines/kafka/operators";

@@ -2,9 +2,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { waitFor } from "../../../rehearsal/control-plane/wait";
 import { KafkaCluster } from "../../../rehearsal/engines/kafka/cluster";
 import { EventConsumer, EventPublisher, type EventRoutes, type Subscription } from "../../../runtime/events";
+import type { TokenProvider } from "../../../runtime/events/aws-token";
 import { DeadLetterTask } from "../../../runtime/events/dead-letters";
 import { handleDeadLetters } from "../../../runtime/events/redrive";
-import type { TokenProvider } from "../../../runtime/events/settings";
 import { orderCreated, schemas } from "../kafka/services";
 
 jest.setTimeout(600_000);

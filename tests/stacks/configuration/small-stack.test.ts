@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { parse } from "yaml";
 import { evaluate } from "../../policies/evaluate";
 import type { PlannedResource } from "../../../rehearsal/engine/plan";
-import { operatorReasons } from "../../../stacks/operators/needs";
+import { operatorReasons } from "../../../stacks/configuration/operator-needs";
 import { dnsLabelOf, withSmallDefaults } from "../../../stacks/configuration/small-stack";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { plannedFile } from "../planned";
 
 jest.setTimeout(300_000);

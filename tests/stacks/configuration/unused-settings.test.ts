@@ -1,7 +1,7 @@
 import { readStackFile } from "../../../rehearsal/engine/stack-file";
 import { projectRoot } from "../../../rehearsal/paths";
 import { unusedSettings, unusedWithoutMesh } from "../../../stacks/configuration/unused-settings";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { planned } from "../planned";
 
 const { config } = readStackFile(projectRoot, "prod");

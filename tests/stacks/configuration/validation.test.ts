@@ -1,5 +1,5 @@
 import type { SecretKey } from "../../../stacks/schema";
-import { formatPath, validate } from "../../../stacks/configuration/validation";
+import { formatPath, validate } from "../../../stacks/validation";
 
 const service = {
   name: "catalog",

@@ -7,7 +7,7 @@ import { emptyLayout } from "../../../stacks/configuration/previous";
 import { ClusterSource } from "../../../stacks/schema";
 import { databaseSchema, serviceDatabaseSchema } from "../../../stacks/schema/database";
 import { shardLayout } from "../../../stacks/database/shard-layout";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import type { VitessClusterArgs } from "../../../components/database/vitess/vitess-cluster";
 import { firstConfig } from "../first-config";
 

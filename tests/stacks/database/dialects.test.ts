@@ -1,7 +1,7 @@
 import { readStackFile } from "../../../rehearsal/engine/stack-file";
 import { projectRoot } from "../../../rehearsal/paths";
 import { dialectWarnings } from "../../../stacks/database/dialects";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 
 const sectionsOf = (stack: string): Record<string, unknown> =>
   Object.fromEntries(

@@ -1,6 +1,6 @@
 import { readStackFile } from "../../../rehearsal/engine/stack-file";
 import { projectRoot } from "../../../rehearsal/paths";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { poolWarnings } from "../../../stacks/database/database";
 
 const sections = Object.fromEntries(

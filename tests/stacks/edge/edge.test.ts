@@ -2,7 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { readStackFile } from "../../../rehearsal/engine/stack-file";
 import { projectRoot } from "../../../rehearsal/paths";
 import type { SecretKey } from "../../../stacks/schema";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 
 const { config } = readStackFile(projectRoot, "dev");
 const dev = Object.fromEntries(

@@ -4,7 +4,7 @@ import { EventBusEngine } from "../../../components";
 import { type PlannedResource, planProgram } from "../../../rehearsal/engine/plan";
 import { buildEventArchive, type RegionArchive } from "../../../stacks/events/archive";
 import type { EventArchiveSection, EventsSection } from "../../../stacks/schema";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { planned } from "../planned";
 
 const regions = [{ name: "us-east", aws: "us-east-1", cidrBlock: "10.0.0.0/16" }];

@@ -4,7 +4,7 @@ import { type PlannedResource, planProgram } from "../../../rehearsal/engine/pla
 import type { RegionCloud } from "../../../stacks/foundation/cluster";
 import { buildEvents, type Events } from "../../../stacks/events/events";
 import { type DataLayout, emptyLayout } from "../../../stacks/configuration/previous";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { firstConfig } from "../first-config";
 
 const service = (name: string, given: object = {}) => ({

@@ -1,4 +1,4 @@
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { orderSaga, orderServices } from "../../components/events/order-saga";
 import { planned } from "../planned";
 

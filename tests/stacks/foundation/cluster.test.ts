@@ -1,4 +1,4 @@
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { planned } from "../planned";
 
 const stack = "organization/infrastructure/dev";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { stringify } from "yaml";
 import { emptyLayout } from "../../../stacks/configuration/previous";
-import { readConfiguration, writtenSections } from "../../../stacks/configuration/read";
+import { readConfiguration, writtenSections } from "../../../stacks/read";
 import { secretKeys, sections } from "../../../stacks/schema";
 
 const folder = mkdtempSync(join(tmpdir(), "omega-secrets-"));

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { servicesBeforeJobs } from "../../../stacks/service/before-jobs";
 import { plannedFile } from "../planned";
 

@@ -1,8 +1,8 @@
 import { DatabaseEngine, Isolation, Size } from "../../../components";
 import { databaseParts } from "../../../stacks/database/parts";
-import { dedicatedNamespace, namespaceOf } from "../../../stacks/service/isolation";
+import { dedicatedNamespace, namespaceOf } from "../../../stacks/configuration/isolation";
 import { callersFrom } from "../../../stacks/namespaces";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { parse } from "yaml";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { versionOfImage } from "../../../stacks/service/image-version";
 import { hostsIn, serviceWarnings } from "../../../stacks/service/warnings";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { firstConfig } from "../first-config";
 
 const platform = { scope: "single", environment: "dev", regions: [{ name: "here" }] };

@@ -1,4 +1,4 @@
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { affectedBy, definitionsOf } from "../../../stacks/teams/affected";
 import { noRelatedStacks } from "../../../stacks/teams/related-stacks";
 import { region } from "./sections";

@@ -2,11 +2,11 @@ import { TenantIsolation } from "../../../components";
 import { type Plan, planProgram } from "../../../rehearsal/engine/plan";
 import { readStackFile } from "../../../rehearsal/engine/stack-file";
 import { projectRoot } from "../../../rehearsal/paths";
-import { readConfiguration } from "../../../stacks/configuration/read";
+import { readConfiguration } from "../../../stacks/read";
 import { hostKey, partKey, tenantKey } from "../../../components/tenancy/tenant";
 import { buildPlatform } from "../../../stacks/platform";
 import { type DataLayout, emptyLayout, TenantStage } from "../../../stacks/configuration/previous";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 
 // Each plan takes seconds, and minutes beside other work.
 jest.setTimeout(600_000);

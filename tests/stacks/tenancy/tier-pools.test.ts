@@ -2,7 +2,7 @@ import { readStackFile } from "../../../rehearsal/engine/stack-file";
 import { projectRoot } from "../../../rehearsal/paths";
 import { eventDeclarations } from "../../../stacks/entities";
 import { emptyLayout } from "../../../stacks/configuration/previous";
-import { validate } from "../../../stacks/configuration/validation";
+import { validate } from "../../../stacks/validation";
 import { planned } from "../planned";
 
 // Each plan takes seconds, and minutes beside other work.

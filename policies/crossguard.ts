@@ -1,11 +1,11 @@
 import type { PolicyResource, ReportViolation, ResourceValidationPolicy, StackValidationPolicy } from "@pulumi/policy";
 import { AnalyzerService } from "@pulumi/pulumi/proto/analyzer_grpc_pb";
-import { policies, unreadTypes } from "../rules";
-import { assertLevels, uncheckedTypesName } from "./levels";
-import { isEnforced, packName, packSettings, parsePackSettings } from "./pack-settings";
-import type { Policy, ResourceUnderTest, Violation } from "./policy";
-import { nameOf, withGivenNames } from "./preview-names";
-import { withoutProxy } from "./properties";
+import { policies, unreadTypes } from "./rules";
+import { assertLevels, uncheckedTypesName } from "./pack/levels";
+import { isEnforced, packName, packSettings, parsePackSettings } from "./pack/pack-settings";
+import type { Policy, ResourceUnderTest, Violation } from "./pack/policy";
+import { nameOf, withGivenNames } from "./pack/preview-names";
+import { withoutProxy } from "./pack/properties";
 
 /** Converts a policy for CrossGuard. If it has both kinds of rules, CrossGuard calls both. */
 export function crossGuard({

@@ -1,10 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type MeshNamespace, TeamSpace } from "../../components";
-import { isWithin } from "../../components/gateway/authentication";
-import type { PlatformConfig } from "../configuration/platform-config";
-import type { RegionCloud } from "../foundation/cluster";
-import type { RegionSection } from "../schema";
-import { teamNamespace } from "./contracts";
+import { type MeshNamespace, TeamSpace } from "../components";
+import { isWithin } from "../components/gateway/authentication";
+import { teamNamespace } from "./configuration/isolation";
+import type { PlatformConfig } from "./configuration/platform-config";
+import type { RegionCloud } from "./foundation/cluster";
+import type { RegionSection } from "./schema";
 
 /** The namespaces of the teams by their names, each with its quota and its role. */
 export function buildTeamSpaces(

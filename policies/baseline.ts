@@ -1,7 +1,7 @@
-import { evaluate, type Verdict } from "../rules";
-import type { Exemption, PackConfig } from "./config";
-import { resourcesIn } from "./input";
-import { settingsOf } from "./levels";
+import { evaluate, type Verdict } from "./rules";
+import type { Exemption, PackConfig } from "./pack/config";
+import { resourcesIn } from "./pack/input";
+import { settingsOf } from "./pack/levels";
 
 /**
  * All violations that the engine may report for a file of the CLI. The engine checks each resource by its inputs, and the whole stack by its

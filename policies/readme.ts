@@ -1,6 +1,6 @@
-import { policies } from "../rules";
-import { defaultsOf, type Settings } from "./config";
-import { families, type Policy } from "./policy";
+import { policies } from "./rules";
+import { defaultsOf, type Settings } from "./pack/config";
+import { families, type Policy } from "./pack/policy";
 
 /** For each policy the planted defects that it was tested with, and those that it reported. */
 export type Counts = Map<string, { caught: number; all: number }>;

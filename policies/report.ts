@@ -1,5 +1,5 @@
-import { policies, type Verdict } from "../rules";
-import { count } from "../resources/values";
+import { policies, type Verdict } from "./rules";
+import { count } from "./resources/values";
 
 /** The violations of one policy, summarised. */
 interface Line {

@@ -1,5 +1,5 @@
 import { DatabaseEngine, Isolation } from "../../components";
-import type { ConfigurationError } from "../configuration/configuration-error";
+import type { ConfigurationError } from "./configuration-error";
 import type { PlatformSections, Workload } from "../schema";
 
 type IsolatedService = Pick<Workload, "name" | "isolation" | "ofTeam">;
@@ -99,3 +99,5 @@ export function isolationErrors(sections: PlatformSections): ConfigurationError[
   });
   return errors;
 }
+
+export const teamNamespace = dedicatedNamespace;

@@ -1,18 +1,18 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { GuestRoutes, PrometheusRule } from "../../components";
-import { objectiveGroups } from "../../components/observability/recording-rules";
-import type { PlatformConfig } from "../configuration/platform-config";
-import { clusterProvider } from "../foundation/cluster";
-import { routesOf } from "../gateway";
-import type { RegionNamespaces, ServicesNamespace } from "../namespaces";
-import { buildServiceSecrets } from "../secrets/service-secrets";
-import { isServing } from "../service/job-sections";
-import { buildServices } from "../service/services";
-import { reachExternal } from "../stores";
-import { definitionsOf } from "./affected";
-import { type Contracts, contractsOf } from "./contracts";
-import type { JoinedRegion } from "./related-stacks";
+import { GuestRoutes, PrometheusRule } from "../components";
+import { objectiveGroups } from "../components/observability/recording-rules";
+import type { JoinedRegion, PlatformConfig } from "./configuration/platform-config";
+import type { Contracts } from "./configuration/stack-outputs";
+import { clusterProvider } from "./foundation/cluster";
+import { routesOf } from "./gateway";
+import type { RegionNamespaces, ServicesNamespace } from "./namespaces";
+import { buildServiceSecrets } from "./secrets/service-secrets";
+import { isServing } from "./configuration/job-sections";
+import { buildServices } from "./service/services";
+import { reachExternal } from "./stores";
+import { definitionsOf } from "./teams/affected";
+import { contractsOf } from "./teams/contracts";
 
 /** What others may read of a team's stack. */
 export interface TeamOutputs {

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { assertNoProblems } from "../../shared/arguments";
-import type { EventBus } from "../event-bus";
-import type { ArchivedTopic } from "../msk/delivery";
+import { assertNoProblems } from "../shared/arguments";
+import type { ArchivedTopic } from "./engine";
+import type { EventBus } from "./event-bus";
 import type { EventArchive } from "./event-archive";
 
 export interface ArchiveDeliveryArgs {

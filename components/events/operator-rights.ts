@@ -1,5 +1,5 @@
-import { type EventClientPlan, type TopicGrant, TopicRight } from "../event-plan";
-import type { Subscription } from "../subscriptions";
+import { type EventClientPlan, type TopicGrant, TopicRight } from "./event-plan";
+import type { Subscription } from "./subscriptions";
 
 /** Name of its user in Kafka, its ServiceAccount and its jobs. */
 export const operatorName = "event-operator";

@@ -1,5 +1,5 @@
 import { CacheEngine, DatabaseEngine, EventBusEngine } from "../../components";
-import { isDedicated } from "../service/isolation";
+import { isDedicated } from "./isolation";
 import { type PlatformSections, Scope, type Workload } from "../schema";
 
 /** Display names by the keys of `omega:operators`. */

@@ -1,11 +1,11 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../../shared/arguments";
-import type { AwsStatement } from "../../shared/store-connection";
-import { dataOptions, deletableAnnotations, type ProtectionArgs } from "../../shared/protection";
-import { recoveryAnnotations, type RecoveryObjectives, recoveryProblems } from "../../data/recovery";
-import { closeBucket } from "../../foundation/private-bucket";
-import { segmentSeconds } from "../event-store";
+import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import type { AwsStatement } from "../shared/store-connection";
+import { dataOptions, deletableAnnotations, type ProtectionArgs } from "../shared/protection";
+import { recoveryAnnotations, type RecoveryObjectives, recoveryProblems } from "../data/recovery";
+import { closeBucket } from "../foundation/private-bucket";
+import { segmentSeconds } from "./event-store";
 
 export interface EventArchiveArgs extends ProtectionArgs {
   /**

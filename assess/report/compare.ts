@@ -1,8 +1,8 @@
-import type { Assessment, Subtotal } from "./assessment";
-import type { Table } from "./report/sections";
-import { detectionOf, markOf } from "./report/sections";
-import { dollars, multiple, percent } from "./text";
-import { compareTexts, unique } from "./values";
+import type { Assessment, Subtotal } from "../assessment";
+import type { Table } from "./sections";
+import { detectionOf, markOf } from "./sections";
+import { dollars, multiple, percent } from "../text";
+import { compareTexts, unique } from "../values";
 
 /** "+12.00", "-3.10", "same" */
 const difference = (one: number, other: number): string =>

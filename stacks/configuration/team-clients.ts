@@ -1,6 +1,6 @@
 import type { Places } from "../../components/shared/arguments";
 import { noPort } from "../../components/service/ports";
-import { lenient } from "../configuration/lenient";
+import { lenient } from "./lenient";
 import type { ClientSection, PlatformSections } from "../schema";
 import { serviceSchema } from "../schema/service";
 

@@ -1,0 +1,18 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { IssuerReference } from "../../certificates/certificates";
+import type { RecoveryObjectives } from "../../data/recovery";
+import type { BackupArgs } from "../backups";
+import type { EngineArgs } from "../engine";
+import type { Durability } from "./topology";
+
+export interface VitessEngineArgs extends EngineArgs {
+  zones: string[];
+  durability: Durability;
+  batchReplicas: number;
+  gatewayReplicas: number;
+  operatorNamespace: string;
+  image: pulumi.Input<string>;
+  backups: BackupArgs;
+  recovery: RecoveryObjectives;
+  issuer: IssuerReference;
+}

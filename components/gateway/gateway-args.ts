@@ -1,0 +1,76 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { IssuerReference } from "../certificates/certificates";
+import type { Autoscaling, Replicas } from "../service/autoscaling";
+import type { Size } from "../service/size";
+import type { TokenAuthentication } from "./authentication";
+import type { RequestLimits } from "./limits";
+import type { GatewayRoute, RouteAccess } from "./routes";
+
+export interface GatewayArgs {
+  /** Name of a mesh namespace with nothing else in it. */
+  namespace: pulumi.Input<string>;
+  /** DNS label with which its objects, pods and ServiceAccount are named. Default `gateway`. */
+  gatewayName?: string;
+  /** Hosts whose requests the gateway accepts, e.g. api.example.com. */
+  hosts: string[];
+  /** Issuer of its certificate. Either this or `certificateSecretName`. */
+  issuer?: IssuerReference;
+  /** Secret of type `kubernetes.io/tls`, in its namespace, with a certificate for its hosts that you renew. */
+  certificateSecretName?: pulumi.Input<string>;
+  /**
+   * CIDRs that may connect, each /8 (IPv6: /16) or smaller, usually those of the edge. [internet] opens the gateway to everybody,
+   * for a public site without an edge; port 80 then redirects to HTTPS.
+   */
+  sources: string[];
+  /**
+   * The host to which an edge sends requests for all other hosts: `x-forwarded-host` has the visitor's host, which services see as
+   * their own. Without `clientAuthority` it must be one of `hosts`. Default: requests come for the visitors' hosts.
+   */
+  edgeHost?: string;
+  /**
+   * Certificate authority in PEM. The gateway then accepts only callers with a certificate from it, such as the edge. Default:
+   * callers need none.
+   */
+  clientAuthority?: pulumi.Input<string>;
+  /** Name of the mesh namespace of the routes' services. */
+  routesNamespace: pulumi.Input<string>;
+  routes: GatewayRoute[];
+  /** Other namespaces with HTTPRoutes of their own, and the paths that these may use. Default none. */
+  guests?: GatewayGuest[];
+  /** Which tokens are valid. Required unless all routes are public. */
+  authentication?: TokenAuthentication;
+  /** Size and duration of requests that the gateway accepts. */
+  limits?: RequestLimits;
+  /** How the cloud creates the load balancer. It must keep the callers' addresses. */
+  loadBalancer?: LoadBalancer;
+  /**
+   * Number of proxies in front of the gateway that add the caller's address to x-forwarded-for. Default: 1, or 0 if sources is
+   * [internet]. From 0 to 10.
+   */
+  trustedProxies?: number;
+  /** Bounds of the gateway's autoscaler. */
+  replicas?: Replicas;
+  /** When the autoscaler adds replicas. Default: above 70 % of their CPU. */
+  autoscaling?: Autoscaling;
+  /** CPU and memory of each replica, as for services. Default medium. */
+  size?: Size;
+}
+
+/** A mesh namespace whose routes another stack creates, e.g. with `GuestRoutes`. */
+export interface GatewayGuest {
+  namespace: string;
+  /** Paths that its routes may use, with all below them. */
+  routes: RouteAccess[];
+}
+
+export interface LoadBalancer {
+  /**
+   * Annotations of the Service, for the cloud's controller. The callers' addresses must stay visible, because pods admit only
+   * these. Default none.
+   */
+  annotations?: Record<string, string>;
+  /** CIDRs from which the load balancer checks the pods, at `/healthz/ready` on port 15021. Default none: it checks the nodes. */
+  healthCheckSources?: string[];
+  /** Class of the load balancer. Default: the cluster's own. */
+  className?: string;
+}

@@ -1,0 +1,26 @@
+import type { Answer, Value } from "./values";
+
+/** A resource for rules, with unknown values marked. */
+export interface Resource {
+  type: string;
+  name: string;
+  urn: string;
+  props: Value;
+  isProtected: Answer;
+}
+
+/** A property of a resource that breaks a rule. */
+export interface Finding {
+  resource: Resource;
+  path: string;
+  reason: string;
+  /** Replaces the policy's general fix. */
+  fix?: string;
+  /** The version that added this check to an older policy. It is advisory until the setting `enforceVersion` reaches that version. */
+  since?: Version;
+}
+
+/** The versions of the pack that added checks, oldest first. */
+export const versions = ["0.1.0", "0.2.0"] as const;
+
+export type Version = (typeof versions)[number];
