@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import Ajv2020, { type ErrorObject } from "ajv/dist/2020";
 import addFormats from "ajv-formats";
-import { UserError } from "../rehearsal/errors";
-import { packageRoot } from "../rehearsal/paths";
+import { UserError } from "../plan/shared/errors";
+import { packageRoot } from "../plan/shared/paths";
 import { at, isRecord, type Properties, textAt } from "./values";
 
 /** The section `omega:load` of a stack file. stacks/schema/load.ts explains its fields and has their defaults. */

@@ -1,7 +1,7 @@
-import { chosenRegions } from "../rehearsal/engine/regions";
-import { type Plan, planStack } from "../rehearsal/engine/plan";
-import { configurationLines, readStackFile, type StackFile } from "../rehearsal/engine/stack-file";
-import { projectRoot } from "../rehearsal/paths";
+import { chosenRegions } from "../plan/regions";
+import { type Plan, planStack } from "../plan/plan";
+import { configurationLines, readStackFile, type StackFile } from "../plan/stack-file";
+import { projectRoot } from "../plan/shared/paths";
 import { type Design, designOf, merge } from "./design";
 import { listAt, type Properties, textAt } from "./values";
 

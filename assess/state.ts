@@ -1,5 +1,5 @@
-import { option } from "../rehearsal/command-line";
-import { UserError } from "../rehearsal/errors";
+import { option } from "../plan/shared/command-line";
+import { UserError } from "../plan/shared/errors";
 import { type Design, designOf, type RawResource } from "./design";
 import { at, isRecord, recordAt, textAt, unique } from "./values";
 

@@ -1,6 +1,6 @@
 /** Reads resources of any program, so it makes no assumptions about their form. */
 
-import { isRecord } from "../rehearsal/records";
+import { isRecord } from "../plan/shared/records";
 
 export { isRecord };
 export type Properties = Record<string, unknown>;

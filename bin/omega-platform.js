@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 const { join } = require("node:path");
-const { compile } = require("../rehearsal/compile");
+const { compile } = require("../plan/compile");
 
 const script = join(__dirname, "../dist/omega-platform.js");
 process.setSourceMapsEnabled(true);

@@ -1,4 +1,4 @@
-import { packageRoot, projectRoot } from "../rehearsal/paths";
+import { packageRoot, projectRoot } from "../plan/shared/paths";
 
 export interface Option {
   type: "string" | "boolean";

@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { suggestion } from "../components/shared/suggestion";
-import { run } from "../rehearsal/cli";
-import { option } from "../rehearsal/command-line";
-import { partOption } from "../rehearsal/engine/regions";
-import { stackNames } from "../rehearsal/engine/stack-file";
-import { messageOf, UserError } from "../rehearsal/errors";
-import { packageRoot, projectRoot } from "../rehearsal/paths";
+import { run } from "./run";
+import { option } from "../plan/shared/command-line";
+import { partOption } from "../plan/regions";
+import { stackNames } from "../plan/stack-file";
+import { messageOf, UserError } from "../plan/shared/errors";
+import { packageRoot, projectRoot } from "../plan/shared/paths";
 import { type Command, optionsOf, program } from "./commands";
 import { helpOf, start } from "./help";
 

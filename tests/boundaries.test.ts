@@ -8,9 +8,10 @@ const allowed: Record<string, string[]> = {
   components: ["components"],
   stacks: ["stacks", "components"],
   policies: ["policies"],
-  rehearsal: ["rehearsal"],
-  assess: ["assess", "rehearsal"],
-  cli: ["cli", "assess", "rehearsal", "components"],
+  plan: ["plan"],
+  rehearsal: ["rehearsal", "plan"],
+  assess: ["assess", "plan"],
+  cli: ["cli", "assess", "rehearsal", "plan", "components", "examples"],
   runtime: ["runtime"],
 };
 

@@ -1,7 +1,6 @@
-import { obstacleOfMachine } from "../rehearsal/nodes/choice";
-import { screen } from "../rehearsal/screen";
-import { provideTools } from "../rehearsal/toolchain";
-import { catalog, type ToolName } from "../rehearsal/toolchain/catalog";
+import { obstacleOfMachine } from "../rehearsal/cluster/nodes/choice";
+import { screen } from "../rehearsal/shared/screen";
+import { catalog, provideTools, type ToolName } from "./harness/tools";
 
 /** Each takes minutes to build, and is needed by `make test-long` only. */
 const ofLongTests: string[] = [

@@ -46,7 +46,7 @@ jobs:
       - uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
         with:
           path: ~/.cache/omega-toolchain
-          key: toolchain-${{ hashFiles('rehearsal/toolchain/**') }}
+          key: toolchain-${{ hashFiles('rehearsal/toolchain/**', 'tests/harness/tools.ts') }}
       # As root, so that the tests in tests/e2e/nodes and shop can make nodes that run containers.
       - run: sudo env "PATH=$PATH" "HOME=$HOME" make test-engines
       - name: Let the cache read the engines

@@ -1,4 +1,4 @@
-import { quantity } from "../../rehearsal/quantity";
+import { quantity } from "../../plan/shared/quantity";
 import { type Design, metadata, ofKind, type Resource, selects } from "../design";
 import type { Load } from "../load";
 import { minCopies, maxCopies, scalerOf } from "../parts/kubernetes";

@@ -1,9 +1,9 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { optionName } from "../../rehearsal/command-line";
-import { messageOf, UserError } from "../../rehearsal/errors";
-import { projectRoot } from "../../rehearsal/paths";
+import { optionName } from "../../plan/shared/command-line";
+import { messageOf, UserError } from "../../plan/shared/errors";
+import { projectRoot } from "../../plan/shared/paths";
 import { improve } from "./index";
 import { unifiedDiff } from "./diff";
 import { Prometheus } from "./prometheus";

@@ -1,17 +1,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { option } from "../../rehearsal/command-line";
-import { UserError } from "../../rehearsal/errors";
-import { type Plan, planProgram } from "../../rehearsal/engine/plan";
-import { loadProgram } from "../../rehearsal/engine/program";
-import {
-  parseStackFile,
-  readStackFile,
-  regionalStacks,
-  type StackFile,
-  stackNames,
-} from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
+import { option } from "../../plan/shared/command-line";
+import { UserError } from "../../plan/shared/errors";
+import { type Plan, planProgram } from "../../plan/plan";
+import { loadProgram } from "../../plan/program";
+import { parseStackFile, readStackFile, regionalStacks, type StackFile, stackNames } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
 import { designOfPlan } from "../stack";
 import { listAt } from "../values";
 import type { Advice } from "./advice";

@@ -1,5 +1,5 @@
-import { optionName } from "../../rehearsal/command-line";
-import { messageOf, UserError } from "../../rehearsal/errors";
+import { optionName } from "../../plan/shared/command-line";
+import { messageOf, UserError } from "../../plan/shared/errors";
 import { isRecord, listAt, textAt } from "../values";
 
 export interface Sample {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { packageRoot } from "../../rehearsal/paths";
+import { packageRoot } from "../../plan/shared/paths";
 
 /** A part of the JSON schema of stack files. */
 interface Schema {

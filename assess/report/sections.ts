@@ -1,4 +1,4 @@
-import { option } from "../../rehearsal/command-line";
+import { option } from "../../plan/shared/command-line";
 import type { Assessment } from "../assessment";
 import { type Line, shareOfNodes } from "../cost";
 import { isSinglePoint, type Loss } from "../failures";

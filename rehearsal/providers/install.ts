@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { buildSync } from "esbuild";
-import { writePrivateFile } from "../files";
-import { packageRoot } from "../paths";
-import { policyPack } from "../policy-pack";
+import { writePrivateFile } from "../../plan/shared/files";
+import { packageRoot } from "../../plan/shared/paths";
+import { policyPack } from "../../plan/policy-pack";
 
 const standInPackages = ["kubernetes", "aws", "cloudflare", "random"] as const;
 
@@ -77,7 +77,7 @@ export function compileStandIns(): void {
 
 /** When the sources or the packages were changed last, in milliseconds since 1970. */
 function lastChange(): number {
-  const files = ["rehearsal", "policies"].flatMap((folder) =>
+  const files = ["plan", "rehearsal", "policies"].flatMap((folder) =>
     readdirSync(join(packageRoot, folder), { recursive: true, encoding: "utf8" }).map((file) => join(folder, file)),
   );
   return Math.max(...["package-lock.json", ...files].map((file) => statSync(join(packageRoot, file)).ctimeMs));

@@ -1,11 +1,11 @@
-import { messageOf } from "../errors";
+import { messageOf } from "../../plan/shared/errors";
 import { ProviderServer } from "./server";
 import type { StandIn } from "./stand-in";
 
 // Imported on demand: loading all of them would slow every start.
 async function createStandIn(packageName: string): Promise<StandIn> {
   if (packageName === "kubernetes") return (await import("./kubernetes/index.js")).createStandIn();
-  return (await import("./tables/index.js")).createTableStandIn(packageName);
+  return (await import("./table-stand-in.js")).createTableStandIn(packageName);
 }
 
 async function withFaultsOnDemand(standIn: StandIn): Promise<StandIn> {

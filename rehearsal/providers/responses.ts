@@ -9,9 +9,10 @@ import {
   PropertyDiff,
 } from "@pulumi/pulumi/proto/provider_pb";
 import { Status } from "@pulumi/pulumi/proto/status_pb";
-import { messageOf } from "../errors";
-import { segments, valueAtPath } from "./property-path";
-import { type CheckFailure, type Difference, InitializationError, type Properties } from "./stand-in";
+import { messageOf } from "../../plan/shared/errors";
+import { segments, valueAtPath } from "../../plan/shared/property-path";
+import { type CheckFailure, type Difference, type Properties } from "../../plan/shared/properties";
+import { InitializationError } from "./stand-in";
 import { encode } from "./wire";
 
 export function checkResponse(inputs: Struct, failures: CheckFailure[]): CheckResponse {

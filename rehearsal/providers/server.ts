@@ -15,7 +15,8 @@ import {
 import { EngineLog } from "./engine-log";
 import { checkResponse, diffResponse, errorResponse } from "./responses";
 import type { ExistingResource, Operation, ResourceReference, StandIn } from "./stand-in";
-import { containsSecret, decode, decodeMarked, encode } from "./wire";
+import { containsSecret } from "../../plan/shared/properties";
+import { decode, decodeMarked, encode } from "./wire";
 
 // The engine's own limit.
 const maximumMessageBytes = 400 * 1024 * 1024;

@@ -1,8 +1,4 @@
-/** Property values as JSON; a value that is not known yet is the string `UNKNOWN`. Secrets arrive as plain values. */
-export type Properties = Record<string, unknown>;
-
-/** How the engine's protocol writes a value that only an update can know. */
-export const UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
+import type { CheckFailure, Difference, Properties } from "../../plan/shared/properties";
 
 export interface ResourceReference {
   urn: string;
@@ -16,21 +12,6 @@ export interface ExistingResource extends ResourceReference {
   id: string;
   inputs: Properties;
   outputs: Properties;
-}
-
-export interface CheckFailure {
-  /** Property path, e.g. `spec.replicas`. */
-  property: string;
-  reason: string;
-}
-
-export interface Difference {
-  /** Paths that changed, e.g. `spec.template.spec.containers[0].image`. Empty: nothing to do. */
-  changed: string[];
-  /** Those of `changed` that only a replacement can change. */
-  replaces: string[];
-  /** The replacement has the same fixed name, so the old one must go first. */
-  deleteBeforeReplace?: boolean;
 }
 
 export interface Operation {

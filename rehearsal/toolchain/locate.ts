@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { messageOf } from "../errors";
+import { messageOf } from "../../plan/shared/errors";
 import { cachedFolder } from "./cache";
 import { findOnPath } from "./command";
 import type { Checksums, Source, Tool } from "./tool";

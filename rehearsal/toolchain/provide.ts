@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { messageOf, UserError } from "../errors";
-import { duration } from "../screen";
+import { messageOf, UserError } from "../../plan/shared/errors";
+import { duration } from "../shared/screen";
 import { cachedFolder, cacheFolder, fill } from "./cache";
 import { catalog, type ToolName } from "./catalog";
 import pinnedChecksums from "./checksums.json";
@@ -13,7 +13,7 @@ import { Unreachable } from "./release";
 import type { Checksums, Source, Tool, Work } from "./tool";
 import { usableVersion } from "./version";
 
-interface ProvideOptions {
+export interface ProvideOptions {
   /** Gets a line when a source fails, and when a tool is ready. Default: no messages. */
   log?: (line: string) => void;
   /** Shows the progress while tools are made. Default: no progress. */
@@ -23,7 +23,7 @@ interface ProvideOptions {
 }
 
 /** Absolute paths by name: of the program, or of the folder for tools with several files. */
-type Tools<Name extends string = ToolName> = Readonly<Record<Name, string>>;
+export type Tools<Name extends string = ToolName> = Readonly<Record<Name, string>>;
 
 /**
  * Provides tools from PATH or from the machine's cache. Missing ones are made, which can take minutes each.

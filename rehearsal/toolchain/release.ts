@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { messageOf } from "../errors";
+import { messageOf } from "../../plan/shared/errors";
 import { unpackProgram } from "./archive";
 import type { PublishedChecksum } from "./checksum";
 import type { Source, Work } from "./tool";

@@ -14,8 +14,8 @@ import { keysOf } from "../../assess/improve/schema";
 import { settingsOf } from "../../assess/improve/settings";
 import { designOfPlan } from "../../assess/stack";
 import { at } from "../../assess/values";
-import { readStackFile } from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
+import { readStackFile } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
 import { planned } from "../stacks/planned";
 
 const folder = mkdtempSync(join(tmpdir(), "omega-improve-"));

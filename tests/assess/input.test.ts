@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { readStatement } from "../../assess/load";
 import { readState } from "../../assess/state";
-import { projectRoot } from "../../rehearsal/paths";
+import { projectRoot } from "../../plan/shared/paths";
 import { stateOf } from "./fixture";
 
 describe("what is no state gives one sentence", () => {

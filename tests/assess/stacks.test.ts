@@ -4,7 +4,7 @@ import { type Assessment, assess } from "../../assess/assessment";
 import { readStatement } from "../../assess/load";
 import { publicPrices } from "../../assess/prices";
 import { designOfPlan } from "../../assess/stack";
-import { projectRoot } from "../../rehearsal/paths";
+import { projectRoot } from "../../plan/shared/paths";
 import { planned } from "../stacks/planned";
 
 async function assessStack(stack: string, regions = 1): Promise<Assessment> {

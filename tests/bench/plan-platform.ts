@@ -1,5 +1,5 @@
-import { readStackFile } from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
+import { readStackFile } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
 
 /** Of what there is more from run to run. */
 export type Dimension = "services" | "tenants";

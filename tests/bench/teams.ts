@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { storedResources } from "../../rehearsal/engine/state";
-import { rehearsalPlaces } from "../../rehearsal/paths";
-import { formatStacksWithMessages } from "../../rehearsal/stack-traces";
+import { storedResources } from "../../plan/stored-state";
+import { rehearsalPlaces } from "../../rehearsal/shared/paths";
+import { formatStacksWithMessages } from "../../plan/stack-traces";
 import { ProjectCopy, run, succeeded } from "../e2e/support";
 import { region } from "../stacks/teams/sections";
 
@@ -49,7 +49,7 @@ class Town {
   /** Seconds of CPU that `make up` takes for a new version of the first team's service, the engine and its plug-ins included. */
   async measure(version: number): Promise<number> {
     this.writeTeam(0, version);
-    const command = [process.execPath, "--require", "tsx/cjs", "rehearsal/cli.ts", "up", measured];
+    const command = [process.execPath, "--require", "tsx/cjs", "cli/run.ts", "up", measured];
     const timed = ["-c", 'TIMEFORMAT="CPU %U %S"; time "$@"', "bash", ...command];
     const output = await succeeded(run("bash", timed, { cwd: this.project.root, env: this.project.environment() }));
     const [, user = NaN, system = NaN] = /CPU ([\d.]+) ([\d.]+)/.exec(output) ?? [];

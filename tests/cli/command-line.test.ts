@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { program } from "../../cli/commands";
 import { helpOf } from "../../cli/help";
-import { projectRoot } from "../../rehearsal/paths";
+import { projectRoot } from "../../plan/shared/paths";
 
 interface Ended {
   code: number;

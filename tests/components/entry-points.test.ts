@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { ofSomeStacks } from "../../components/shared/peers";
-import { projectRoot } from "../../rehearsal/paths";
+import { projectRoot } from "../../plan/shared/paths";
 
 interface Manifest {
   exports: Record<string, string | { types: string; default: string }>;

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../../rehearsal/paths";
+import { projectRoot } from "../../plan/shared/paths";
 
 const read = (path: string): string => readFileSync(join(projectRoot, path), "utf8");
 
-const source = ["components", "stacks", "rehearsal", "runtime"]
+const source = ["components", "stacks", "cli", "plan", "rehearsal", "examples/shop/run", "runtime"]
   .flatMap((folder) =>
     readdirSync(join(projectRoot, folder), { recursive: true, encoding: "utf8" }).map((file) => join(folder, file)),
   )

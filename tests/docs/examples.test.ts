@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
-import { stackNames } from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
+import { stackNames } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
 import { sections } from "../../stacks/schema";
 
 const folder = join(projectRoot, "docs");

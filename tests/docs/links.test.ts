@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { projectRoot } from "../../rehearsal/paths";
+import { projectRoot } from "../../plan/shared/paths";
 
 /** Files with one of these ends, without those that are installed or written by commands. */
 function filesOf(folder: string, ends: RegExp): string[] {
@@ -43,7 +43,7 @@ test.each(pages)("each link of %s leads somewhere", (page) => {
 });
 
 test("the pages that code, messages and settings name exist", () => {
-  const folders = ["assess", "components", "policies", "rehearsal", "runtime", "stacks", ".github"];
+  const folders = ["assess", "cli", "components", "plan", "policies", "rehearsal", "runtime", "stacks", ".github"];
   const sources = [
     ...folders.flatMap((folder) => filesOf(folder, /\.(ts|ya?ml)$/)),
     ...readdirSync(projectRoot).filter((name) => name.endsWith(".yaml")),

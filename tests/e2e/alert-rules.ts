@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { provideTools } from "../../rehearsal/toolchain";
+import { provideTools } from "../harness/tools";
 import { alertsOf } from "../components/observability/emitted";
 import { run } from "./support";
 

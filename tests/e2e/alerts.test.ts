@@ -6,14 +6,14 @@ import { dashboards } from "../../components/observability/dashboards";
 import type { AlertingRule, Relabeling, RuleGroup } from "../../components/observability/prometheus-operator";
 import { proxyMonitorSpec } from "../../components/observability/scraping";
 import { series } from "../../components/observability/series";
-import { provideTools } from "../../rehearsal/toolchain";
+import { provideTools } from "../harness/tools";
 import { scenarios } from "../components/observability/alert-scenarios";
 import { alertKey, alertsOf, emittedResources, ruleGroups } from "../components/observability/emitted";
 import { envoyConfiguration } from "../components/observability/envoy-configuration";
 import { healthy, type Input, sources } from "../components/observability/scraped";
 import { silences } from "./alert-rules";
-import { freePort } from "../../rehearsal/engines/ports";
-import { RunningProgram } from "../../rehearsal/engines/processes";
+import { freePort } from "../../rehearsal/shared/ports";
+import { RunningProgram } from "../../rehearsal/shared/processes";
 import { run } from "./support";
 
 jest.setTimeout(600_000);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { cacheAlerts } from "../../components/cache/alerts";
 import { CacheEngine, EvictionPolicy } from "../../components/cache/engine";
 import { withDefaults } from "../../components/cache/settings";
-import { provideTools } from "../../rehearsal/toolchain";
+import { provideTools } from "../harness/tools";
 import { silences } from "./alert-rules";
 import { run } from "./support";
 

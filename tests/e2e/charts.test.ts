@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { controlPlaneMonitorSpec } from "../../components/observability/scraping";
-import { provideTools } from "../../rehearsal/toolchain";
+import { provideTools } from "../harness/tools";
 import { planned } from "../stacks/planned";
 import { run, TestRehearsal } from "./support";
 import { type Manifest, nameOf } from "./validators/manifests";

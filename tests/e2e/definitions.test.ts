@@ -6,8 +6,8 @@ import { IssuerKind } from "../../components/certificates/certificates";
 import { DatabaseEngine } from "../../components/database/capabilities";
 import { ShardedDatabase } from "../../components/database/sharded-database";
 import { ColumnType } from "../../components/database/tables";
-import { ownDefinitions } from "../../rehearsal/definitions";
-import { planProgram } from "../../rehearsal/engine/plan";
+import { ownDefinitions } from "../../rehearsal/cluster/definitions";
+import { planProgram } from "../../plan/plan";
 import { TestRehearsal } from "./support";
 
 jest.setTimeout(300_000);

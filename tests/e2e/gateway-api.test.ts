@@ -1,8 +1,8 @@
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { charts, referenceOf } from "../../components/foundation/operators/charts";
-import { waitFor } from "../../rehearsal/control-plane/wait";
-import { provideTools } from "../../rehearsal/toolchain";
+import { waitFor } from "../../rehearsal/cluster/api/wait";
+import { provideTools } from "../harness/tools";
 import { run, succeeded, TestRehearsal } from "./support";
 
 jest.setTimeout(600_000);

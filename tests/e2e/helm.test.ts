@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as kubernetes from "@pulumi/kubernetes";
-import { provideTools } from "../../rehearsal/toolchain";
+import { provideTools } from "../harness/tools";
 import { run, TestRehearsal } from "./support";
 
 // The commands of docs/operations.md, and what a rehearsal with CHARTS=installed does.

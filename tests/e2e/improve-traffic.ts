@@ -2,9 +2,9 @@ import { createWriteStream, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { finished } from "node:stream/promises";
 import { daySeconds } from "../../assess/improve/measure";
-import { provideTools } from "../../rehearsal/toolchain";
-import { freePort } from "../../rehearsal/engines/ports";
-import { RunningProgram } from "../../rehearsal/engines/processes";
+import { provideTools } from "../harness/tools";
+import { freePort } from "../../rehearsal/shared/ports";
+import { RunningProgram } from "../../rehearsal/shared/processes";
 import { run, succeeded } from "./support";
 
 const stepSeconds = 600;

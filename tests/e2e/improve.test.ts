@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { improve, type Improvement } from "../../assess/improve";
 import { Prometheus } from "../../assess/improve/prometheus";
-import { projectRoot } from "../../rehearsal/paths";
+import { projectRoot } from "../../plan/shared/paths";
 import { plannedFile } from "../stacks/planned";
-import type { RunningProgram } from "../../rehearsal/engines/processes";
+import type { RunningProgram } from "../../rehearsal/shared/processes";
 import { prometheusWith, type Traffic } from "./improve-traffic";
 import { run, succeeded } from "./support";
 

@@ -53,7 +53,7 @@ export class InterruptedProject extends ProjectCopy {
   start(faults: Partial<Fault>[], stack = "dev"): Run {
     const file = join(this.root, "faults.yaml");
     writeFileSync(file, stringify(faults.map((fault) => ({ operation: "create", effect: "slow", ...fault }))));
-    const child = spawn(process.execPath, ["--require", "tsx/cjs", ...updateFlags, "rehearsal/cli.ts", "up", stack], {
+    const child = spawn(process.execPath, ["--require", "tsx/cjs", ...updateFlags, "cli/run.ts", "up", stack], {
       cwd: this.root,
       env: this.environment({ OMEGA_FAULTS: file, PULUMI_OPTION_SKIP_PREVIEW: "true" }),
       stdio: ["ignore", "pipe", "pipe"],

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
-import { planProgram } from "../../rehearsal/engine/plan";
-import { loadProgram } from "../../rehearsal/engine/program";
-import { readStackFile } from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
-import { listOf } from "../../rehearsal/upgrades/urn-list";
+import { planProgram } from "../../plan/plan";
+import { loadProgram } from "../../plan/program";
+import { readStackFile } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
+import { listOf } from "../../scripts/upgrades/urn-list";
 
 /** Writes what an update of a stack would make, of the project in whose folder this runs: `listed.ts <stack> <file>`. */
 async function main([stack = "", file = ""]: string[]): Promise<void> {

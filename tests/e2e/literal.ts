@@ -1,9 +1,9 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { engineEnvironment, installCommands } from "../../rehearsal/engine/session";
-import { policyPack } from "../../rehearsal/policy-pack";
+import { engineEnvironment, installCommands } from "../../rehearsal/pulumi/session";
+import { policyPack } from "../../plan/policy-pack";
 import { installPlugins } from "../../rehearsal/providers/install";
-import { provideTools, type ToolName } from "../../rehearsal/toolchain";
+import { provideTools, type ToolName } from "../harness/tools";
 import { type Outcome, run, type TestRehearsal } from "./support";
 
 /** The `pulumi` that users type, in a project of their own, with a rehearsal's stand-ins for plug-ins. */

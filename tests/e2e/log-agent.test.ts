@@ -12,8 +12,8 @@ import {
   logPositions,
   podLogs,
 } from "../../components/observability/collector-configuration";
-import { provideTools } from "../../rehearsal/toolchain";
-import { RunningProgram } from "../../rehearsal/engines/processes";
+import { provideTools } from "../harness/tools";
+import { RunningProgram } from "../../rehearsal/shared/processes";
 import { run } from "./support";
 
 jest.setTimeout(1_800_000);

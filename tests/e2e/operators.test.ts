@@ -1,11 +1,11 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { join } from "node:path";
 import { CertificateIssuer, Gateway } from "../../components";
-import { definitionsOf } from "../../rehearsal/definitions";
-import { provideTools } from "../../rehearsal/toolchain";
+import { definitionsOf } from "../../rehearsal/cluster/definitions";
+import { provideTools } from "../harness/tools";
 import { emittedObjects } from "./data-plane/emitted";
 import { addressesOf, removeStages } from "./controllers";
-import { RunningProgram } from "../../rehearsal/engines/processes";
+import { RunningProgram } from "../../rehearsal/shared/processes";
 import { TestRehearsal } from "./support";
 
 jest.setTimeout(1_800_000);

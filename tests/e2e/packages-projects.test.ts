@@ -1,11 +1,12 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { stopControlPlanes } from "../../rehearsal/control-plane";
-import { projectRoot, rehearsalPaths } from "../../rehearsal/paths";
-import { provideTools } from "../../rehearsal/toolchain";
-import { problemReport, upgradeProblems } from "../../rehearsal/upgrades/compare";
-import { type ListedResource, readList } from "../../rehearsal/upgrades/urn-list";
+import { stopControlPlanes } from "../../rehearsal/cluster";
+import { projectRoot } from "../../plan/shared/paths";
+import { rehearsalPaths } from "../../rehearsal/shared/paths";
+import { provideTools } from "../harness/tools";
+import { problemReport, upgradeProblems } from "../../scripts/upgrades/compare";
+import { type ListedResource, readList } from "../../scripts/upgrades/urn-list";
 import { install, pack } from "./packed";
 import { type Outcome, run, succeeded } from "./support";
 

@@ -1,6 +1,6 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { projectRoot } from "../../rehearsal/paths";
+import { projectRoot } from "../../plan/shared/paths";
 import { run, succeeded } from "./support";
 
 const modules = join(projectRoot, "node_modules");

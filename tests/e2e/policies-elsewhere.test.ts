@@ -11,9 +11,9 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import * as aws from "@pulumi/aws";
-import { engineEnvironment, installCommands } from "../../rehearsal/engine/session";
-import { projectRoot } from "../../rehearsal/paths";
-import { provideTools } from "../../rehearsal/toolchain";
+import { engineEnvironment, installCommands } from "../../rehearsal/pulumi/session";
+import { projectRoot } from "../../plan/shared/paths";
+import { provideTools } from "../harness/tools";
 import { type Outcome, run, succeeded, TestRehearsal } from "./support";
 
 jest.setTimeout(600_000);

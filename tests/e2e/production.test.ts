@@ -76,7 +76,7 @@ describe("the production stacks", () => {
   });
 
   test("the first preview of an empty region has all objects of the cluster, which are deleted with it, but for the gateway's", async () => {
-    const cli = "node --require tsx/cjs rehearsal/cli.ts";
+    const cli = "node --require tsx/cjs cli/run.ts";
     const typed = `eval "$(${cli} env prod-us-east)" && pulumi preview --json --stack prod-us-east --non-interactive`;
     const { code, output } = await run("bash", ["-c", `exec 2>/dev/null; ${typed}`], {
       cwd: project.root,

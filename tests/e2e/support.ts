@@ -13,14 +13,14 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { parse, stringify } from "yaml";
 import { LocalWorkspace, PulumiCommand, type PulumiFn, type Stack } from "@pulumi/pulumi/automation";
-import { definitionsFolder } from "../../rehearsal/definitions";
-import { connectBeforePrograms } from "../../rehearsal/engine/connection";
-import { engineEnvironment } from "../../rehearsal/engine/session";
-import { LocalClusters } from "../../rehearsal/engines/clusters";
-import { type Outcome, run } from "../../rehearsal/engines/outcome";
-import { projectRoot } from "../../rehearsal/paths";
+import { definitionsFolder } from "../../rehearsal/cluster/definitions";
+import { connectBeforePrograms } from "../../rehearsal/pulumi/connection";
+import { engineEnvironment } from "../../rehearsal/pulumi/session";
+import { LocalClusters } from "../harness/clusters";
+import { type Outcome, run } from "../../rehearsal/shared/outcome";
+import { projectRoot } from "../../plan/shared/paths";
 import { installPlugins } from "../../rehearsal/providers/install";
-import { provideTools } from "../../rehearsal/toolchain";
+import { provideTools } from "../harness/tools";
 
 export { type Outcome, run };
 
@@ -101,7 +101,7 @@ export class ProjectCopy {
     command: string,
     { stack = "dev", argv = [], environment = {} }: OmegaOptions,
   ): Promise<Outcome> {
-    return run(process.execPath, ["--require", "tsx/cjs", ...flags, "rehearsal/cli.ts", command, stack, ...argv], {
+    return run(process.execPath, ["--require", "tsx/cjs", ...flags, "cli/run.ts", command, stack, ...argv], {
       cwd: this.root,
       // Writing the state at every step is for an engine that is killed, and a third of an update's work.
       env: this.environment({ PULUMI_SKIP_CHECKPOINTS: "true", ...environment }),

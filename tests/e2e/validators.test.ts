@@ -1,8 +1,8 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { allDefinitions } from "../../rehearsal/definitions";
-import { projectRoot } from "../../rehearsal/paths";
-import { provideTools } from "../../rehearsal/toolchain";
+import { allDefinitions } from "../../rehearsal/cluster/definitions";
+import { projectRoot } from "../../plan/shared/paths";
+import { provideTools } from "../harness/tools";
 import { run, succeeded, TestRehearsal } from "./support";
 import { type Manifest, manifestsOf, nameOf, stream } from "./validators/manifests";
 import { faults } from "./validators/mesh-faults";

@@ -1,5 +1,5 @@
 // Updates without the policy pack, which takes a quarter of their time: for tests that ask about something else.
-const { loadCompilerOnDemand } = require("../../rehearsal/light-sdk");
+const { loadCompilerOnDemand } = require("../../plan/light-sdk");
 
 loadCompilerOnDemand();
 const { Stack } = require("@pulumi/pulumi/automation");

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { projectRoot } from "../../rehearsal/paths";
+import { projectRoot } from "../../plan/shared/paths";
 
 const folder = mkdtempSync(join(tmpdir(), "omega-steps-"));
 afterAll(() => rmSync(folder, { recursive: true }));

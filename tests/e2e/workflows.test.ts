@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { projectRoot } from "../../rehearsal/paths";
-import { provideTools } from "../../rehearsal/toolchain";
+import { projectRoot } from "../../plan/shared/paths";
+import { provideTools } from "../harness/tools";
 import { run, succeeded } from "./support";
 
 jest.setTimeout(600_000);

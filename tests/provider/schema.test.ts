@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { providerSchema, schemaPath } from "../../provider/schema";
-import { projectRoot } from "../../rehearsal/paths";
+import { projectRoot } from "../../plan/shared/paths";
 
 jest.setTimeout(600_000);
 

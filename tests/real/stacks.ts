@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
-import { readStackFile } from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
+import { readStackFile } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
 
 type Sections = Record<string, unknown>;
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { PlannedResource } from "../../rehearsal/engine/plan";
-import { projectRoot } from "../../rehearsal/paths";
+import type { PlannedResource } from "../../plan/plan";
+import { projectRoot } from "../../plan/shared/paths";
 import { type Comparison, compare, placeOf, type Swap, swaps } from "./engine-swaps";
 import { planned } from "./planned";
 

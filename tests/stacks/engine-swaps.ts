@@ -1,7 +1,7 @@
-import type { Plan, PlannedResource } from "../../rehearsal/engine/plan";
-import { readStackFile } from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
-import { changesOf } from "../../rehearsal/providers/property-path";
+import type { Plan, PlannedResource } from "../../plan/plan";
+import { readStackFile } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
+import { changesOf } from "../../plan/shared/property-path";
 import { isRecord } from "../../components/shared/records";
 
 type Sections = Record<string, unknown>;

@@ -1,9 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Plan, planProgram } from "../../rehearsal/engine/plan";
-import { configurationLines, readStackFile, stackNames } from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
+import { type Plan, planProgram } from "../../plan/plan";
+import { configurationLines, readStackFile, stackNames } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
 import { readConfiguration } from "../../stacks/read";
 import { gatewayAddresses } from "../../stacks/global";
 import { buildPlatform } from "../../stacks/platform";

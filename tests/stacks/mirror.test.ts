@@ -1,5 +1,5 @@
 import { chartImages } from "../../components/foundation/operators/chart-images";
-import type { PlannedResource } from "../../rehearsal/engine/plan";
+import type { PlannedResource } from "../../plan/plan";
 import { planned } from "./planned";
 
 const mirror = "registry.example.com/mirror";

@@ -1,4 +1,4 @@
-import type { PlannedResource } from "../../rehearsal/engine/plan";
+import type { PlannedResource } from "../../plan/plan";
 import { planned } from "./planned";
 
 interface Peer {

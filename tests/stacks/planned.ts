@@ -1,6 +1,6 @@
-import { type Plan, planProgram } from "../../rehearsal/engine/plan";
-import { readStackFile, type StackFile } from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
+import { type Plan, planProgram } from "../../plan/plan";
+import { readStackFile, type StackFile } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
 import { readConfiguration, writtenSections } from "../../stacks/read";
 import { gatewayAddresses } from "../../stacks/global";
 import { buildPlatform } from "../../stacks/platform";

@@ -1,7 +1,7 @@
 import type { DestinationRuleArgs } from "../../components/mesh/istio";
 import { evaluate } from "../policies/evaluate";
-import { type Plan, planProgram } from "../../rehearsal/engine/plan";
-import { projectRoot } from "../../rehearsal/paths";
+import { type Plan, planProgram } from "../../plan/plan";
+import { projectRoot } from "../../plan/shared/paths";
 import { readConfiguration } from "../../stacks/read";
 import { buildPlatform } from "../../stacks/platform";
 import { emptyLayout } from "../../stacks/configuration/previous";

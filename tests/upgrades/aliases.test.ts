@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { planProgram } from "../../rehearsal/engine/plan";
-import { listOf, type ListedResource } from "../../rehearsal/upgrades/urn-list";
-import { upgradeProblems } from "../../rehearsal/upgrades/compare";
+import { planProgram } from "../../plan/plan";
+import { listOf, type ListedResource } from "../../scripts/upgrades/urn-list";
+import { upgradeProblems } from "../../scripts/upgrades/compare";
 
 /** Two levels of components with one resource in them. */
 class Inner extends pulumi.ComponentResource {

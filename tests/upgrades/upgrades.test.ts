@@ -1,15 +1,8 @@
-import { readStackFile, stackNames } from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
+import { readStackFile, stackNames } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
 import { engineVersions } from "../../rehearsal/providers/refusals/ends-of-support";
-import { problemReport, upgradeProblems } from "../../rehearsal/upgrades/compare";
-import {
-  type ListedResource,
-  listedStacks,
-  listOf,
-  parsed,
-  readList,
-  written,
-} from "../../rehearsal/upgrades/urn-list";
+import { problemReport, upgradeProblems } from "../../scripts/upgrades/compare";
+import { type ListedResource, listedStacks, listOf, parsed, readList, written } from "../../scripts/upgrades/urn-list";
 import { planned } from "../stacks/planned";
 
 const stacks = listedStacks();

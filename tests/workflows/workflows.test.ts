@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { readStackFile, stackNames } from "../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../rehearsal/paths";
-import { catalog } from "../../rehearsal/toolchain/catalog";
+import { readStackFile, stackNames } from "../../plan/stack-file";
+import { projectRoot } from "../../plan/shared/paths";
+import { catalog } from "../harness/tools";
 
 const folder = join(projectRoot, ".github/workflows");
 const files = readdirSync(folder);

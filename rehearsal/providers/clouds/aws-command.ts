@@ -1,4 +1,4 @@
-import { readKubeconfig } from "../../control-plane/kubeconfig";
+import { readKubeconfig } from "../../cluster/control-plane/kubeconfig";
 
 /**
  * The `aws` command of the rehearsal, for kubeconfigs that sign in by `aws eks get-token`: answers with the token of the

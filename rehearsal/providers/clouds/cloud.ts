@@ -1,10 +1,9 @@
 import { createHmac, randomBytes } from "node:crypto";
 import { linkSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { writePrivateFile } from "../../files";
-import { rehearsalPaths } from "../../paths";
-import type { Properties } from "../stand-in";
-import { isObject } from "../wire";
+import { writePrivateFile } from "../../../plan/shared/files";
+import { rehearsalPaths } from "../../shared/paths";
+import { type Properties, isObject } from "../../../plan/shared/properties";
 
 /** Where one simulated resource is, e.g. region `eu-west-1`, kind `ec2/vpc`. */
 export interface Address {

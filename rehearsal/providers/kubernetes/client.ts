@@ -1,6 +1,6 @@
-import { ApiError, KubernetesApi } from "../../control-plane/api";
-import { messageOf } from "../../errors";
-import type { Properties } from "../stand-in";
+import { ApiError, KubernetesApi } from "../../cluster/api/client";
+import { messageOf } from "../../../plan/shared/errors";
+import type { Properties } from "../../../plan/shared/properties";
 import { isObject, listAt, stringAt } from "./objects";
 
 export class KindMissingError extends Error {

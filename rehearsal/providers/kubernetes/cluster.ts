@@ -1,9 +1,9 @@
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ApiError } from "../../control-plane/api";
-import { segments, withValueOf } from "../property-path";
-import type { Operation, Properties } from "../stand-in";
-import { hasUnknown } from "../wire";
+import { ApiError } from "../../cluster/api/client";
+import { segments, withValueOf } from "../../../plan/shared/property-path";
+import type { Operation } from "../stand-in";
+import { type Properties, hasUnknown } from "../../../plan/shared/properties";
 import { explain, isNotFound, KindMissingError, type KubernetesClient } from "./client";
 import { withoutInvented } from "./difference";
 import { kindOf } from "./kinds";

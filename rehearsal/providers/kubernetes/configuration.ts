@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { existsSync, readFileSync } from "node:fs";
 import { parse } from "yaml";
-import { clusterIn } from "../clouds/cluster";
-import { UNKNOWN, type CheckFailure, type Difference, type Properties } from "../stand-in";
+import { clusterIn } from "../../../plan/tables/local-cluster";
+import { UNKNOWN, type CheckFailure, type Difference, type Properties } from "../../../plan/shared/properties";
 import { isObject, stringAt } from "./objects";
 
 /** Arguments of the provider resource, and the environment variables that stand in for them. */

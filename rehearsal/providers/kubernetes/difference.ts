@@ -2,8 +2,9 @@ import { isDeepStrictEqual } from "node:util";
 import { replacementPaths, touches } from "./kinds";
 import { isObject, listAt, objectAt, stringAt, valueAt, withMetadata, without } from "./objects";
 import { isAutonamed } from "./naming";
-import { changesOf, segments, valueAtPath } from "../property-path";
-import { UNKNOWN, type Difference, type ExistingResource, type Properties } from "../stand-in";
+import { changesOf, segments, valueAtPath } from "../../../plan/shared/property-path";
+import { UNKNOWN, type Difference, type Properties } from "../../../plan/shared/properties";
+import { type ExistingResource } from "../stand-in";
 
 /** What changed from the inputs of last time, or from what a refresh made of them, to the new ones. */
 export function difference(

@@ -2,8 +2,9 @@ import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Operation, Properties } from "../stand-in";
-import { chartName } from "./charts";
+import type { Operation } from "../stand-in";
+import type { Properties } from "../../../plan/shared/properties";
+import { chartName } from "../../cluster/definitions/charts";
 import { objectAt, stringAt } from "./objects";
 
 /** Arguments of a release that are passed on to Helm, and what becomes of them. */

@@ -3,23 +3,17 @@ import {
   applyCustomResourceDefinitions,
   selectChanged,
   selectMissing,
-} from "../../control-plane/custom-resource-definitions";
-import { applyStages, stagesOfGroups } from "../../control-plane/stages";
-import { chartName, definitionsOf } from "./charts";
+} from "../../cluster/api/custom-resource-definitions";
+import { applyStages, stagesOfGroups } from "../../cluster/control-plane/stages";
+import { chartName, definitionsOf } from "../../cluster/definitions/charts";
 import { explain, isNotFound, type KubernetesClient } from "./client";
 import { hasRealNodes, type HelmProgram, isInstalled } from "./helm-program";
 import { numberAt, objectAt, parseIdentifier, stringAt } from "./objects";
 import { uniqueName } from "./naming";
 import { waitUntilGone } from "./waits";
-import { changesOf } from "../property-path";
-import {
-  UNKNOWN,
-  type CheckFailure,
-  type Difference,
-  type ExistingResource,
-  type Operation,
-  type Properties,
-} from "../stand-in";
+import { changesOf } from "../../../plan/shared/property-path";
+import { UNKNOWN, type CheckFailure, type Difference, type Properties } from "../../../plan/shared/properties";
+import { type ExistingResource, type Operation } from "../stand-in";
 
 export const releaseType = "kubernetes:helm.sh/v3:Release";
 const fieldManager = "helm";

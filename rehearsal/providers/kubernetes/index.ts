@@ -14,15 +14,18 @@ import { adviceFor, checkKind, inputsNow, inputsOfImported, pathOf } from "./res
 import { isAwaitSkipped, NotReadyError, waitUntilGone, waitUntilReady } from "./waits";
 import {
   InitializationError,
-  type CheckFailure,
-  type Difference,
   type ExistingResource,
   type Operation,
-  type Properties,
   type ResourceReference,
   type StandIn,
 } from "../stand-in";
-import { hasUnknown, secret } from "../wire";
+import {
+  type CheckFailure,
+  type Difference,
+  type Properties,
+  hasUnknown,
+  secret,
+} from "../../../plan/shared/properties";
 
 export function createStandIn(): StandIn {
   return new KubernetesStandIn();

@@ -1,5 +1,5 @@
 import { stringAt, valueAt } from "./objects";
-import type { Properties } from "../stand-in";
+import type { Properties } from "../../../plan/shared/properties";
 
 /** `kubernetes:apps/v1:Deployment` and `kubernetes:core/v1:Pod`. */
 export function kindOfType(type: string): { apiVersion: string; kind: string } {

@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from "node:crypto";
 import { annotation, objectAt, stringAt, valueAt, withMetadata } from "./objects";
-import type { Properties } from "../stand-in";
+import type { Properties } from "../../../plan/shared/properties";
 
 const autonamed = "pulumi.com/autonamed";
 

@@ -1,4 +1,4 @@
-import { type Properties } from "../stand-in";
+import { type Properties } from "../../../plan/shared/properties";
 import type { KubernetesClient } from "./client";
 import { annotation, isObject, listAt, objectAt, stringAt, valueAt } from "./objects";
 

@@ -1,5 +1,4 @@
-import { isObject } from "../wire";
-import { UNKNOWN, type Properties } from "../stand-in";
+import { isObject, UNKNOWN, type Properties } from "../../../plan/shared/properties";
 
 /** Reading Kubernetes objects, which come as plain JSON of any kind. */
 

@@ -1,5 +1,5 @@
 import { condition, isObject, listAt, numberAt, objectAt, stringAt, valueAt } from "./objects";
-import type { Properties } from "../stand-in";
+import type { Properties } from "../../../plan/shared/properties";
 
 export interface Readiness {
   ready: boolean;

@@ -1,9 +1,10 @@
-import { ApiError } from "../../control-plane/api";
+import { ApiError } from "../../cluster/api/client";
 import { KindMissingError, type KubernetesClient } from "./client";
 import { observedInputs, observedStringData } from "./difference";
 import { kindOfType } from "./kinds";
 import { objectAt, parseIdentifier, stringAt, withMetadata, without } from "./objects";
-import type { CheckFailure, ExistingResource, Properties } from "../stand-in";
+import type { CheckFailure, Properties } from "../../../plan/shared/properties";
+import type { ExistingResource } from "../stand-in";
 
 export function checkKind(type: string, inputs: Properties): CheckFailure[] {
   const reason = "patch resources are not rehearsed: own the object, or leave it alone";

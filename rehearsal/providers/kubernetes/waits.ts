@@ -15,7 +15,8 @@ import {
   targetsNoPods,
   type Readiness,
 } from "./readiness";
-import type { Operation, Properties } from "../stand-in";
+import type { Operation } from "../stand-in";
+import type { Properties } from "../../../plan/shared/properties";
 
 const defaultTimeoutSeconds = 600;
 const pollMilliseconds = 500;

@@ -1,4 +1,4 @@
-import type { Facts, ExistingResources } from "../tables/table";
+import type { Facts, ExistingResources } from "../../../plan/tables/table";
 import { endOfSupport, engineVersions } from "./ends-of-support";
 import type { Refusal } from "./refusal";
 

@@ -1,4 +1,4 @@
-import type { ExistingResources } from "../tables/table";
+import type { ExistingResources } from "../../../plan/tables/table";
 import type { Refusal } from "./refusal";
 
 interface Statement {

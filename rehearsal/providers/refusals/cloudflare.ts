@@ -1,6 +1,5 @@
-import type { Properties } from "../stand-in";
-import type { ExistingResources } from "../tables/table";
-import { isObject } from "../wire";
+import { type Properties, isObject } from "../../../plan/shared/properties";
+import type { ExistingResources } from "../../../plan/tables/table";
 import type { Refusal } from "./refusal";
 
 const workerVersion = "cloudflare:index/workerVersion:WorkerVersion";

@@ -1,4 +1,4 @@
-import type { Facts } from "../tables/table";
+import type { Facts } from "../../../plan/tables/table";
 
 interface EngineVersions {
   /** Input that has the version. */

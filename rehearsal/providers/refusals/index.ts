@@ -1,4 +1,4 @@
-import type { Facts, ExistingResources } from "../tables/table";
+import type { Facts, ExistingResources } from "../../../plan/tables/table";
 import { awsRefusals } from "./aws";
 import { cloudflareRefusals } from "./cloudflare";
 import type { Refusal } from "./refusal";

@@ -1,4 +1,4 @@
-import type { Facts, ExistingResources } from "../tables/table";
+import type { Facts, ExistingResources } from "../../../plan/tables/table";
 
 /** Something that the real service refuses, although its provider accepts the inputs. */
 export interface Refusal {

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { build } from "esbuild";
 import { stringify } from "yaml";
-import { run } from "../../../rehearsal/engines/outcome";
-import { messageOf } from "../../../rehearsal/errors";
-import { Network } from "../../../rehearsal/nodes/network";
-import { realCluster } from "../../../rehearsal/nodes/nodes";
+import { run } from "../../../rehearsal/shared/outcome";
+import { messageOf } from "../../../plan/shared/errors";
+import { Network } from "../../../rehearsal/cluster/nodes/network";
+import { realCluster } from "../../../rehearsal/cluster/nodes/nodes";
 import { ProjectCopy, succeeded } from "../../e2e/support";
 
 /**
@@ -52,7 +52,7 @@ async function start(): Promise<void> {
   const config = Object.fromEntries(Object.entries(sections).map(([key, value]) => [`omega:${key}`, value]));
   writeFileSync(join(project.root, `Pulumi.${stack}.yaml`), stringify({ config }));
   const nodes = (...argv: string[]): Promise<string> => {
-    const command = ["--require", "tsx/cjs", "rehearsal/nodes/cli.ts", ...argv];
+    const command = ["--require", "tsx/cjs", "scripts/nodes.ts", ...argv];
     return succeeded(run(process.execPath, command, { cwd: project.root, env: project.environment() }));
   };
   await nodes("start", "3");

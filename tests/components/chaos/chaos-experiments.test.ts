@@ -7,7 +7,7 @@ import {
   chaosProblems,
 } from "../../../components/chaos/chaos-experiments";
 import { Experiment, experiments } from "../../../components/chaos/experiment";
-import { planProgram } from "../../../rehearsal/engine/plan";
+import { planProgram } from "../../../plan/plan";
 import { propsByName } from "../props";
 
 const args: ChaosExperimentsArgs = {

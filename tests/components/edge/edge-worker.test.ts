@@ -5,7 +5,7 @@ import type { EdgeSettings } from "../../../components/edge/worker/bindings";
 import { evaluate } from "../../policies/evaluate";
 import { propsByName } from "../props";
 import { accountId, made, ofType, regions, zone } from "./fixture";
-import type { PlannedResource } from "../../../rehearsal/engine/plan";
+import type { PlannedResource } from "../../../plan/plan";
 
 const args: Omit<EdgeWorkerArgs, "retries"> = {
   ...{ accountId, zone, scriptName: "prod-edge", hosts: ["api.shop.example"], regions },

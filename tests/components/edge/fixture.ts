@@ -1,5 +1,5 @@
 import { CloudflarePlan } from "../../../components/edge/plan";
-import { type PlannedResource, planProgram } from "../../../rehearsal/engine/plan";
+import { type PlannedResource, planProgram } from "../../../plan/plan";
 
 export const accountId = "0".repeat(32);
 export const zone = { id: "1".repeat(32), name: "shop.example" };

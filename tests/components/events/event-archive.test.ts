@@ -6,7 +6,7 @@ import { EventBus, type EventBusArgs } from "../../../components/events/event-bu
 import { EventTopic } from "../../../components/events/event-topic";
 import type { RemoteStorage } from "../../../components/events/strimzi/remote-storage";
 import { TopicKind } from "../../../components/events/topics";
-import { type PlannedResource, planProgram } from "../../../rehearsal/engine/plan";
+import { type PlannedResource, planProgram } from "../../../plan/plan";
 import { propsByName } from "../props";
 
 async function planOf(program: () => void): Promise<PlannedResource[]> {

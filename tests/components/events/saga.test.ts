@@ -10,7 +10,7 @@ import {
 } from "../../../components/events/saga-definition";
 import { sagaDiagram } from "../../../components/events/saga-diagram";
 import { problemsOf, sagaProblems } from "../../../components/events/saga-problems";
-import { planProgram } from "../../../rehearsal/engine/plan";
+import { planProgram } from "../../../plan/plan";
 import { propsByName } from "../props";
 import { orderNeighbours, orderSaga, orderServices } from "./order-saga";
 

@@ -12,7 +12,7 @@ import {
   Network,
   VpcEndpoints,
 } from "../../../components";
-import { planProgram } from "../../../rehearsal/engine/plan";
+import { planProgram } from "../../../plan/plan";
 
 jest.setTimeout(120_000);
 

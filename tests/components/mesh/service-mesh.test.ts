@@ -1,6 +1,6 @@
 import { ServiceMesh, type ServiceMeshArgs } from "../../../components/mesh/service-mesh";
-import { publishedDefinitions } from "../../../rehearsal/definitions/published";
-import { planProgram } from "../../../rehearsal/engine/plan";
+import { publishedDefinitions } from "../../../scripts/definitions/published";
+import { planProgram } from "../../../plan/plan";
 
 async function releases(args: ServiceMeshArgs) {
   const program = async () => void new ServiceMesh("mesh", args);

@@ -3,9 +3,9 @@ import { RegionalCache } from "../../../components/cache/regional-cache";
 import type { RegionalCacheArgs } from "../../../components/cache/settings";
 import type { CacheProfile } from "../../../components/cache/tiers";
 import { IssuerKind } from "../../../components/certificates/certificates";
-import { planProgram } from "../../../rehearsal/engine/plan";
-import { flagsIn } from "../../../rehearsal/engines/cache/flags";
-import type { DeclaredCache } from "../../../rehearsal/engines/cache/store";
+import { planProgram } from "../../../plan/plan";
+import { flagsIn } from "../../../rehearsal/operators/dragonfly-flags";
+import type { DeclaredCache } from "../../harness/cache-store";
 
 type Settings = Pick<RegionalCacheArgs, "gibibytes" | "evictionPolicy" | "tiers">;
 

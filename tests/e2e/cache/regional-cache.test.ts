@@ -5,7 +5,7 @@ import { EvictionPolicy } from "../../../components/cache/engine";
 import { purgeSteps, Tier } from "../../../components/cache/staleness";
 import { CacheProfile, cacheTiers } from "../../../components/cache/tiers";
 import { declaredCache } from "./declared";
-import { type DeclaredCache, StandInStore } from "../../../rehearsal/engines/cache/store";
+import { type DeclaredCache, StandInStore } from "../../harness/cache-store";
 
 jest.setTimeout(120_000);
 

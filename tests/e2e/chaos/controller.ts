@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { provideTools } from "../../../rehearsal/toolchain";
-import { CertificateAuthority } from "../../../rehearsal/engines/certificates";
-import { freePort } from "../../../rehearsal/engines/ports";
-import { RunningProgram } from "../../../rehearsal/engines/processes";
-import { get } from "../../../rehearsal/engines/http";
+import { provideTools } from "../../harness/tools";
+import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
+import { freePort } from "../../../rehearsal/shared/ports";
+import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { get } from "../../../examples/shop/run/http";
 
 /** Kinds whose objects go through Chaos Mesh's own webhooks, by their plural. */
 const admitted = {

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { series } from "../../../components/observability/series";
-import { provideTools } from "../../../rehearsal/toolchain";
-import { get, send } from "../../../rehearsal/engines/http";
-import { freePort } from "../../../rehearsal/engines/ports";
-import { RunningProgram } from "../../../rehearsal/engines/processes";
+import { provideTools } from "../../harness/tools";
+import { get, send } from "../../../examples/shop/run/http";
+import { freePort } from "../../../rehearsal/shared/ports";
+import { RunningProgram } from "../../../rehearsal/shared/processes";
 
 /** Up to which experiments on a service may go on. */
 export const limits = { errorRatePercent: 5, p99Milliseconds: 1000 };

@@ -1,8 +1,8 @@
 import { Bulkhead, Gateway, IssuerKind, ServiceMesh } from "../../../components";
-import { adapt, onLoopback, readByIstiod, withoutIdentities } from "../../../rehearsal/engines/mesh/adapt";
+import { adapt, onLoopback, readByIstiod, withoutIdentities } from "../../harness/mesh/adapt";
 import { emitted, emittedObjects } from "./emitted";
-import { Envoy, type EnvoyOptions } from "../../../rehearsal/engines/mesh/envoy";
-import type { MeshObject } from "../../../rehearsal/engines/mesh/mesh";
+import { Envoy, type EnvoyOptions } from "../../harness/mesh/envoy";
+import type { MeshObject } from "../../harness/mesh/mesh";
 import { type ServiceDefinition, servicesObjects, startCallers } from "./services";
 
 const sidecar = (): MeshObject & {

@@ -1,7 +1,7 @@
-import { servicePort, workloads } from "../../../rehearsal/engines/mesh/adapt";
-import { Mesh } from "../../../rehearsal/engines/mesh/mesh";
+import { servicePort, workloads } from "../../harness/mesh/adapt";
+import { Mesh } from "../../harness/mesh/mesh";
 import { type Caller, startCallers } from "./services";
-import type { Upstream } from "../../../rehearsal/engines/mesh/upstream";
+import type { Upstream } from "../../harness/mesh/upstream";
 
 jest.setTimeout(240_000);
 

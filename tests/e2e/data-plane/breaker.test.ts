@@ -1,9 +1,9 @@
 import { Bulkhead, Protocol } from "../../../components";
-import { workloads } from "../../../rehearsal/engines/mesh/adapt";
-import { Mesh } from "../../../rehearsal/engines/mesh/mesh";
+import { workloads } from "../../harness/mesh/adapt";
+import { Mesh } from "../../harness/mesh/mesh";
 import { type Caller, startCallers } from "./services";
 import { Unreachable } from "./unreachable";
-import type { Upstream } from "../../../rehearsal/engines/mesh/upstream";
+import type { Upstream } from "../../harness/mesh/upstream";
 
 jest.setTimeout(240_000);
 

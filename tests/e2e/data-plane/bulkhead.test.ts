@@ -1,9 +1,9 @@
 import { Bulkhead, Protocol } from "../../../components";
-import { workloads } from "../../../rehearsal/engines/mesh/adapt";
-import type { Answer } from "../../../rehearsal/engines/http";
-import { Mesh } from "../../../rehearsal/engines/mesh/mesh";
+import { workloads } from "../../harness/mesh/adapt";
+import type { Answer } from "../../../examples/shop/run/http";
+import { Mesh } from "../../harness/mesh/mesh";
 import { type Caller, startCallers } from "./services";
-import type { Upstream } from "../../../rehearsal/engines/mesh/upstream";
+import type { Upstream } from "../../harness/mesh/upstream";
 
 jest.setTimeout(240_000);
 

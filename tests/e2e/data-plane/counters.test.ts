@@ -4,13 +4,12 @@ import { join } from "node:path";
 import { createConnection, type Socket } from "node:net";
 import { connect, createServer, type Server } from "node:tls";
 import { CacheEngine, EvictionPolicy, IssuerKind, RateLimiter, RegionalCache } from "../../../components";
-import { isPortFree } from "../../../rehearsal/control-plane/credentials";
-import { provideTools } from "../../../rehearsal/toolchain";
-import { CertificateAuthority } from "../../../rehearsal/engines/certificates";
+import { isPortFree, freePort } from "../../../rehearsal/shared/ports";
+import { provideTools } from "../../harness/tools";
+import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
 import { emittedObjects } from "./emitted";
-import { get, send } from "../../../rehearsal/engines/http";
-import { freePort } from "../../../rehearsal/engines/ports";
-import { RunningProgram } from "../../../rehearsal/engines/processes";
+import { get, send } from "../../../examples/shop/run/http";
+import { RunningProgram } from "../../../rehearsal/shared/processes";
 
 jest.setTimeout(300_000);
 

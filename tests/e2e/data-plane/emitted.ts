@@ -1,6 +1,6 @@
-import { planProgram } from "../../../rehearsal/engine/plan";
-import { isOfMesh } from "../../../rehearsal/engines/mesh/adapt";
-import type { MeshObject } from "../../../rehearsal/engines/mesh/mesh";
+import { planProgram } from "../../../plan/plan";
+import { isOfMesh } from "../../harness/mesh/adapt";
+import type { MeshObject } from "../../harness/mesh/mesh";
 
 /** Objects of Istio and of the Gateway API that components emit: a program that makes components is run under mocks. */
 export async function emitted(program: () => void): Promise<MeshObject[]> {

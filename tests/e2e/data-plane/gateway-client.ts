@@ -1,7 +1,7 @@
 import type { ClientRequest } from "node:http";
 import { type Agent, request } from "node:https";
 import { connect, type SecureVersion, type TLSSocket } from "node:tls";
-import { type Answer, answerTo, type Call } from "../../../rehearsal/engines/http";
+import { type Answer, answerTo, type Call } from "../../../examples/shop/run/http";
 
 /** What every answer has. */
 export const securityHeaders = {

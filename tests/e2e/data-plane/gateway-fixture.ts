@@ -8,20 +8,14 @@ import {
   MeshNamespace,
 } from "../../../components";
 import { plainPort } from "../../../components/gateway/internet";
-import {
-  onLoopback,
-  readByIstiod,
-  replicaOnLoopback,
-  servicePort,
-  workloads,
-} from "../../../rehearsal/engines/mesh/adapt";
-import { type Certificate, CertificateAuthority } from "../../../rehearsal/engines/certificates";
+import { onLoopback, readByIstiod, replicaOnLoopback, servicePort, workloads } from "../../harness/mesh/adapt";
+import { type Certificate, CertificateAuthority } from "../../../rehearsal/shared/certificates";
 import { emitted, emittedObjects } from "./emitted";
-import type { Envoy } from "../../../rehearsal/engines/mesh/envoy";
+import type { Envoy } from "../../harness/mesh/envoy";
 import { GatewayClient } from "./gateway-client";
-import { Mesh, type MeshObject } from "../../../rehearsal/engines/mesh/mesh";
-import { identitySecrets, SecretServer } from "../../../rehearsal/engines/mesh/secrets";
-import type { Upstream } from "../../../rehearsal/engines/mesh/upstream";
+import { Mesh, type MeshObject } from "../../harness/mesh/mesh";
+import { identitySecrets, SecretServer } from "../../harness/mesh/secrets";
+import type { Upstream } from "../../harness/mesh/upstream";
 
 /** Port of the pods for TLS. */
 const tlsPort = 8443;

@@ -1,6 +1,6 @@
-import type { Envoy } from "../../../rehearsal/engines/mesh/envoy";
+import type { Envoy } from "../../harness/mesh/envoy";
 import { type GatewayCall, type GatewayClient, refusalHeaders, securityHeaders } from "./gateway-client";
-import { TokenIssuer } from "../../../rehearsal/engines/tokens";
+import { TokenIssuer } from "../../../examples/shop/run/tokens";
 import { GatewayFixture } from "./gateway-fixture";
 import { routes, services, site } from "./gateway-routes";
 

@@ -1,14 +1,13 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CounterStore, RateLimiter, type RateLimiterArgs } from "../../../components";
-import { isPortFree } from "../../../rehearsal/control-plane/credentials";
-import { provideTools } from "../../../rehearsal/toolchain";
-import { isOfMesh } from "../../../rehearsal/engines/mesh/adapt";
+import { isPortFree, freePort } from "../../../rehearsal/shared/ports";
+import { provideTools } from "../../harness/tools";
+import { isOfMesh } from "../../harness/mesh/adapt";
 import { emittedObjects } from "./emitted";
-import { get } from "../../../rehearsal/engines/http";
-import type { Mesh, MeshObject } from "../../../rehearsal/engines/mesh/mesh";
-import { freePort } from "../../../rehearsal/engines/ports";
-import { RunningProgram } from "../../../rehearsal/engines/processes";
+import { get } from "../../../examples/shop/run/http";
+import type { Mesh, MeshObject } from "../../harness/mesh/mesh";
+import { RunningProgram } from "../../../rehearsal/shared/processes";
 
 interface Container {
   args?: string[];

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Bulkhead, MeshNamespace } from "../../../components";
-import { workloads } from "../../../rehearsal/engines/mesh/adapt";
-import { Mesh } from "../../../rehearsal/engines/mesh/mesh";
+import { workloads } from "../../harness/mesh/adapt";
+import { Mesh } from "../../harness/mesh/mesh";
 import { emitted } from "./emitted";
 import { type Caller, startCallers } from "./services";
-import type { Upstream } from "../../../rehearsal/engines/mesh/upstream";
+import type { Upstream } from "../../harness/mesh/upstream";
 
 jest.setTimeout(240_000);
 

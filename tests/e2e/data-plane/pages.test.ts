@@ -8,11 +8,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Browser, launch, type Page } from "puppeteer-core";
 import { gatewayPodLabels, type GatewayRoute, RouteKind } from "../../../components";
 import { plainPort } from "../../../components/gateway/internet";
-import { provideTools } from "../../../rehearsal/toolchain";
-import { workloads } from "../../../rehearsal/engines/mesh/adapt";
+import { provideTools } from "../../harness/tools";
+import { workloads } from "../../harness/mesh/adapt";
 import { Application } from "./application";
 import { GatewayFixture, gatewayNamespace, type GatewayReplica } from "./gateway-fixture";
-import { send } from "../../../rehearsal/engines/http";
+import { send } from "../../../examples/shop/run/http";
 
 jest.setTimeout(240_000);
 

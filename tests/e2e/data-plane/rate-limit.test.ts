@@ -3,11 +3,11 @@ import { createServer, type Server } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { gatewayWorkload } from "../../../components";
 import { type GatewayCall, refusalHeaders } from "./gateway-client";
-import { TokenIssuer } from "../../../rehearsal/engines/tokens";
+import { TokenIssuer } from "../../../examples/shop/run/tokens";
 import { GatewayFixture, gatewayNamespace, type GatewayReplica } from "./gateway-fixture";
-import type { Answer } from "../../../rehearsal/engines/http";
+import type { Answer } from "../../../examples/shop/run/http";
 import { limiterObjects, limiterWorkloads, type Restartable, startLimiter, startStore } from "./limiter";
-import { freePort } from "../../../rehearsal/engines/ports";
+import { freePort } from "../../../rehearsal/shared/ports";
 
 jest.setTimeout(400_000);
 

@@ -6,11 +6,11 @@ import {
   Protocol,
   type ServiceContract,
 } from "../../../components";
-import { onLoopback, type ProxyAddress, servicePort, withoutIdentities } from "../../../rehearsal/engines/mesh/adapt";
+import { onLoopback, type ProxyAddress, servicePort, withoutIdentities } from "../../harness/mesh/adapt";
 import { emitted } from "./emitted";
-import type { Envoy, EnvoyOptions } from "../../../rehearsal/engines/mesh/envoy";
-import { type Answer, type Call, send } from "../../../rehearsal/engines/http";
-import type { Mesh, MeshObject } from "../../../rehearsal/engines/mesh/mesh";
+import type { Envoy, EnvoyOptions } from "../../harness/mesh/envoy";
+import { type Answer, type Call, send } from "../../../examples/shop/run/http";
+import type { Mesh, MeshObject } from "../../harness/mesh/mesh";
 
 /** What of a service these proofs vary; the rest is the component's default. */
 export interface ServiceDefinition

@@ -2,12 +2,12 @@ import { once } from "node:events";
 import { connect as connectTcp, createServer as createTcpServer, type Server, type Socket } from "node:net";
 import { connect as connectTls, createServer as createTlsServer } from "node:tls";
 import { CounterStore, ExternalStore, type StoreConnection, type StoreEndpoint } from "../../../components";
-import { adapt, withoutIdentities, workloads } from "../../../rehearsal/engines/mesh/adapt";
-import { CertificateAuthority } from "../../../rehearsal/engines/certificates";
+import { adapt, withoutIdentities, workloads } from "../../harness/mesh/adapt";
+import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
 import { emitted } from "./emitted";
-import type { Envoy } from "../../../rehearsal/engines/mesh/envoy";
-import { Mesh, type MeshObject } from "../../../rehearsal/engines/mesh/mesh";
-import { freePort } from "../../../rehearsal/engines/ports";
+import type { Envoy } from "../../harness/mesh/envoy";
+import { Mesh, type MeshObject } from "../../harness/mesh/mesh";
+import { freePort } from "../../../rehearsal/shared/ports";
 import { startCallers } from "./services";
 
 jest.setTimeout(240_000);

@@ -1,7 +1,7 @@
 import { Bulkhead, MeshNamespace, Protocol } from "../../../components";
-import { workloads } from "../../../rehearsal/engines/mesh/adapt";
-import { Mesh } from "../../../rehearsal/engines/mesh/mesh";
-import type { Upstream } from "../../../rehearsal/engines/mesh/upstream";
+import { workloads } from "../../harness/mesh/adapt";
+import { Mesh } from "../../harness/mesh/mesh";
+import type { Upstream } from "../../harness/mesh/upstream";
 import { emitted } from "./emitted";
 import { type Caller, startCallers } from "./services";
 

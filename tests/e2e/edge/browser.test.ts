@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Browser, launch, type Page } from "puppeteer-core";
-import { provideTools } from "../../../rehearsal/toolchain";
+import { provideTools } from "../../harness/tools";
 import { TestEdge } from "./fixture";
 
 jest.setTimeout(180_000);

@@ -12,7 +12,7 @@ import type { EdgeSettings } from "../../../components/edge/worker/bindings";
 import { bundleWorker, workerModules } from "../../../components/edge/worker/bundle";
 import { type Tenant, tenantEntries, tenantParts } from "../../../components/tenancy/tenant";
 import type { FlagSet } from "../../../components/flags/flag";
-import { limiterClass, modulesOf } from "../../../rehearsal/engines/worker";
+import { limiterClass, modulesOf } from "../../../examples/shop/run/worker";
 import { echo } from "../websocket";
 
 export type Handler = (request: IncomingMessage, response: ServerResponse) => void;

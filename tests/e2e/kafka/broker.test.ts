@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { CompressionCodecs, CompressionTypes, KafkaJSConnectionError } from "kafkajs";
-import { waitFor } from "../../../rehearsal/control-plane/wait";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { type EventRoutes, failureHeaders, type Subscription } from "../../../runtime/events";
 import { EventValidator } from "../../../runtime/events/schemas";
-import type { KafkaCluster } from "../../../rehearsal/engines/kafka/cluster";
+import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
 import { declare } from "./declared";
-import { startStrimzi } from "../../../rehearsal/engines/kafka/operators";
+import { startStrimzi } from "../../../rehearsal/operators/kafka/operators";
 import { orderCreated, recordsOf, schemas, Services } from "./services";
 
 jest.setTimeout(600_000);

@@ -13,10 +13,10 @@ import {
 } from "../../../components/database/content/steps";
 import { type TableDefinition, ColumnType } from "../../../components/database/tables";
 import { TenantIsolation } from "../../../components/database/tenancy";
-import { freePort } from "../../../rehearsal/engines/ports";
-import { MySqlServers } from "../../../rehearsal/engines/vitess/mysql";
-import type { Workplace } from "../../../rehearsal/engines/vitess/workplace";
-import { projectRoot } from "../../../rehearsal/paths";
+import { freePort } from "../../../rehearsal/shared/ports";
+import { MySqlServers } from "../../../rehearsal/operators/vitess/mysql";
+import type { Workplace } from "../../../rehearsal/operators/vitess/workplace";
+import { projectRoot } from "../../../plan/shared/paths";
 import { startPostgres } from "../data-plane/postgres";
 import type { Store } from "./store";
 

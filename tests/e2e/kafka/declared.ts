@@ -9,9 +9,9 @@ import {
 } from "../../../components";
 import { eventPlan, eventsVariable } from "../../../components/events/event-plan";
 import { operatorName, operatorPlan } from "../../../components/events/operator-rights";
-import { planProgram } from "../../../rehearsal/engine/plan";
+import { planProgram } from "../../../plan/plan";
 import type { EventRoutes } from "../../../runtime/events";
-import type { DeclaredObject } from "../../../rehearsal/engines/kafka/operators";
+import type { DeclaredObject } from "../../../rehearsal/operators/kafka/operators";
 
 const topics: TopicDeclaration[] = [
   { name: "orders", events: ["order.*"] },

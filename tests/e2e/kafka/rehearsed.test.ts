@@ -1,4 +1,4 @@
-import { definitionsOf } from "../../../rehearsal/definitions";
+import { definitionsOf } from "../../../rehearsal/cluster/definitions";
 import { TestRehearsal } from "../support";
 
 jest.setTimeout(600_000);

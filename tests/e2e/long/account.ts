@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { projectRoot } from "../../../rehearsal/paths";
+import { projectRoot } from "../../../plan/shared/paths";
 
 interface Statement {
   Effect: "Allow" | "Deny";

@@ -5,13 +5,13 @@ import { Bulkhead } from "../../../components";
 import { ChaosExperiments, type ChaosExperimentsArgs } from "../../../components/chaos/chaos-experiments";
 import type { ScheduleSpec } from "../../../components/chaos/chaos-mesh";
 import { Experiment } from "../../../components/chaos/experiment";
-import { waitFor } from "../../../rehearsal/control-plane/wait";
-import { definitionsOf } from "../../../rehearsal/definitions";
-import { planProgram } from "../../../rehearsal/engine/plan";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { definitionsOf } from "../../../rehearsal/cluster/definitions";
+import { planProgram } from "../../../plan/plan";
 import { startController } from "../chaos/controller";
 import { good, limits, type Measured, Prometheus, type State } from "../chaos/prometheus";
-import { freePort } from "../../../rehearsal/engines/ports";
-import type { RunningProgram } from "../../../rehearsal/engines/processes";
+import { freePort } from "../../../rehearsal/shared/ports";
+import type { RunningProgram } from "../../../rehearsal/shared/processes";
 import { TestRehearsal } from "../support";
 
 jest.setTimeout(600_000);

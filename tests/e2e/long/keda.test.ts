@@ -1,13 +1,13 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AgenticService } from "../../../components";
-import { waitFor } from "../../../rehearsal/control-plane/wait";
-import { definitionsOf } from "../../../rehearsal/definitions";
-import { provideTools } from "../../../rehearsal/toolchain";
-import { CertificateAuthority } from "../../../rehearsal/engines/certificates";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { definitionsOf } from "../../../rehearsal/cluster/definitions";
+import { provideTools } from "../../harness/tools";
+import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
 import { addressesOf, removeStages } from "../controllers";
 import { emittedObjects } from "../data-plane/emitted";
-import { RunningProgram } from "../../../rehearsal/engines/processes";
+import { RunningProgram } from "../../../rehearsal/shared/processes";
 import { TestRehearsal } from "../support";
 import { type Broker, startKafkaMetadata } from "./keda-kafka";
 

@@ -1,6 +1,6 @@
-import { allDefinitions } from "../../../rehearsal/definitions";
-import { provideTools } from "../../../rehearsal/toolchain";
-import { catalog } from "../../../rehearsal/toolchain/catalog";
+import { allDefinitions } from "../../../rehearsal/cluster/definitions";
+import { provideTools } from "../../harness/tools";
+import { catalog } from "../../harness/tools";
 import { TestRehearsal } from "../support";
 import { type Manifest, manifestsOf } from "../validators/manifests";
 

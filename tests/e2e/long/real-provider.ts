@@ -1,6 +1,6 @@
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { provideTools } from "../../../rehearsal/toolchain";
+import { provideTools } from "../../harness/tools";
 
 /**
  * Makes the engine start Pulumi's real Kubernetes provider in place of the stand-in: it takes what is on PATH first.

@@ -1,6 +1,6 @@
 import { createHash, randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { waitFor } from "../../../rehearsal/control-plane/wait";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { Customer } from "../shop/customer";
 import { RunningShop } from "../shop/running-shop";
 

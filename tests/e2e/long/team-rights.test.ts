@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { LocalWorkspace, PulumiCommand, type PulumiFn, type Stack } from "@pulumi/pulumi/automation";
-import { provideTools } from "../../../rehearsal/toolchain";
+import { provideTools } from "../../harness/tools";
 import type { RelatedStacks } from "../../../stacks/configuration/platform-config";
 import { findRelatedStacks } from "../../../stacks/teams/related-stacks";
 import { assortment, ordering, region } from "../../stacks/teams/sections";

@@ -3,9 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
-import { regionalStacks } from "../../../rehearsal/engine/stack-file";
-import { storedResources } from "../../../rehearsal/engine/state";
-import { projectRoot, rehearsalPaths } from "../../../rehearsal/paths";
+import { regionalStacks } from "../../../plan/stack-file";
+import { storedResources } from "../../../plan/stored-state";
+import { projectRoot } from "../../../plan/shared/paths";
+import { rehearsalPaths } from "../../../rehearsal/shared/paths";
 import { ProjectCopy, run, succeeded } from "../support";
 
 jest.setTimeout(3_600_000);

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connectStore, ServiceCache } from "../../../runtime/service/cache";
 import type { CacheSettings } from "../../../runtime/service/settings";
-import { freePort } from "../../../rehearsal/engines/ports";
-import type { RunningProgram } from "../../../rehearsal/engines/processes";
+import { freePort } from "../../../rehearsal/shared/ports";
+import type { RunningProgram } from "../../../rehearsal/shared/processes";
 import { startRedis } from "./redis";
 
 jest.setTimeout(120_000);

@@ -1,5 +1,5 @@
-import { waitFor } from "../../../rehearsal/control-plane/wait";
-import { Workplace } from "../../../rehearsal/engines/vitess/workplace";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
 import { EventOutbox, EventPublisher, type SqlPool } from "../../../runtime/events";
 import { Database } from "../../../runtime/events/database";
 import { documentedTables, startPostgreSql } from "../kafka/databases";

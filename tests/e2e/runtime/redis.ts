@@ -1,6 +1,6 @@
-import { isPortFree } from "../../../rehearsal/control-plane/credentials";
-import { RunningProgram } from "../../../rehearsal/engines/processes";
-import { provideTools } from "../../../rehearsal/toolchain";
+import { isPortFree } from "../../../rehearsal/shared/ports";
+import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { provideTools } from "../../harness/tools";
 
 /** Real Redis on a port of loopback, without snapshots. */
 export async function startRedis(folder: string, port: number, ...options: string[]): Promise<RunningProgram> {

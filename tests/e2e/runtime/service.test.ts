@@ -1,16 +1,16 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { waitFor } from "../../../rehearsal/control-plane/wait";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { type EventEnvelope, failureHeaders } from "../../../runtime/events";
 import { createService, type Service, type ServiceOptions } from "../../../runtime/service";
 import { settingsOf } from "../../runtime/service/fixture";
-import type { KafkaCluster } from "../../../rehearsal/engines/kafka/cluster";
+import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
 import { documentedTables, startPostgreSql } from "../kafka/databases";
 import { declare } from "../kafka/declared";
-import { startStrimzi } from "../../../rehearsal/engines/kafka/operators";
+import { startStrimzi } from "../../../rehearsal/operators/kafka/operators";
 import { orderCreated, recordsOf, schemas, Services } from "../kafka/services";
-import { Workplace } from "../../../rehearsal/engines/vitess/workplace";
+import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
 import { databaseSettings } from "./database-settings";
 
 jest.setTimeout(600_000);

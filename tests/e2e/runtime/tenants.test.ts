@@ -9,7 +9,7 @@ import { ServiceError } from "../../../runtime/service/errors";
 import { withScope } from "../../../runtime/service/scope";
 import type { DatabaseSettings } from "../../../runtime/service/settings";
 import { scopeOf } from "../../runtime/service/fixture";
-import { Workplace } from "../../../rehearsal/engines/vitess/workplace";
+import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
 import { startMySql, startPostgreSql } from "../kafka/databases";
 import { databaseSettings } from "./database-settings";
 

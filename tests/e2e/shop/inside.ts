@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { operatorsFolder } from "../../../rehearsal/engines/operators/start";
-import { administratorIn } from "../../../rehearsal/engines/operators/strimzi";
+import { operatorsFolder } from "../../../rehearsal/operators/start";
+import { administratorIn } from "../../../rehearsal/operators/strimzi";
 import { recordsOf } from "../kafka/services";
 
 /**

@@ -1,8 +1,8 @@
 import { join } from "node:path";
-import { Network } from "../../../rehearsal/nodes/network";
-import { realCluster } from "../../../rehearsal/nodes/nodes";
-import { insideCluster } from "../../../rehearsal/nodes/inside";
-import { provideTools } from "../../../rehearsal/toolchain";
+import { Network } from "../../../rehearsal/cluster/nodes/network";
+import { realCluster } from "../../../rehearsal/cluster/nodes/nodes";
+import { insideCluster } from "../../../rehearsal/cluster/nodes/inside";
+import { provideTools } from "../../harness/tools";
 import { ProjectCopy, run, succeeded } from "../support";
 
 interface Pod {

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { definitionsOf } from "../../../rehearsal/definitions";
-import type { PlannedResource } from "../../../rehearsal/engine/plan";
-import { kubectlCommand } from "../../../rehearsal/control-plane";
-import { LocalClusters } from "../../../rehearsal/engines/clusters";
+import { definitionsOf } from "../../../rehearsal/cluster/definitions";
+import type { PlannedResource } from "../../../plan/plan";
+import { kubectlCommand } from "../../../rehearsal/cluster";
+import { LocalClusters } from "../../harness/clusters";
 import { assortment, ordering, region } from "../../stacks/teams/sections";
 import { Town } from "../../stacks/teams/town";
 import { type Outcome, run } from "../support";

@@ -3,12 +3,12 @@ import { IssuerKind } from "../../../components/certificates/certificates";
 import { DatabaseEngine } from "../../../components/database/capabilities";
 import { ShardedDatabase } from "../../../components/database/sharded-database";
 import { TenantIsolation } from "../../../components/database/tenancy";
-import { waitFor } from "../../../rehearsal/control-plane/wait";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { EventInbox, EventOutbox, EventPublisher, SagaTable } from "../../../runtime/events";
 import { documentedTables, serviceTables } from "../kafka/databases";
 import { orderCreated, schemas } from "../kafka/services";
-import { declaredDatabase } from "../../../rehearsal/engines/vitess/declared";
-import { Vitess } from "../../../rehearsal/engines/vitess/vitess";
+import { declaredDatabase } from "../../../rehearsal/operators/vitess/declared";
+import { Vitess } from "../../harness/vitess";
 
 jest.setTimeout(600_000);
 

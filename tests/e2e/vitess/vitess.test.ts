@@ -1,8 +1,8 @@
 import type { Connection, RowDataPacket } from "mysql2/promise";
 import { shopDatabase } from "./database";
-import { type DeclaredDatabase, declaredDatabase } from "../../../rehearsal/engines/vitess/declared";
+import { type DeclaredDatabase, declaredDatabase } from "../../../rehearsal/operators/vitess/declared";
 import { ordinaryReads, readsOverTenants, writesOverTenants } from "./statements";
-import { Vitess } from "../../../rehearsal/engines/vitess/vitess";
+import { Vitess } from "../../harness/vitess";
 
 jest.setTimeout(300_000);
 

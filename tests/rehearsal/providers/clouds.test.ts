@@ -2,10 +2,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Cloud, conceal, reveal } from "../../../rehearsal/providers/clouds/cloud";
-import { localCluster } from "../../../rehearsal/providers/clouds/cluster";
+import { localCluster } from "../../../plan/tables/local-cluster";
 import type { StandIn } from "../../../rehearsal/providers/stand-in";
-import { createTableStandIn } from "../../../rehearsal/providers/tables";
-import { secret } from "../../../rehearsal/providers/wire";
+import { createTableStandIn } from "../../../rehearsal/providers/table-stand-in";
+import { secret } from "../../../plan/shared/properties";
 import { operation } from "./client";
 
 let folder: string;

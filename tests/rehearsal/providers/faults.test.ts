@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Fault, readFaults, withFaults } from "../../../rehearsal/providers/faults";
-import { createTableStandIn } from "../../../rehearsal/providers/tables";
+import { createTableStandIn } from "../../../rehearsal/providers/table-stand-in";
 import { operation } from "./client";
 
 const type = "random:index/randomUuid:RandomUuid";

@@ -6,9 +6,10 @@ import type { LogRequest } from "@pulumi/pulumi/proto/engine_pb";
 import * as proto from "@pulumi/pulumi/proto/provider_pb";
 import { Status } from "@pulumi/pulumi/proto/status_pb";
 import { ProviderServer } from "../../../rehearsal/providers/server";
-import { InitializationError, type StandIn, UNKNOWN } from "../../../rehearsal/providers/stand-in";
-import { createTableStandIn } from "../../../rehearsal/providers/tables";
-import { decode, decodeMarked, encode, secret } from "../../../rehearsal/providers/wire";
+import { InitializationError, type StandIn } from "../../../rehearsal/providers/stand-in";
+import { UNKNOWN, secret } from "../../../plan/shared/properties";
+import { createTableStandIn } from "../../../rehearsal/providers/table-stand-in";
+import { decode, decodeMarked, encode } from "../../../rehearsal/providers/wire";
 import { ask, connect, connectThroughProxy, whenConnected } from "./client";
 
 const closing: (() => void)[] = [];

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import fc from "fast-check";
-import { UNKNOWN } from "../../../rehearsal/providers/stand-in";
-import { tables } from "../../../rehearsal/providers/tables";
-import { ipv4Cidr, isInside, overlap, parseCidr } from "../../../rehearsal/providers/tables/checks";
-import { mockCall, mockResource } from "../../../rehearsal/providers/tables/mocks";
-import { checkResource, diffResource, outputsOf, typeOf } from "../../../rehearsal/providers/tables/resource";
-import { awsTable } from "../../../rehearsal/providers/tables/aws";
+import { UNKNOWN } from "../../../plan/shared/properties";
+import { tables } from "../../../plan/tables";
+import { ipv4Cidr, isInside, overlap, parseCidr } from "../../../plan/tables/checks";
+import { mockCall, mockResource } from "../../../plan/tables/mocks";
+import { checkResource, diffResource, outputsOf, typeOf } from "../../../plan/tables/resource";
+import { awsTable } from "../../../plan/tables/aws";
 
 const vpc = "aws:ec2/vpc:Vpc";
 const settings = { region: "eu-west-1" };
@@ -74,7 +74,7 @@ describe("tables", () => {
 describe("check", () => {
   it("refuses what the rehearsal does not know, saying where to add it", () => {
     expect(() => check("aws:sqs/queue:Queue", {})).toThrow(
-      "the rehearsal does not know aws:sqs/queue:Queue: add it to rehearsal/providers/tables/aws.ts",
+      "the rehearsal does not know aws:sqs/queue:Queue: add it to plan/tables/aws.ts",
     );
     expect(() => check("constructor", {})).toThrow("does not know");
     const { failures } = check(vpc, { cidrBlock: "10.0.0.0/16", cidr: "x" });

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { UserError } from "../../../rehearsal/errors";
+import { UserError } from "../../../plan/shared/errors";
 import { goProgram } from "../../../rehearsal/toolchain/go";
 import { provideFrom } from "../../../rehearsal/toolchain/provide";
 import { wheelFile } from "../../../rehearsal/toolchain/pypi";

@@ -6,7 +6,7 @@ import { type AddressInfo, createServer as createTcpServer, type Server as TcpSe
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { catalog, type ToolName } from "../../../rehearsal/toolchain/catalog";
+import { catalog, type ToolName } from "../../harness/tools";
 import { bareChecksum, listedChecksum } from "../../../rehearsal/toolchain/checksum";
 import { provideFrom } from "../../../rehearsal/toolchain/provide";
 import { redirected, release, type Release, type Timeouts } from "../../../rehearsal/toolchain/release";

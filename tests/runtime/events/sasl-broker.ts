@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServer, type TLSSocket } from "node:tls";
-import { CertificateAuthority } from "../../../rehearsal/engines/certificates";
+import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
 
 /** Of Kafka's protocol: https://kafka.apache.org/protocol#protocol_api_keys */
 const api = { saslHandshake: 17, versions: 18, saslAuthenticate: 36 };

@@ -1,5 +1,5 @@
-import { readStackFile } from "../../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../../rehearsal/paths";
+import { readStackFile } from "../../../plan/stack-file";
+import { projectRoot } from "../../../plan/shared/paths";
 import { sampleWarnings } from "../../../stacks/configuration/sample-values";
 
 const { config } = readStackFile(projectRoot, "prod");

@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
-import { readStackFile } from "../../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../../rehearsal/paths";
+import { readStackFile } from "../../../plan/stack-file";
+import { projectRoot } from "../../../plan/shared/paths";
 import type { SecretKey } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";
 

@@ -1,5 +1,5 @@
-import { readStackFile } from "../../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../../rehearsal/paths";
+import { readStackFile } from "../../../plan/stack-file";
+import { projectRoot } from "../../../plan/shared/paths";
 import { validate } from "../../../stacks/validation";
 import { planned } from "../planned";
 

@@ -1,7 +1,7 @@
 import { TenantIsolation } from "../../../components";
-import { type Plan, planProgram } from "../../../rehearsal/engine/plan";
-import { readStackFile } from "../../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../../rehearsal/paths";
+import { type Plan, planProgram } from "../../../plan/plan";
+import { readStackFile } from "../../../plan/stack-file";
+import { projectRoot } from "../../../plan/shared/paths";
 import { readConfiguration } from "../../../stacks/read";
 import { hostKey, partKey, tenantKey } from "../../../components/tenancy/tenant";
 import { buildPlatform } from "../../../stacks/platform";

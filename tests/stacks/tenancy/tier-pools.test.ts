@@ -1,5 +1,5 @@
-import { readStackFile } from "../../../rehearsal/engine/stack-file";
-import { projectRoot } from "../../../rehearsal/paths";
+import { readStackFile } from "../../../plan/stack-file";
+import { projectRoot } from "../../../plan/shared/paths";
 import { eventDeclarations } from "../../../stacks/entities";
 import { emptyLayout } from "../../../stacks/configuration/previous";
 import { validate } from "../../../stacks/validation";

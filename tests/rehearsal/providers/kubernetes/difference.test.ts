@@ -5,7 +5,7 @@ import {
   observedStringData,
   withoutInvented,
 } from "../../../../rehearsal/providers/kubernetes/difference";
-import { UNKNOWN, type Properties } from "../../../../rehearsal/providers/stand-in";
+import { UNKNOWN, type Properties } from "../../../../plan/shared/properties";
 
 function deployment(spec: Properties = {}, metadata: Properties = {}): Properties {
   const selector = { matchLabels: { app: "web" } };

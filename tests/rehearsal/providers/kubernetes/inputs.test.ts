@@ -1,11 +1,11 @@
 import { checkRelease } from "../../../../rehearsal/providers/kubernetes/helm";
 import { checkConfiguration, diffConfiguration } from "../../../../rehearsal/providers/kubernetes/configuration";
 import { explain } from "../../../../rehearsal/providers/kubernetes/client";
-import { ApiError } from "../../../../rehearsal/control-plane/api";
+import { ApiError } from "../../../../rehearsal/cluster/api/client";
 import { withName } from "../../../../rehearsal/providers/kubernetes/naming";
 import { checkKind, inputsOfImported } from "../../../../rehearsal/providers/kubernetes/resources";
-import { segments, withValueOf } from "../../../../rehearsal/providers/property-path";
-import { UNKNOWN } from "../../../../rehearsal/providers/stand-in";
+import { segments, withValueOf } from "../../../../plan/shared/property-path";
+import { UNKNOWN } from "../../../../plan/shared/properties";
 
 const seed = new Uint8Array([1, 2, 3]);
 

@@ -1,6 +1,6 @@
 import { isMet, parseExpectation } from "../../../../rehearsal/providers/kubernetes/jsonpath";
 import { meetsCondition, podMessages, readiness } from "../../../../rehearsal/providers/kubernetes/readiness";
-import type { Properties } from "../../../../rehearsal/providers/stand-in";
+import type { Properties } from "../../../../plan/shared/properties";
 
 const object = {
   metadata: { generation: 2 },

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { refusalOf } from "../../../../rehearsal/providers/refusals";
-import { createTableStandIn } from "../../../../rehearsal/providers/tables";
+import { createTableStandIn } from "../../../../rehearsal/providers/table-stand-in";
 import { auroraCluster, build, vitess } from "../../../components/database/fixture";
 import { operation } from "../client";
 

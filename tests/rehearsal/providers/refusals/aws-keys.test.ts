@@ -1,5 +1,5 @@
 import { AccountGuards, DataClass, DataKeys, KeyUser, Network } from "../../../../components";
-import { planProgram, type PlannedResource } from "../../../../rehearsal/engine/plan";
+import { planProgram, type PlannedResource } from "../../../../plan/plan";
 import { refusalOf } from "../../../../rehearsal/providers/refusals";
 
 const trail = "aws:cloudtrail/trail:Trail";

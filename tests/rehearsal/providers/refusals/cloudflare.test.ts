@@ -3,9 +3,9 @@ import { EdgeLoadBalancer } from "../../../../components/edge/edge-load-balancer
 import { EdgeWorker } from "../../../../components/edge/edge-worker";
 import { RetryQueue } from "../../../../components/edge/retry-queue";
 import { refusalOf } from "../../../../rehearsal/providers/refusals";
-import type { Properties } from "../../../../rehearsal/providers/stand-in";
+import type { Properties } from "../../../../plan/shared/properties";
 import { accountId, made, ofType, regions, zone } from "../../../components/edge/fixture";
-import { tokenOf } from "../tables/cloudflare";
+import { tokenOf } from "../../../plan/tables/cloudflare";
 
 type ExistingResources = Record<string, { id: string; properties: Properties }[]>;
 const refusal = (type: string, inputs: Properties, existing: ExistingResources = {}) =>

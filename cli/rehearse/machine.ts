@@ -1,0 +1,102 @@
+import { spawnSync } from "node:child_process";
+import { existsSync, rmSync, symlinkSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { kubectlCommand, stopControlPlanes } from "../../rehearsal/cluster";
+import { languageHostFolder, openSession } from "../../rehearsal/pulumi/session";
+import {
+  allTools,
+  clustersOf,
+  controlPlaneOptions,
+  ownKubeconfig,
+  provideEnvironment,
+} from "../../rehearsal/environment";
+import { UserError } from "../../plan/shared/errors";
+import { examinationReport } from "./examination-report";
+import { chosenNodes, obstacleOfMachine } from "../../rehearsal/cluster/nodes/choice";
+import { toolsOfNodes } from "../../rehearsal/cluster/nodes/tools";
+import { projectRoot } from "../../plan/shared/paths";
+import { rehearsalPaths } from "../../rehearsal/shared/paths";
+import { policyPack } from "../../plan/policy-pack";
+import { screen } from "../../rehearsal/shared/screen";
+import { projectOfShop, removeShop } from "../../rehearsal/shop-project";
+import { examineTools, provideTools, type ToolName } from "../../rehearsal/toolchain";
+
+const hasRealNodes = (): boolean => chosenNodes() === "real";
+
+const wantedTools = (): ToolName[] => (hasRealNodes() ? [...allTools, ...toolsOfNodes] : allTools);
+
+export async function doctor(): Promise<void> {
+  const examination = await examineTools(wantedTools());
+  console.log(examinationReport(examination));
+  const obstacle = hasRealNodes() ? obstacleOfMachine() : undefined;
+  if (hasRealNodes()) console.log(`\nNodes that run containers: ${obstacle ?? "this machine can have them"}`);
+  if (obstacle !== undefined || examination.tools.some(({ from }) => from === "nowhere")) process.exitCode = 1;
+}
+
+export async function setup(): Promise<void> {
+  await provideTools(wantedTools(), screen);
+}
+
+export async function stop(): Promise<void> {
+  // Its data lives only as long as its pods.
+  if (await removeShop(projectOfShop(rehearsalPaths()))) console.log("The shop has ended.");
+  const stopped = await stopControlPlanes(rehearsalPaths());
+  console.log(
+    stopped.length === 0 ? "There is no control plane." : `Stopped: ${stopped.join(", ")}. Their data stays.`,
+  );
+}
+
+/** Deletes all stacks, clusters and secrets of the rehearsal. The tools stay. */
+export async function reset(): Promise<void> {
+  const { root } = rehearsalPaths();
+  await removeShop(projectOfShop(rehearsalPaths()));
+  await stopControlPlanes(rehearsalPaths());
+  rmSync(root, { recursive: true });
+  console.log(`${root} is gone.`);
+}
+
+export async function kubectl(stack: string, argv: string[]): Promise<void> {
+  const paths = rehearsalPaths();
+  const own = ownKubeconfig();
+  const [cluster] = own ? [] : clustersOf(paths, stack);
+  if (!own && cluster === undefined) throw new UserError(`stack ${stack} has no cluster`);
+  const options = await controlPlaneOptions(paths);
+  const [executable = "", ...parameters] =
+    cluster === undefined
+      ? [options.tools.kubectl, "--kubeconfig", own ?? "", ...argv]
+      : kubectlCommand(["--context", cluster, ...argv], options);
+  process.exitCode = spawnSync(executable, parameters, { stdio: "inherit" }).status ?? 1;
+}
+
+/** Shell lines for using the CLI with the rehearsal: `eval "$(make -s env)"`. */
+export async function env(stack: string): Promise<void> {
+  const paths = rehearsalPaths();
+  const tools = await provideEnvironment(paths, stack);
+  const { "pulumi-language-nodejs": languageHost } = await provideTools(["pulumi-language-nodejs"]);
+  const folder = languageHostFolder(paths);
+  rmSync(folder, { recursive: true, force: true });
+  symlinkSync(dirname(languageHost), folder);
+  const { environment } = await openSession(paths, tools, stack);
+  const tsconfig = join(projectRoot, "tsconfig.program.json");
+  const variables = {
+    ...environment,
+    PATH: [folder, dirname(tools.pulumi), environment.PATH].join(":"),
+    // Newer language hosts read this option from Pulumi.yaml. This one would check types at every run.
+    ...(existsSync(tsconfig) && { PULUMI_NODEJS_TSCONFIG_PATH: tsconfig }),
+  };
+  for (const [name, value] of Object.entries(variables)) {
+    console.log(`export ${name}='${value.replaceAll("'", `'\\''`)}'`);
+  }
+  console.error(commandsToType(stack, relative(projectRoot, join(paths.root, `${stack}.json`))));
+}
+
+function commandsToType(stack: string, state: string): string {
+  return [
+    `# Once these variables are set, and again after a change of Pulumi.${stack}.yaml, in ${projectRoot}:`,
+    `#   pulumi preview --stack ${stack}`,
+    `#   pulumi up --stack ${stack}`,
+    "# The policy pack can't start beside this language host; without it, on what the stack is:",
+    `#   pulumi stack export --stack ${stack} --file ${state}`,
+    `#   PATH="\${PATH#*:}" pulumi policy analyze --policy-pack ${relative(projectRoot, policyPack)} --file ${state}`,
+  ].join("\n");
+}

@@ -1,0 +1,106 @@
+import { commandLine, option, optionName } from "../../plan/shared/command-line";
+import { assessCommand } from "../../plan/report";
+import { chosenRegions, parallelRegions } from "../../plan/regions";
+import { openSession } from "../../rehearsal/pulumi/session";
+import { sideBySide, type StackRun } from "./side-by-side";
+import { readStackFile, type RegionalStack, regionalStacks } from "../../plan/stack-file";
+import { storedOutput } from "../../plan/stored-state";
+import { ownKubeconfig, prepareTools, provideEnvironment } from "../../rehearsal/environment";
+import { UserError } from "../../plan/shared/errors";
+import { projectRoot } from "../../plan/shared/paths";
+import { rehearsalPaths } from "../../rehearsal/shared/paths";
+import { PhaseTimes, screen } from "../../rehearsal/shared/screen";
+import { checkConfiguration, listRemaining } from "./stack";
+
+/** Updates the regions side by side, and then the shared stack, which reads their outputs. */
+export const up = (stack: string): Promise<void> => regionsFirst("up", stack);
+export const preview = (stack: string): Promise<void> => regionsFirst("preview", stack);
+export const refresh = (stack: string): Promise<void> => regionsFirst("refresh", stack);
+
+/** Deletes the shared stack first, because it sends requests to the regions. If that fails, nothing else is deleted. */
+export async function down(stack: string): Promise<void> {
+  refuseSomeRegions(stack);
+  const regions = await prepare(stack);
+  const stacks = regions.map((region) => region.stack);
+  for (const each of [stack, ...stacks]) listRemaining(each);
+  const [shared] = await run("down", [stack]);
+  const reason = `was not begun: ${stack} still stands before it`;
+  const others = shared?.succeeded
+    ? await run("down", stacks)
+    : stacks.map((name) => ({ stack: name, succeeded: false, error: reason }));
+  conclude("down", [...(shared ? [shared] : []), ...others]);
+}
+
+/** It would delete what the remaining regions share. */
+function refuseSomeRegions(stack: string): void {
+  const chosen = chosenRegions(stack);
+  const [first] = chosen;
+  if (first === undefined || chosen.length === regionalStacks(projectRoot, stack).length) return;
+  throw new UserError(
+    `down of ${stack} removes all regions, or with ${option("regions", "none")} only what they share. To remove one: ` +
+      `${commandLine("evacuate", { stack, region: first.region })}, ${commandLine("down", { stack: first.stack })}, and then remove it from ` +
+      `Pulumi.${stack}.yaml`,
+  );
+}
+
+async function regionsFirst(command: "up" | "preview" | "refresh", stack: string): Promise<void> {
+  const times = new PhaseTimes();
+  const regions = await prepare(stack, times);
+  const stacks = regions.map((region) => region.stack);
+  const runs = await times.measure("regions", () => run(command, stacks));
+  const missing = command === "refresh" ? [] : withoutGateway(stack);
+  const runShared = (): Promise<StackRun[]> => times.measure(stack, () => run(command, [stack]));
+  const shared = missing.length > 0 ? [notBegun(stack, missing)] : await runShared();
+  console.log(`\n${times}`);
+  conclude(command, [...runs, ...shared]);
+  if (command === "up") console.log(`\nNext: ${assessCommand(stack)}`);
+}
+
+/** If a region fails, the shared stack can still use the gateway of its last update. */
+function withoutGateway(stack: string): string[] {
+  if (readStackFile(projectRoot, stack).config["omega:edge"] === undefined) return [];
+  return regionalStacks(projectRoot, stack)
+    .map((region) => region.stack)
+    .filter((name) => storedOutput(rehearsalPaths(), name, "gateway") === undefined);
+}
+
+const notBegun = (stack: string, missing: string[]): StackRun => ({
+  stack,
+  succeeded: false,
+  error: `was not begun: it needs the output "gateway" of ${missing.join(", ")}, which no update has made yet`,
+});
+
+/** Prepares once what all regions need. Otherwise their runs would do it at the same time. */
+async function prepare(stack: string, times = new PhaseTimes()): Promise<RegionalStack[]> {
+  const regions = chosenRegions(stack);
+  if (ownKubeconfig() !== undefined) {
+    throw new UserError(
+      `one cluster can't be ${regions.length} regions: give ${optionName("kubeconfig")} with the stack of one region`,
+    );
+  }
+  await checkConfiguration(stack, times);
+  console.log("\nTools");
+  const prepareEngine = async (): Promise<void> => {
+    await prepareTools([stack, ...regions.map((region) => region.stack)], screen);
+    const paths = rehearsalPaths();
+    await openSession(paths, await provideEnvironment(paths, stack, screen.log), stack);
+  };
+  await times.measure("tools", prepareEngine);
+  screen.log(`${regions.map((region) => region.stack).join(", ")}: ${parallelRegions()} at a time`);
+  return regions;
+}
+
+function run(command: string, stacks: string[]): Promise<StackRun[]> {
+  console.log("");
+  return sideBySide(command, stacks, parallelRegions(), console.log);
+}
+
+/** Lists the results at the end, where they are easy to find. Exit code 1 if one failed. */
+function conclude(command: string, runs: StackRun[]): void {
+  const lines = runs.map(({ stack, succeeded, error }) =>
+    succeeded ? `  ${stack}: done` : `  ${stack}: ${error.replaceAll("\n", "\n    ")}`,
+  );
+  console.log(["", `${command}:`, ...lines].join("\n"));
+  const failed = runs.filter(({ succeeded }) => !succeeded).map(({ stack }) => stack);
+  if (failed.length > 0) throw new UserError(`${command} failed for ${failed.join(", ")}; the others are done`);
+}

@@ -1,0 +1,199 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { commandLine } from "../../plan/shared/command-line";
+import * as engine from "../../rehearsal/pulumi/operations";
+import { type Plan, planStack } from "../../plan/plan";
+import { deletable, type Observation } from "../../rehearsal/pulumi/progress";
+import { type NamedResource, whatStays } from "../../rehearsal/pulumi/state";
+import { refuseSecondRun } from "../../rehearsal/pulumi/lock";
+import type { PossibleOrphan } from "../../rehearsal/pulumi/orphans";
+import { forgetOrphans, recover } from "../../rehearsal/pulumi/recovery";
+import { partOption } from "../../plan/regions";
+import { openSession, type Session } from "../../rehearsal/pulumi/session";
+import { imagesOfOperators, startOperators } from "../../rehearsal/operators/start";
+import { storedResources } from "../../plan/stored-state";
+import { addresses, closeAddresses } from "../../rehearsal/cluster/nodes/addresses";
+import { installedCharts, prepareCharts } from "../../rehearsal/cluster/nodes/charts";
+import { imagesOf } from "../../rehearsal/cluster/nodes/choice";
+import { realCluster } from "../../rehearsal/cluster/nodes/nodes";
+import { provideImages } from "../../rehearsal/cluster/nodes/own-images";
+import {
+  chooseNodes,
+  type Environment,
+  forgetCluster,
+  prepareTools,
+  provideEnvironment,
+  rememberCluster,
+} from "../../rehearsal/environment";
+import { readFileIfExists, writePrivateFile } from "../../plan/shared/files";
+import { projectRoot } from "../../plan/shared/paths";
+import { rehearsalPaths } from "../../rehearsal/shared/paths";
+import { PhaseTimes, screen } from "../../rehearsal/shared/screen";
+import { summary } from "./summary";
+
+/** Only this stack, whatever others belong to it. */
+export async function up(stack: string, argv: string[] = []): Promise<void> {
+  const times = new PhaseTimes();
+  const { session, environment, plan } = await prepare(stack, times);
+  const planned = plan.resources.length;
+  const fingerprint = plan.fingerprint();
+  let resources = planned;
+  const lastUpdate = join(session.workDirectory, "last-update");
+  let isChecked = false;
+  // The same variable as for `pulumi up --skip-preview`.
+  if (process.env.PULUMI_OPTION_SKIP_PREVIEW !== "true") {
+    step("Preview, with the policy pack");
+    const previewed = await times.measure("preview", () => report(engine.preview(session, planned)));
+    resources = previewed.resources;
+    isChecked = previewed.changes.length === 0;
+  }
+  rememberCluster(rehearsalPaths(), stack, environment);
+  // A preview doesn't show changed options, such as `protect`. Only an update stores them.
+  if (isChecked && readFileIfExists(lastUpdate) === fingerprint) {
+    console.log("  There is nothing to update.");
+  } else {
+    step(isChecked ? "Update" : "Update, with the policy pack");
+    rmSync(lastUpdate, { force: true });
+    await times.measure("update", () => report(engine.update(session, resources, isChecked)));
+    writePrivateFile(lastUpdate, fingerprint);
+  }
+  forgetOrphans(session);
+  console.log(`\n${times}`);
+  if (argv.includes(partOption)) return;
+  console.log(summary(stack, storedResources(rehearsalPaths(), stack), environment));
+  if (environment.realNodes)
+    console.log(await addresses(rehearsalPaths(), stack, plan.resources, environment.realNodes.tools));
+}
+
+export async function preview(stack: string): Promise<void> {
+  const { session, plan } = await prepare(stack);
+  step("Preview, with the policy pack");
+  const { changes } = await report(engine.preview(session, plan.resources.length));
+  for (const { operation, type, name, properties } of changes) {
+    console.log(`  ${operation} ${type} ${name}${properties.length > 0 ? `: ${properties.join(", ")}` : ""}`);
+  }
+}
+
+export async function refresh(stack: string): Promise<void> {
+  const { session } = await prepare(stack);
+  step("Refresh: what exists against what the state says");
+  await report(engine.refresh(session, storedResources(rehearsalPaths(), stack).length));
+}
+
+export async function down(stack: string): Promise<void> {
+  const { session, environment } = await prepare(stack);
+  const stays = listRemaining(stack);
+  step("Destroy");
+  await report(engine.destroy(session, storedResources(rehearsalPaths(), stack)));
+  forgetOrphans(session);
+  if (environment.realNodes) await closeAddresses(rehearsalPaths(), stack);
+  if (stays) return;
+  forgetCluster(rehearsalPaths(), stack);
+  if (environment.hasSimulatedNodes || environment.realNodes)
+    console.log(`  The control plane still runs; ${commandLine("stop")} ends it.`);
+}
+
+/** Lists what `down` will leave of the stack, before anything is deleted. Returns whether there is any. */
+export function listRemaining(stack: string): boolean {
+  const stays = whatStays(storedResources(rehearsalPaths(), stack));
+  if (stays.protected.length === 0) return false;
+  step(`What stays of ${stack}`);
+  const reason = `are protected. ${deletable}, run ${commandLine("up", { stack })}, and then ${commandLine("down", { stack })} again`;
+  tellKept(stays.protected, reason);
+  if (stays.needed.length > 0) {
+    console.log(["  And what these need:", ...stays.needed.map(line)].join("\n"));
+  }
+  return true;
+}
+
+interface Prepared {
+  session: Session;
+  environment: Environment;
+  /** What the program makes. */
+  plan: Plan;
+}
+
+/** Does everything before the engine runs, so that errors in the configuration are found within seconds. */
+async function prepare(stack: string, times = new PhaseTimes()): Promise<Prepared> {
+  const paths = rehearsalPaths();
+  refuseSecondRun(paths, stack);
+  const { log, during } = screen;
+  const plan = await checkConfiguration(stack, times);
+  const { resources } = plan;
+  step("Tools");
+  await times.measure("tools", () => prepareTools([stack], screen));
+  log("ready");
+  step("Clusters");
+  const start = async (): Promise<[Session, Environment, PossibleOrphan[]]> => {
+    const environment = await provideEnvironment(paths, stack, log, await chooseNodes(paths, stack, resources, log));
+    log(environment.cluster === undefined ? "none" : `Kubernetes: ${environment.cluster}`);
+    if (environment.realNodes) {
+      const folder = join(paths.controlPlanes, realCluster);
+      const ofOperators = imagesOfOperators(resources);
+      const images = [
+        ...imagesOf(resources),
+        ...(await prepareCharts(folder, installedCharts(resources))),
+        ...ofOperators,
+      ];
+      await provideImages(folder, images, environment.realNodes.tools, log);
+      if (ofOperators.length > 0) await startOperators(folder);
+    }
+    const session = await openSession(paths, environment, stack);
+    return [session, environment, await recover(paths, session)];
+  };
+  const [session, environment, orphans] = await times.measure("clusters", () => during(() => "starting", start));
+  tellOrphans(orphans);
+  return { session, environment, plan };
+}
+
+/** Returns what the program makes. */
+export async function checkConfiguration(stack: string, times: PhaseTimes): Promise<Plan> {
+  step(`Configuration of ${stack}`);
+  const check = async (): Promise<Plan> => {
+    const plan = await planStack(projectRoot, stack);
+    screen.log("valid");
+    return plan;
+  };
+  return times.measure("configuration", () => screen.during(() => "planning it", check));
+}
+
+function tellOrphans(orphans: PossibleOrphan[]): void {
+  if (orphans.length === 0) return;
+  console.log(
+    "  A run was interrupted while it made these. In a real cloud they may exist without the state knowing; an update makes others:",
+  );
+  for (const { type, name, findCommand, importCommand, deleteCommand } of orphans) {
+    const commands = [
+      ...(findCommand === undefined ? [] : [`find its id: ${findCommand}`]),
+      ...(importCommand === undefined ? [] : [`keep it, instead of an update: ${importCommand}`]),
+      `remove it: ${deleteCommand}`,
+    ];
+    console.log([`    ${type} ${name}`, ...commands.map((command) => `      ${command}`)].join("\n"));
+  }
+}
+
+async function report(running: Promise<Observation>): Promise<Observation> {
+  const observation = await running;
+  console.log(`  ${counts(observation)}`);
+  if (observation.kept.length > 0) {
+    tellKept(observation.kept, "are no longer in the stack, and stay where they are until somebody deletes them there");
+  }
+  return observation;
+}
+
+function tellKept(kept: NamedResource[], reason: string): void {
+  console.log([`  Kept, because they hold data: they ${reason}.`, ...kept.map(line)].join("\n"));
+}
+
+const line = ({ type, name }: NamedResource): string => `    ${type} ${name}`;
+
+function counts({ changes }: Observation): string {
+  if (changes.length === 0) return "nothing changes";
+  const byOperation = new Map<string, number>();
+  for (const { operation } of changes) byOperation.set(operation, (byOperation.get(operation) ?? 0) + 1);
+  return [...byOperation].map(([operation, count]) => `${operation}: ${count}`).join(", ");
+}
+
+function step(title: string): void {
+  console.log(`\n${title}`);
+}

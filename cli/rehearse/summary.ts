@@ -1,0 +1,79 @@
+import { commandLine, kubectlLine } from "../../plan/shared/command-line";
+import { ownKinds } from "../../rehearsal/cluster/definitions";
+import { assessCommand, counted } from "../../plan/report";
+import type { StoredResource } from "../../plan/stored-state";
+import type { Environment } from "../../rehearsal/environment";
+import { chartName } from "../../rehearsal/cluster/definitions/charts";
+import { hasRealNodes, isInstalled } from "../../rehearsal/providers/kubernetes/helm-program";
+
+interface ClusterInputs {
+  chart?: string;
+  metadata?: { name: string; namespace: string };
+}
+
+const builtHere = (): string =>
+  hasRealNodes()
+    ? ". Their programs are built here from source. Proxies are stock Envoys, without Istio's own metrics"
+    : "";
+
+/** What somebody could do by hand, beside the stack file. */
+const patch = ({ name, namespace }: { name: string; namespace: string }): string =>
+  `-n ${namespace} patch hpa ${name} --type merge -p '{"spec":{"maxReplicas":50}}'`;
+
+/** The end of `make up`: what runs, what is simulated, and what to try next. */
+export function summary(
+  stack: string,
+  stored: readonly StoredResource[],
+  { cluster, hasSimulatedNodes }: Environment,
+): string {
+  const resources = stored
+    .filter(({ custom, type }) => custom && !type.startsWith("pulumi:"))
+    .map(({ type, inputs }) => ({ type, inputs: inputs as ClusterInputs | undefined }));
+  const count = (prefix: string) => resources.filter(({ type }) => type.startsWith(prefix)).length;
+  const releases = resources.flatMap(({ type, inputs }) => (type.endsWith(":Release") && inputs ? [inputs] : []));
+  const chartsOf = (areInstalled: boolean) =>
+    releases.filter((each) => isInstalled({ ...each }) === areInstalled).map(({ chart = "" }) => chartName(chart));
+  const [recorded, installed] = [chartsOf(false), chartsOf(true)];
+  const inCluster = count("kubernetes:") - releases.length;
+  const simulated = [
+    ...(inCluster > 0 && hasSimulatedNodes
+      ? [
+          "containers, and with them probes, metrics and traffic: no image was pulled",
+          "load balancers' addresses, volumes, and what operators would answer: ready certificates, programmed gateways",
+        ]
+      : []),
+    ...(recorded.length > 0
+      ? [`what the charts ${recorded.join(", ")} contain, except their CRDs: a release is recorded`]
+      : []),
+    ...ownKinds()
+      .filter(({ type }) => hasSimulatedNodes && count(type) > 0)
+      .map(({ kind, writtenFrom }) => `what a ${kind} may be: ours, written from the reference of ${writtenFrom}`),
+    ...(count("aws:") > 0 ? [`AWS: ${counted(count("aws:"), "resource")}`] : []),
+    ...(count("cloudflare:") > 0 ? [`Cloudflare: ${counted(count("cloudflare:"), "resource")}`] : []),
+  ];
+  const real = [
+    `the Pulumi engine, its state and the policy pack: ${counted(resources.length, "resource")} of stack ${stack}`,
+    ...(inCluster > 0 ? [`Kubernetes (${cluster}): ${inCluster} objects, validated and stored`] : []),
+    ...(installed.length > 0 ? [`the charts ${installed.join(", ")}, installed by Helm${builtHere()}`] : []),
+  ];
+  const autoscaler = resources.find(({ type }) => type.endsWith(":HorizontalPodAutoscaler"))?.inputs?.metadata;
+  const next =
+    autoscaler !== undefined
+      ? [
+          kubectlLine(stack, "get deploy,hpa,pdb,netpol,destinationrule -A"),
+          `${kubectlLine(stack, patch(autoscaler))}, then ${commandLine("refresh", { stack })} and ${commandLine("up", { stack })}: drift, found and undone`,
+          `set replicas.min of a service to 1 and run ${commandLine("up", { stack })}: refused, with the path and the reason`,
+        ]
+      : [
+          `change Pulumi.${stack}.yaml, and run ${commandLine("preview", { stack })}: what an update would do`,
+          commandLine("down", { stack }),
+        ];
+  const list = (title: string, lines: string[]) =>
+    lines.length === 0 ? [] : [title, ...lines.map((line) => `  - ${line}`)];
+  return [
+    "",
+    ...list("Real:", real),
+    ...list("Simulated:", simulated),
+    ...list("Next:", [...next, assessCommand(stack)]),
+  ].join("\n");
+}

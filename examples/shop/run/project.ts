@@ -1,0 +1,96 @@
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { join, relative } from "node:path";
+import { parse, stringify } from "yaml";
+import { readStackFile } from "../../../plan/stack-file";
+import { newSigningKey, TokenIssuer } from "./tokens";
+import { writePrivateFile } from "../../../plan/shared/files";
+import { ownRegistry } from "../../../rehearsal/cluster/nodes/registries";
+import { packageRoot, projectRoot } from "../../../plan/shared/paths";
+import { readProject } from "../../../plan/project";
+import { isRecord } from "../../../plan/shared/records";
+
+/** Where the services are, and what they need of the stack. */
+export const shopFolder = join(packageRoot, "examples/shop");
+
+/** The stack that `make shop` makes, in a project of its own. */
+export const shopStack = "shop";
+
+/** Key of who signs the customers' tokens, in that project's folder. */
+export const signingKeyFile = "sign-in.key";
+
+/** It is in that folder once the stack is there. */
+export const updatedFile = "updated";
+
+interface Service {
+  name: string;
+  version: string;
+}
+
+/** Whether the service's code is here. */
+export const hasCode = (service: string): boolean => existsSync(join(shopFolder, service, "index.ts"));
+
+/** With two pods, a service goes on while one is killed. On few processors only one has two: more would wait for each other. */
+const replicasOf = ({ name }: Service) => (availableParallelism() < 4 && name !== "catalog" ? 1 : { min: 2, max: 3 });
+const small = { resources: { cpu: "100m" }, consumerLag: null };
+
+/**
+ * Writes a project for the shop: the program is this project's, and the stack has what the services store, their images, and the keys
+ * of tokens that are signed here.
+ *
+ * @param stack whose file it begins with
+ */
+export function writeProject(folder: string, stack: string): void {
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const project = parse(readFileSync(join(projectRoot, "Pulumi.yaml"), "utf8")) as object;
+  const main = relative(folder, readProject().main);
+  writePrivateFile(join(folder, "Pulumi.yaml"), stringify({ ...project, main }));
+
+  const keyFile = join(folder, signingKeyFile);
+  if (!existsSync(keyFile)) writePrivateFile(keyFile, newSigningKey());
+  const { jwks } = new TokenIssuer("", readFileSync(keyFile, "utf8"));
+  // It explains what is wrong with the file.
+  readStackFile(projectRoot, stack);
+  const files = [
+    join(projectRoot, `Pulumi.${stack}.yaml`),
+    join(shopFolder, "stack.yaml"),
+    join(shopFolder, "small.yaml"),
+  ];
+  const config = files.map(configurationOf).reduce(merge) as Record<string, unknown>;
+  const services = (config["omega:services"] as Service[]).map((service) =>
+    hasCode(service.name)
+      ? merge(service, { ...small, replicas: replicasOf(service), image: imageOf(service) })
+      : service,
+  );
+  const ofTokens = { "omega:gateway": { authentication: { jwksUri: null, jwks } } };
+  const complete = merge({ ...config, "omega:services": services }, ofTokens);
+  writePrivateFile(
+    join(folder, `Pulumi.${shopStack}.yaml`),
+    stringify({ config: complete }, { aliasDuplicateObjects: false }),
+  );
+}
+
+const imageOf = ({ name, version }: Service): string => `${ownRegistry}/shop/${name}:${version}`;
+
+const configurationOf = (file: string): unknown =>
+  (parse(readFileSync(file, "utf8"), { merge: true }) as { config: unknown }).config;
+
+/** Items of two lists belong together where they have the same name. What is null is left out. */
+export function merge(base: unknown, added: unknown): unknown {
+  if (Array.isArray(base) && Array.isArray(added)) {
+    const named = (name: unknown) => added.find((item) => isRecord(item) && item.name === name) as unknown;
+    const nameOf = (item: unknown) => (isRecord(item) ? item.name : undefined);
+    const names: unknown[] = base.map(nameOf).filter((name) => name !== undefined);
+    return [
+      ...base.map((item: unknown) => {
+        const other = nameOf(item) === undefined ? undefined : named(nameOf(item));
+        return other === undefined ? item : merge(item, other);
+      }),
+      ...added.filter((item) => !names.includes(nameOf(item))),
+    ];
+  }
+  if (!isRecord(base) || !isRecord(added)) return added;
+  const merged = Object.entries(added).map(([key, value]) => [key, key in base ? merge(base[key], value) : value]);
+  const all = Object.entries({ ...base, ...Object.fromEntries(merged) });
+  return Object.fromEntries(all.filter(([, value]) => value !== null));
+}

@@ -1,0 +1,37 @@
+import type { PlannedResource } from "../../../plan/plan";
+import { readStackFile } from "../../../plan/stack-file";
+import { storedResources } from "../../../plan/stored-state";
+import { nameOf } from "../../../plan/shared/urn";
+import { isObject, type KubernetesObject } from "../../../rehearsal/operators/vitess/declared";
+import { projectRoot } from "../../../plan/shared/paths";
+import { type RehearsalPaths } from "../../../rehearsal/shared/paths";
+import { shopStack } from "./project";
+
+/** What of a resource the shop reads. */
+export type DeclaredResource = Pick<PlannedResource, "type" | "name" | "parent" | "props">;
+
+/** What the running stack declares: its resources, and its Kubernetes objects by kind. */
+export class DeclaredStack {
+  readonly objects: KubernetesObject[];
+
+  private constructor(
+    readonly resources: readonly DeclaredResource[],
+    readonly tenants: readonly { id: string; tier: string }[],
+  ) {
+    this.objects = resources.map(({ props }) => props).filter(isObject);
+  }
+
+  /** As its last update left it. */
+  static read(paths: RehearsalPaths): DeclaredStack {
+    const { config } = readStackFile(projectRoot, shopStack);
+    const resources = storedResources(paths, shopStack).map(({ type, urn, parent, inputs = {} }) => ({
+      ...{ type, name: nameOf(urn), parent },
+      props: inputs,
+    }));
+    return new DeclaredStack(resources, (config["omega:tenants"] ?? []) as DeclaredStack["tenants"]);
+  }
+
+  ofKind<Kind extends KubernetesObject>(kind: string): Kind[] {
+    return this.objects.filter((object): object is Kind => object.kind === kind);
+  }
+}

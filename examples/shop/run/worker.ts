@@ -1,0 +1,85 @@
+import type { Readable } from "node:stream";
+import { Miniflare, type ModuleDefinition, type Request, type Response } from "miniflare";
+import type { PlannedResource } from "../../../plan/plan";
+
+export interface DeclaredBinding {
+  name: string;
+  type: string;
+  bucketName?: unknown;
+  queueName?: unknown;
+}
+
+/** What is read of a resource. */
+type DeclaredResource = Pick<PlannedResource, "type" | "parent" | "props">;
+
+/** What of the Worker's settings is read here. */
+interface Settings<Region> {
+  regions: Region[];
+}
+
+interface RegionSettings {
+  name: string;
+  origin: string;
+  latitude: number;
+  longitude: number;
+}
+
+const stores = { TENANTS: "TenantDirectory::tenants", FLAGS: "FlagStore::flags" };
+
+/** The modules that a version of the Worker has. */
+export const modulesOf = (named: readonly (readonly [name: string, source: string])[]): ModuleDefinition[] =>
+  named.map(([path, contents]) => ({ type: "ESModule", path, contents }));
+
+/** Unbound, as Cloudflare has it. */
+export const limiterClass = { additionalUnboundDurableObjects: [{ className: "TenantLimiter", useSQLite: true }] };
+
+/**
+ * The edge's Worker in workerd: the bundle, the bindings and the stores' contents as a stack declares them. A store is known by
+ * its binding, for a plan has no identifiers.
+ *
+ * @param change gives the settings that differ here, e.g. where the regions are
+ * @param outbound answers what the Worker fetches. Default: the network
+ */
+export async function startWorker(
+  declared: readonly DeclaredResource[],
+  change: (settings: Settings<RegionSettings>) => Promise<object> = () => Promise.resolve({}),
+  outbound?: (request: Request) => Promise<Response>,
+): Promise<Miniflare> {
+  const { props } = only(declared, "WorkerVersion");
+  const bindings = props.bindings as DeclaredBinding[];
+  const of = (type: string) => bindings.filter((binding) => binding.type === type);
+  const [bundle, written] = (props.modules as { name: string; contentBase64: string }[]).map(
+    ({ name, contentBase64 }) => [name, Buffer.from(contentBase64, "base64").toString()] as const,
+  );
+  if (bundle === undefined || written === undefined) throw new Error("a Worker has its bundle and its settings");
+  const settings = JSON.parse(written[1].slice("export default ".length, -";\n".length)) as Settings<RegionSettings>;
+  const changed = { ...settings, ...(await change(settings)) };
+  const queue = String(of("queue")[0]?.queueName);
+  const { maxRetries } = only(declared, "QueueConsumer").props.settings as { maxRetries: number };
+  const runtime = new Miniflare({
+    ...{ host: "127.0.0.1", compatibilityDate: String(props.compatibilityDate) },
+    modules: modulesOf([bundle, [written[0], `export default ${JSON.stringify(changed)};`]]),
+    ...limiterClass,
+    outboundService: outbound,
+    // What it logs has tests of its own.
+    handleRuntimeStdio: (output: Readable) => output.resume(),
+    kvNamespaces: of("kv_namespace").map(({ name }) => name),
+    r2Buckets: of("r2_bucket").map(({ name }) => name),
+    queueProducers: Object.fromEntries(of("queue").map(({ name }) => [name, queue])),
+    queueConsumers: { [queue]: { maxBatchTimeout: 0, maxRetries } },
+  });
+  for (const [binding, store] of Object.entries(stores)) {
+    const namespace = await runtime.getKVNamespace(binding);
+    const values = declared.filter(
+      ({ type, parent }) => type.endsWith(":WorkersKv") && parent?.endsWith(store) === true,
+    );
+    for (const { props: entry } of values) await namespace.put(String(entry.keyName), String(entry.value));
+  }
+  return runtime;
+}
+
+function only(declared: readonly DeclaredResource[], type: string): DeclaredResource {
+  const [found, ...more] = declared.filter((resource) => resource.type.endsWith(`:${type}`));
+  if (found === undefined || more.length > 0) throw new Error(`not one resource of type ${type}`);
+  return found;
+}

@@ -1,0 +1,16 @@
+import { join } from "node:path";
+import { loadAnew } from "./load";
+import { packageRoot } from "./shared/paths";
+
+/** The policy pack for all stacks here. */
+export const policyPack = join(packageRoot, "policies");
+
+export interface PureRules {
+  policies: object[];
+  evaluate(resources: object[]): { message: string }[];
+}
+
+/** The pack's rules without the engine. They are loaded at run time, so that the rehearsal doesn't depend on the pack. */
+export async function loadPureRules(): Promise<PureRules> {
+  return (await loadAnew(join(policyPack, "rules.ts"))) as PureRules;
+}

@@ -1,0 +1,19 @@
+import { existsSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+
+/** This repository, or the installed package. Compiled commands are in another folder of it than their sources. */
+export const packageRoot = folderWith("bin/omega-platform.js", __dirname) ?? resolve(__dirname, "../..");
+
+/** Folder of the Pulumi project and its stack files: the current folder or the next one above with a `Pulumi.yaml`. */
+export const projectRoot = folderWith("Pulumi.yaml", process.cwd()) ?? process.cwd();
+
+function folderWith(file: string, folder: string): string | undefined {
+  if (existsSync(join(folder, file))) return folder;
+  return dirname(folder) === folder ? undefined : folderWith(file, dirname(folder));
+}
+
+/** Default: `.rehearsal` in the project. OMEGA_REHEARSAL_DIR sets another one, for tests that run side by side. */
+export const rehearsalFolder = (): string => process.env.OMEGA_REHEARSAL_DIR ?? join(projectRoot, ".rehearsal");
+
+/** Pulumi's file backend in a rehearsal's folder. */
+export const backendIn = (root: string): string => join(root, "state");

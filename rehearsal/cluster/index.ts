@@ -1,0 +1,7 @@
+export {
+  type ControlPlaneOptions,
+  type ControlPlaneTools,
+  kubectlCommand,
+  startControlPlanes,
+  stopControlPlanes,
+} from "./cluster";

@@ -1,0 +1,79 @@
+import { join } from "node:path";
+import { commandLine } from "../../../plan/shared/command-line";
+import { KubernetesApi } from "../api/client";
+import { readKubeconfig } from "../control-plane/kubeconfig";
+import { waitFor } from "../api/wait";
+import type { PlannedResource } from "../../../plan/plan";
+import type { RehearsalPaths } from "../../shared/paths";
+import { forwardService, isReachable, type NodeTools, realCluster, stopForwarding } from "./nodes";
+
+interface Service {
+  metadata: { name: string; namespace: string };
+  spec: { type: string; clusterIP: string; ports: { port: number; protocol: string }[] };
+  status: { loadBalancer?: { ingress?: { ip?: string }[] } };
+}
+
+interface Route {
+  spec: { hostnames?: string[]; rules?: { matches?: { path?: { value?: string } }[] }[] };
+}
+
+const ofKind = (plan: readonly PlannedResource[], kind: string): PlannedResource[] =>
+  plan.filter(({ type }) => type.startsWith("kubernetes:") && type.endsWith(`:${kind}`));
+
+/**
+ * Makes the Services of a stack answer on this machine, and lists their addresses. With a gateway only that one, because the mesh
+ * refuses callers from outside.
+ */
+export async function addresses(
+  paths: RehearsalPaths,
+  stack: string,
+  plan: readonly PlannedResource[],
+  tools: NodeTools,
+): Promise<string> {
+  await closeAddresses(paths, stack);
+  const api = clusterApi(paths);
+  const folder = join(paths.controlPlanes, realCluster);
+  const names = ofKind(plan, "Service").map(({ props }) => (props as unknown as Service).metadata);
+  const services = await Promise.all(
+    names.map(({ name, namespace }) => api.request<Service>(`/api/v1/namespaces/${namespace}/services/${name}`)),
+  );
+  const balanced = services.filter(({ spec }) => spec.type === "LoadBalancer");
+  const hasMesh = plan.some(({ type }) => /^kubernetes:[a-z]+\.istio\.io\//.test(type));
+  if (hasMesh && balanced.length === 0)
+    return "\nNothing outside the cluster reaches its services: the stack has no gateway.";
+  const lines: string[] = [];
+  for (const { metadata, spec, status } of balanced.length > 0 ? balanced : services) {
+    const { name, namespace } = metadata;
+    const port = spec.ports.find(({ protocol }) => protocol === "TCP")?.port;
+    const address = status.loadBalancer?.ingress?.[0]?.ip ?? spec.clusterIP;
+    if (port === undefined || address === "None") continue;
+    const target = { address, port };
+    await waitFor(`${name}, which doesn't answer at port ${port}`, () => isReachable(folder, target, tools), 120);
+    const own = await forwardService(folder, { name: `${prefixOf(stack)}${namespace}-${name}`, ...target }, tools);
+    lines.push(`  - ${name}: ${port === 443 ? requestThrough(own, plan) : `http://127.0.0.1:${own}`}`);
+  }
+  return ["", `Running here, until ${commandLine("down", { stack })} or ${commandLine("stop")}:`, ...lines].join("\n");
+}
+
+/** No stack has this character in its name. */
+const prefixOf = (stack: string): string => `${stack}+`;
+
+/** Frees the ports of a stack's addresses. Otherwise requests to a Service that is gone would hang. */
+export const closeAddresses = (paths: RehearsalPaths, stack: string): Promise<void> =>
+  stopForwarding(join(paths.controlPlanes, realCluster), prefixOf(stack));
+
+/** A command that calls the first route. The gateway's certificate is from an authority that only the cluster knows. */
+function requestThrough(port: number, plan: readonly PlannedResource[]): string {
+  const routes = ofKind(plan, "HTTPRoute").map(({ props }) => (props as unknown as Route).spec);
+  const { hostnames = [], rules = [] } = routes.find((route) => route.hostnames !== undefined) ?? {};
+  const path = rules[0]?.matches?.[0]?.path?.value ?? "/";
+  return `curl --insecure --connect-to ::127.0.0.1:${port} https://${hostnames[0] ?? "127.0.0.1"}${path}`;
+}
+
+function clusterApi(paths: RehearsalPaths): KubernetesApi {
+  const kubeconfig = readKubeconfig(paths.kubeconfig);
+  const cluster = kubeconfig?.clusters.find(({ name }) => name === realCluster)?.cluster;
+  const user = kubeconfig?.users.find(({ name }) => name === realCluster)?.user;
+  const ca = Buffer.from(cluster?.["certificate-authority-data"] ?? "", "base64");
+  return new KubernetesApi(cluster?.server ?? "", { ca, headers: { authorization: `Bearer ${user?.token}` } });
+}

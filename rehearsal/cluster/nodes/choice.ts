@@ -1,0 +1,82 @@
+import { spawnSync } from "node:child_process";
+import { accessSync, constants } from "node:fs";
+import { availableParallelism, platform, totalmem } from "node:os";
+import { option, optionName } from "../../../plan/shared/command-line";
+import type { PlannedResource } from "../../../plan/plan";
+import { UserError } from "../../../plan/shared/errors";
+import { findOnPath } from "../../toolchain/command";
+import { builtImage } from "./own-images";
+import { answers, ownRegistry, registryOf } from "./registries";
+import { needBeyondNode } from "./small-stack";
+
+/** By OMEGA_NODES. Undefined: the command chooses. */
+export function chosenNodes(): "real" | "simulated" | undefined {
+  const chosen = process.env.OMEGA_NODES || undefined;
+  if (chosen === undefined || chosen === "real" || chosen === "simulated") return chosen;
+  throw new UserError(`${optionName("nodes")}: "${chosen}" must be real or simulated`);
+}
+
+/**
+ * Why a new stack's pods are simulated. Undefined: they run in containers on this machine. OMEGA_NODES chooses, and by default
+ * small stacks run where they can.
+ *
+ * @throws UserError if real nodes were chosen, and can't be had
+ */
+export async function reasonToSimulate(resources: PlannedResource[]): Promise<string | undefined> {
+  const chosen = chosenNodes();
+  if (chosen === "simulated") return `you chose ${option("nodes", chosen)}`;
+  const obstacle =
+    obstacleInStack(resources) ??
+    obstacleOfMachine() ??
+    (chosen === undefined ? obstacleOfDefault(resources) : undefined) ??
+    (await obstacleOfImages(imagesOf(resources)));
+  if (chosen === "real" && obstacle !== undefined) throw new UserError(`${option("nodes", "real")}: ${obstacle}`);
+  return obstacle;
+}
+
+function obstacleOfDefault(resources: PlannedResource[]): string | undefined {
+  const need = needBeyondNode(resources, { cpu: availableParallelism(), memory: totalmem() });
+  return need && `the stack needs ${need}. ${option("nodes", "real")} tries real ones`;
+}
+
+function obstacleInStack(resources: PlannedResource[]): string | undefined {
+  const inCloud = resources.find(({ type }) => type.startsWith("aws:"));
+  return inCloud && `the stack needs AWS, e.g. for ${inCloud.type.split(":").at(-1)} ${inCloud.name}`;
+}
+
+/** Why this machine can't have nodes that run containers, if it can't. */
+export function obstacleOfMachine(): string | undefined {
+  if (platform() !== "linux") return "containers need Linux";
+  if (process.getuid?.() !== 0) return "only root can make nodes that run containers";
+  const missing = ["apt-get", "go", "micromamba", "ip", "nsenter", "openssl", "unshare"].filter(
+    (name) => !findOnPath(name),
+  );
+  if (missing.length > 0) return `${missing.join(", ")} can't be found`;
+  try {
+    accessSync("/sys/fs/cgroup", constants.W_OK);
+  } catch {
+    return "/sys/fs/cgroup is read-only";
+  }
+  const { status } = spawnSync("unshare", ["--mount", "--net", "--pid", "--fork", "true"], { stdio: "ignore" });
+  return status === 0 ? undefined : "this machine doesn't let root make namespaces";
+}
+
+/** Images of all pods, without those that repeat and without Istio's proxies. */
+export function imagesOf(resources: PlannedResource[]): string[] {
+  const objects = resources.filter(({ type }) => /^kubernetes:(apps|batch|core)\//.test(type));
+  const found = [...JSON.stringify(objects.map(({ props }) => props)).matchAll(/"image":"([^"]+)"/g)];
+  return [...new Set(found.flatMap(([, image]) => image ?? []))].filter((image) => image !== "auto");
+}
+
+/** A region has three zones. One node is enough for a stack without a mesh. */
+export const nodesFor = (resources: PlannedResource[]): number =>
+  resources.some(({ type }) => type === "kubernetes:helm.sh/v3:Release") ? 3 : 1;
+
+async function obstacleOfImages(images: string[]): Promise<string | undefined> {
+  const hosts = new Set(images.filter((image) => builtImage(image) === undefined).map(registryOf));
+  // These were given to the nodes.
+  hosts.delete(ownRegistry);
+  const unreachable = await Promise.all([...hosts].map(async (host) => ((await answers(host)) ? [] : [host])));
+  const [host] = unreachable.flat();
+  return host && `${host}, which has its images, can't be reached`;
+}

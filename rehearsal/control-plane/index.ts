@@ -1,7 +1,0 @@
-export {
-  type ControlPlaneOptions,
-  type ControlPlaneTools,
-  kubectlCommand,
-  startControlPlanes,
-  stopControlPlanes,
-} from "./control-plane";

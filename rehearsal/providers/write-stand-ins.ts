@@ -1,3 +1,0 @@
-import { compileStandIns } from "./install";
-
-compileStandIns();

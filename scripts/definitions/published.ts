@@ -1,0 +1,65 @@
+import type { PublishedSet } from "../../rehearsal/cluster/definitions";
+import { catalog } from "../../tests/harness/tools";
+import { goFiles } from "../../rehearsal/toolchain/go";
+import { strimziDefinitions } from "../../rehearsal/toolchain/maven";
+import type { Source, Tool } from "../../rehearsal/toolchain/tool";
+
+interface Published extends Tool {
+  /** Go module or Maven artifact. */
+  origin: string;
+}
+
+function published(origin: string, version: string, source: Source): Published {
+  return { origin, version, sources: [source], files: true, diskMegabytes: 5 };
+}
+
+const inModule = (module: string, version: string, files: string[]): Published =>
+  published(module, version, goFiles(module, files));
+
+/**
+ * Definitions that their projects publish, by the folder here that contains them. After a change, `npm run definitions` writes the
+ * folders anew.
+ */
+export const publishedDefinitions = {
+  "argo-rollouts": inModule("github.com/argoproj/argo-rollouts", catalog["rollouts-controller"].version, [
+    "manifests/crds",
+  ]),
+  "cert-manager": inModule("github.com/cert-manager/cert-manager", catalog["cert-manager-controller"].version, [
+    "deploy/crds",
+  ]),
+  "chaos-mesh": inModule("github.com/chaos-mesh/chaos-mesh", catalog["chaos-controller-manager"].version, [
+    "config/crd/bases",
+  ]),
+  "gateway-api": inModule("sigs.k8s.io/gateway-api", "1.6.1", ["config/crd/standard"]),
+  istio: inModule("istio.io/api", "1.31.4", ["kubernetes/customresourcedefinitions.gen.yaml"]),
+  karpenter: inModule("sigs.k8s.io/karpenter", "1.14.0", ["NOTICE", "pkg/apis/crds/karpenter.sh_nodepools.yaml"]),
+  keda: inModule("github.com/kedacore/keda/v2", catalog["keda-operator"].version, ["config/crd/bases"]),
+  // With the stages of its nodes and pods.
+  kwok: inModule("sigs.k8s.io/kwok", catalog.kwok.version, [
+    "kustomize/crd/bases/kwok.x-k8s.io_stages.yaml",
+    ...["node/fast", "node/heartbeat-with-lease", "pod/fast"].map((folder) => `kustomize/stage/${folder}`),
+  ]),
+  "prometheus-operator": inModule("github.com/prometheus-operator/prometheus-operator", "0.93.1", [
+    "NOTICE",
+    "example/prometheus-operator-crd",
+  ]),
+  strimzi: published(
+    "io.strimzi:api",
+    "1.2.0",
+    strimziDefinitions([
+      "kafka.Kafka",
+      "nodepool.KafkaNodePool",
+      "topic.KafkaTopic",
+      "user.KafkaUser",
+      "mirrormaker2.KafkaMirrorMaker2",
+      "rebalance.KafkaRebalance",
+    ]),
+  ),
+} satisfies Record<PublishedSet, Published>;
+
+/** First line of each file in the set's folder. */
+export function headingOf(set: PublishedSet): string {
+  const { origin, version } = publishedDefinitions[set];
+  const changes = `it has no descriptions${set === "gateway-api" ? ", and Helm never deletes it" : ""}`;
+  return `# From ${origin} ${version}, under the Apache License 2.0. Changed: ${changes}. \`npm run definitions\` writes it.`;
+}

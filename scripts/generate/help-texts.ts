@@ -1,0 +1,91 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as ts from "typescript";
+import { z } from "zod";
+import { isRecord } from "../../components/shared/records";
+import { argumentTypes, servicesDefaults } from "../../stacks/schema/common";
+
+/** JSON Schema of a section. The help texts of its keys are the doc comments of the components' arguments. */
+export function describedSchema(section: z.ZodType): object {
+  const schema = z.toJSONSchema(section, {
+    io: "input",
+    override: ({ zodSchema, jsonSchema }) => {
+      Object.assign(jsonSchema, argumentTypes.get(zodSchema), servicesDefaults.get(zodSchema));
+    },
+  });
+  addHelp(schema);
+  return schema;
+}
+
+function addHelp(node: unknown): void {
+  if (typeof node !== "object" || node === null) return;
+  Object.values(node).forEach(addHelp);
+  if (!isRecord(node)) return;
+  const { argumentTypes: types, inServices, properties } = node;
+  if (typeof inServices === "string") {
+    const usual = node.default === undefined ? "" : `. Default: ${written(node.default)}`;
+    node.description = `${String(node.description)}${usual}. With scope services ${inServices}`;
+    delete node.default;
+    delete node.inServices;
+  }
+  if (!Array.isArray(types) || !isRecord(properties)) return;
+  for (const type of types.map(String)) {
+    for (const [key, comment] of commentsOf(type)) {
+      const property = properties[key];
+      if (!isRecord(property) || property.description !== undefined) continue;
+      properties[key] = { description: helpText(`${type}.${key}`, comment, property), ...property };
+    }
+  }
+  delete node.argumentTypes;
+}
+
+/** The comment without its last sentence, which repeats default and bounds for readers of the code. */
+function helpText(place: string, { text, isOptional }: Comment, schema: Record<string, unknown>): string {
+  const { default: usual, minimum, maximum } = schema;
+  // A whole number without bounds has JavaScript's own in its schema.
+  const bounds = [
+    ...(typeof minimum === "number" && minimum > Number.MIN_SAFE_INTEGER ? [`from ${written(minimum)}`] : []),
+    ...(typeof maximum === "number" && maximum < Number.MAX_SAFE_INTEGER ? [`to ${written(maximum)}`] : []),
+  ].join(" ");
+  const facts = [
+    ...(isOptional && usual !== undefined && !isRecord(usual) ? [`default ${written(usual)}`] : []),
+    ...(bounds === "" ? [] : [bounds]),
+  ].join(", ");
+  const end = facts === "" ? "" : ` ${facts.charAt(0).toUpperCase()}${facts.slice(1)}.`;
+  if (!text.endsWith(end)) throw new Error(`The comment of ${place} must end in "${end.trim()}"`);
+  return text.slice(0, text.length - end.length).replace(/\.$/, "");
+}
+
+function written(value: unknown): string {
+  if (Array.isArray(value)) return value.length === 0 ? "none" : value.join(", ");
+  // Bounds of an autoscaler.
+  if (isRecord(value)) return Object.values(value).join(" to ");
+  return typeof value === "number" && value >= 10_000 ? value.toLocaleString("en-US") : String(value);
+}
+
+interface Comment {
+  text: string;
+  isOptional: boolean;
+}
+
+const folder = join(__dirname, "../../components");
+const sources = readdirSync(folder, { recursive: true, encoding: "utf8" })
+  .filter((file) => file.endsWith(".ts"))
+  .map((file) => readFileSync(join(folder, file), "utf8"));
+
+/** Doc comments of an interface's members, also of inherited ones. */
+function commentsOf(type: string): Map<string, Comment> {
+  const source = sources.find((text) => text.includes(`export interface ${type} `));
+  const found = ts
+    .createSourceFile(type, source ?? "", ts.ScriptTarget.Latest, true)
+    .statements.filter(ts.isInterfaceDeclaration)
+    .find(({ name }) => name.text === type);
+  if (found === undefined) throw new Error(`No interface in components/ is called ${type}`);
+  const parents = (found.heritageClauses ?? []).flatMap(({ types }) => types.map((each) => each.getText()));
+  const own = found.members.flatMap((member): [string, Comment][] => {
+    const [comment] = ts.getJSDocCommentsAndTags(member);
+    const text = ts.getTextOfJSDocComment(comment?.comment)?.replace(/\s+/g, " ");
+    return text === undefined ? [] : [[String(member.name?.getText()), { text, isOptional: !!member.questionToken }]];
+  });
+  return new Map([...parents.filter((name) => /^\w+$/.test(name)).flatMap((name) => [...commentsOf(name)]), ...own]);
+}

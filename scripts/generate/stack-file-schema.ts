@@ -1,0 +1,41 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describedSchema } from "./help-texts";
+import { secretKeys, sections } from "../../stacks/schema";
+
+export const stackFileSchemaPath = join(__dirname, "../../stacks/stack-file.schema.json");
+
+/** JSON Schema of a whole `Pulumi.<stack>.yaml`, with which editors complete and check it. */
+export function stackFileSchema(): object {
+  const own = Object.entries(sections).map(([key, schema]) => {
+    // The dialect is named once for the whole file, below.
+    return [`omega:${key}`, { ...describedSchema(schema), $schema: undefined }] as const;
+  });
+  const secrets = Object.entries(secretKeys).map(([key, description]) => {
+    const secret = {
+      description: `${description}, encrypted: pulumi config set --secret`,
+      type: "object",
+      properties: { secure: { type: "string" } },
+      required: ["secure"],
+      additionalProperties: false,
+    };
+    return [`omega:${key}`, secret] as const;
+  });
+  const properties = Object.fromEntries([...own, ...secrets]);
+  return {
+    $schema: "https://json-schema.org/draft/2020-12/schema",
+    title: "Stack of the Omega Platform",
+    type: "object",
+    properties: {
+      config: {
+        type: "object",
+        properties,
+        // Other packages may have keys of their own, but an unknown one with our prefix is a mistake.
+        propertyNames: { anyOf: [{ enum: Object.keys(properties) }, { not: { pattern: "^omega:" } }] },
+      },
+    },
+    required: ["config"],
+  };
+}
+
+if (require.main === module) writeFileSync(stackFileSchemaPath, `${JSON.stringify(stackFileSchema(), null, 2)}\n`);

@@ -1,0 +1,3 @@
+import { compileStandIns } from "../rehearsal/providers/install";
+
+compileStandIns();
