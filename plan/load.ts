@@ -1,8 +1,6 @@
-import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join, sep } from "node:path";
 import { compile } from "./compile";
+import { scriptFor } from "./script-cache";
 import { packageRoot } from "./shared/paths";
 
 /**
@@ -10,10 +8,7 @@ import { packageRoot } from "./shared/paths";
  * once.
  */
 export async function loadAnew(file: string): Promise<unknown> {
-  // As other tools do, below the packages, so that the script finds them. Several copies of a project may share them.
-  const packages = createRequire(file).resolve.paths("omega-platform")?.find(existsSync) ?? "";
-  const name = createHash("sha256").update(file).digest("hex").slice(0, 16);
-  const script = join(packages, ".cache/omega-platform", `${name}.js`);
+  const script = scriptFor(file);
   await compile(file, script);
   // A program in a repository of its own has the components as a package.
   const ofPackage = ["components", "stacks"].map((folder) => join(packageRoot, "dist", folder) + sep);

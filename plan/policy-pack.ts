@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { loadAnew } from "./load";
-import { packageRoot } from "./shared/paths";
+import { isClone, packageRoot } from "./shared/paths";
 
 /** The policy pack for all stacks here. */
 export const policyPack = join(packageRoot, "policies");
@@ -12,5 +12,7 @@ export interface PureRules {
 
 /** The pack's rules without the engine. They are loaded at run time, so that the rehearsal doesn't depend on the pack. */
 export async function loadPureRules(): Promise<PureRules> {
-  return (await loadAnew(join(policyPack, "rules.ts"))) as PureRules;
+  if (isClone) return (await loadAnew(join(policyPack, "rules.ts"))) as PureRules;
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the path is known only at run time
+  return require(join(policyPack, "bin/rules.js")) as PureRules;
 }

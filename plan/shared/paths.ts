@@ -4,6 +4,9 @@ import { dirname, join, resolve } from "node:path";
 /** This repository, or the installed package. Compiled commands are in another folder of it than their sources. */
 export const packageRoot = folderWith("bin/omega-platform.js", __dirname) ?? resolve(__dirname, "../..");
 
+/** A clone compiles its sources when they have changed. The package has them compiled, and never writes to its own folder. */
+export const isClone = existsSync(join(packageRoot, "cli/main.ts"));
+
 /** Folder of the Pulumi project and its stack files: the current folder or the next one above with a `Pulumi.yaml`. */
 export const projectRoot = folderWith("Pulumi.yaml", process.cwd()) ?? process.cwd();
 
