@@ -1,6 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join, relative } from "node:path";
-import { parseArgs } from "node:util";
 import { parse } from "yaml";
 import { option } from "../plan/shared/command-line";
 import { messageOf, UserError } from "../plan/shared/errors";
@@ -16,9 +15,8 @@ import { percent } from "./text";
 import { isRecord, type Properties } from "./values";
 
 interface Options {
-  stack: string;
-  /** File of an exported state, in place of a stack. */
-  state?: string | undefined;
+  /** A stack's name, or the file of an exported state. */
+  subject: { stack: string } | { state: string };
   load?: string | undefined;
   prices?: string | undefined;
   compare?: string | undefined;
@@ -28,17 +26,7 @@ interface Options {
 /** Exit code if something has no price, because the sum is too low. */
 const withoutPrice = 2;
 
-export async function main(argv: string[]): Promise<void> {
-  const text = { type: "string" } as const;
-  const options = {
-    stack: { ...text, default: "dev" },
-    state: text,
-    load: text,
-    prices: text,
-    compare: text,
-    out: text,
-  };
-  const { values } = parseArgs({ args: argv, options });
+export async function runAssess(values: Options): Promise<void> {
   const assessment = await assessOne(values, pricesOf(values));
   const other = values.compare === undefined ? undefined : await otherOf(values.compare, values, assessment);
   const files = write(assessment, other, values.out ?? join(projectRoot, "dist/assess"));
@@ -53,15 +41,17 @@ function pricesOf({ prices }: Options): PriceTable {
   return publicPrices().with(own.prices);
 }
 
-async function assessOne({ stack, state, load }: Options, prices: PriceTable): Promise<Assessment> {
+async function assessOne({ subject, load }: Options, prices: PriceTable): Promise<Assessment> {
   const stated = load === undefined ? undefined : statementIn(load);
-  if (state !== undefined) {
+  if ("state" in subject) {
+    const { state } = subject;
     const design = readState(readText(state), basename(state));
     return assess({ design, statement: stated ?? readStatement({}, basename(state)), prices });
   }
   // Loaded only here: an exported state needs no engine.
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- an import() would need another loader for TypeScript
   const { planDesign } = require("./stack") as typeof import("./stack");
+  const { stack } = subject;
   const { design, sections, ...planned } = await planDesign(stack);
   return assess({
     design,
@@ -91,7 +81,7 @@ function statementIn(path: string): Statement {
 
 /** Another stack, an exported state, or the JSON of an earlier assessment. */
 async function otherOf(other: string, options: Options, own: Assessment): Promise<Assessment> {
-  if (!existsSync(other)) return assessOne({ stack: other, load: options.load }, pricesOf(options));
+  if (!existsSync(other)) return assessOne({ subject: { stack: other }, load: options.load }, pricesOf(options));
   const text = readText(other);
   const earlier = earlierAssessment(text);
   if (earlier !== undefined) return earlier;
@@ -187,11 +177,4 @@ function aligned(rows: string[][], side: "left" | "right" = "right"): string[] {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => (row[column] ?? "").length)));
   const pad = (text: string, width = 0) => (side === "left" ? text.padEnd(width) : text.padStart(width));
   return rows.map((row) => `  ${row.map((text, column) => pad(text, widths[column])).join("  ")}`.trimEnd());
-}
-
-if (require.main === module) {
-  main(process.argv.slice(2)).catch((error: unknown) => {
-    console.error(process.env.OMEGA_DEBUG === undefined ? messageOf(error) : error);
-    process.exitCode = 1;
-  });
 }

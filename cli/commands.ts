@@ -1,114 +1,160 @@
 import { packageRoot, projectRoot } from "../plan/shared/paths";
+import { chosenStack } from "./chosen-stack";
+import { type Command, command } from "./command";
 
-export interface Option {
-  type: "string" | "boolean";
-  short?: string;
-  /** What its value is, e.g. `<file>`. */
-  value?: string;
-  summary: string;
-}
+const text = (value: string, summary: string) => ({ type: "string", value, summary }) as const;
 
-export type Options = Readonly<Record<string, Option>>;
-
-export interface Command {
-  summary: string;
-  options: Options;
-  /** Further arguments, as the usage has them. */
-  further?: string;
-  /** Of a command that only groups others. */
-  commands?: Readonly<Record<string, Command>>;
-  /** Whether no list has it. */
-  isHidden?: boolean;
-}
-
-const text = (value: string, summary: string): Option => ({ type: "string", value, summary });
-
-const help: Options = { help: { type: "boolean", short: "h", summary: "Show this" } };
-
-const stack: Options = {
+const stackOption = {
   stack: { ...text("<name>", "Stack, whose file is Pulumi.<name>.yaml. Default: the only one"), short: "s" },
 };
 
-const regions: Options = {
-  regions: text("<names>", "Of a stack that regions share: all, none, or names with commas. Default: all"),
+const regionsOption = {
+  regions: {
+    ...text("<names>", "Of a stack that regions share: all, none, or names with commas. Default: all"),
+    variable: "OMEGA_REGIONS",
+  },
 };
 
-const kubeconfig: Options = { kubeconfig: text("<file>", "Use this cluster instead of a rehearsed one") };
-
-const engine: Options = {
-  ...stack,
-  ...regions,
-  ...kubeconfig,
-  nodes: text("<kind>", "simulated, or real: pods run in containers here. Default: real for small stacks, as root"),
-  charts: text("<how>", "In your own cluster: recorded, or installed by Helm. Default: recorded"),
+const kubeconfigOption = {
+  kubeconfig: {
+    ...text("<file>", "Use this cluster instead of a rehearsed one"),
+    variable: "OMEGA_KUBECONFIG",
+    isPath: true,
+  },
 };
 
-const region: Options = { ...stack, region: text("<name>", "Which region") };
+// Each command imports its code when it runs: `plan` must not wait for what only `up` needs.
+const machine = () => import("./rehearse/machine.js");
+
+const operation = (name: "up" | "preview" | "refresh" | "down", summary: string): Command =>
+  command({
+    summary,
+    options: {
+      ...stackOption,
+      ...regionsOption,
+      ...kubeconfigOption,
+      nodes: {
+        ...text("<kind>", "simulated, or real: pods run in containers here. Default: real for small stacks, as root"),
+        variable: "OMEGA_NODES",
+      },
+      charts: {
+        ...text("<how>", "In your own cluster: recorded, or installed by Helm. Default: recorded"),
+        variable: "OMEGA_CHARTS",
+      },
+      part: { type: "boolean", summary: "Only this stack, as a part of a larger run", isHidden: true },
+    },
+    run: async ({ stack: given, part }) => {
+      const stack = chosenStack(given);
+      const { chosenRegions } = await import("../plan/regions.js");
+      if (!part && chosenRegions(stack).length > 0) return (await import("./rehearse/regions.js"))[name](stack);
+      return (await import("./rehearse/stack.js"))[name](stack, part);
+    },
+  });
+
+const trafficChange = (name: "evacuate" | "readmit", summary: string): Command =>
+  command({
+    summary,
+    options: { ...stackOption, region: text("<name>", "Which region") },
+    run: async ({ stack, region }) => (await import("./rehearse/evacuation.js"))[name](chosenStack(stack), region),
+  });
+
+const shop = command({
+  summary: "Run the sample's services",
+  options: stackOption,
+  further: "[down]",
+  isHidden: true,
+  run: async ({ stack }, further) => (await import("./rehearse/shop.js")).shop(chosenStack(stack), further),
+});
 
 const rehearse: Record<string, Command> = {
-  up: { summary: "Create or update a stack here", options: engine },
-  preview: { summary: "Show what up would change", options: engine },
-  refresh: { summary: "Compare what exists with the stack's state", options: engine },
-  down: { summary: "Delete a stack here", options: engine },
-  kubectl: {
+  up: operation("up", "Create or update a stack here"),
+  preview: operation("preview", "Show what up would change"),
+  refresh: operation("refresh", "Compare what exists with the stack's state"),
+  down: operation("down", "Delete a stack here"),
+  kubectl: command({
     summary: "Run kubectl on the stack's cluster",
-    options: { ...stack, ...kubeconfig },
+    options: { ...stackOption, ...kubeconfigOption },
     further: "-- <arguments>",
-  },
-  operate: { summary: "Stand in for operators here", options: {}, further: "<addresses>", isHidden: true },
-  evacuate: { summary: "Take a region out of traffic", options: region },
-  readmit: { summary: "Put it back into traffic", options: region },
-  env: { summary: "Print variables with which pulumi uses the rehearsal", options: stack },
-  setup: { summary: "Install the tools", options: {} },
-  stop: { summary: "End the clusters. Their data stays", options: {} },
-  reset: { summary: "Delete all stacks and clusters of the rehearsal", options: {} },
+    run: async ({ stack }, further) => (await machine()).kubectl(chosenStack(stack), further),
+  }),
+  operate: command({
+    summary: "Stand in for operators here",
+    options: {},
+    further: "<addresses>",
+    isHidden: true,
+    run: async (_, addresses) => (await import("./rehearse/operate.js")).operate(addresses),
+  }),
+  evacuate: trafficChange("evacuate", "Take a region out of traffic"),
+  readmit: trafficChange("readmit", "Put it back into traffic"),
+  env: command({
+    summary: "Print variables with which pulumi uses the rehearsal",
+    options: stackOption,
+    run: async ({ stack }) => (await machine()).env(chosenStack(stack)),
+  }),
+  setup: command({ summary: "Install the tools", options: {}, run: async () => (await machine()).setup() }),
+  stop: command({
+    summary: "End the clusters. Their data stays",
+    options: {},
+    run: async () => (await machine()).stop(),
+  }),
+  reset: command({
+    summary: "Delete all stacks and clusters of the rehearsal",
+    options: {},
+    run: async () => (await machine()).reset(),
+  }),
   // Its services are in the repository, and not in the package.
-  ...(packageRoot === projectRoot
-    ? { shop: { summary: "Run the sample's services", options: stack, further: "[down]", isHidden: true } }
-    : {}),
+  ...(packageRoot === projectRoot && { shop }),
 };
 
-/** All commands, and the options of each. */
+/** All commands: the options of each, and what it runs. */
 export const program: Command = {
   summary: "A platform on Kubernetes, described in one YAML file",
-  options: { ...help, version: { type: "boolean", short: "v", summary: "Show the version" } },
+  options: { version: { type: "boolean", short: "v", summary: "Show the version" } },
   commands: {
-    plan: {
+    plan: command({
       summary: "List what a stack would create, and what the policies say",
       options: {
-        ...stack,
-        manifests: text("<folder>", "Also write the Kubernetes objects there, as files for Argo CD and kubectl"),
+        ...stackOption,
+        manifests: {
+          ...text("<folder>", "Also write the Kubernetes objects there, as files for Argo CD and kubectl"),
+          isPath: true,
+        },
       },
-    },
-    assess: {
+      run: async ({ stack, manifests }) =>
+        (await import("./plan.js")).plan(chosenStack(stack), manifests === undefined ? [] : [manifests]),
+    }),
+    assess: command({
       summary: "Estimate a stack's costs, limits and failures",
       options: {
-        ...stack,
-        ...regions,
+        ...stackOption,
+        ...regionsOption,
         state: text("<file>", "An exported state of any Pulumi program, instead of a stack"),
         load: text("<file>", "The expected load. Default: omega:load in the stack file"),
         prices: text("<file>", "Your own prices"),
         compare: text("<stack or file>", "What to compare with"),
         out: text("<folder>", "Where to write the reports. Default: dist/assess"),
       },
-    },
-    improve: {
+      run: async ({ stack, state, ...values }) => {
+        const subject = state === undefined ? { stack: chosenStack(stack) } : { state };
+        await (await import("../assess/cli.js")).runAssess({ ...values, subject });
+      },
+    }),
+    improve: command({
       summary: "Suggest settings from a stack's metrics, as a patch",
       options: {
-        ...stack,
-        prometheus: text("<address>", "Default: http://127.0.0.1:9090"),
-        days: text("<number>", "How far to look back. Default: 14"),
+        ...stackOption,
+        prometheus: { ...text("<address>", "Where the metrics are"), default: "http://127.0.0.1:9090" },
+        days: { ...text("<number>", "How far to look back"), default: "14" },
         out: text("<folder>", "Where to write the patch and the report. Default: dist/improve"),
       },
-    },
-    doctor: { summary: "List the tools that a rehearsal needs, and where they come from", options: {} },
-    rehearse: {
-      summary: "Run a stack on this machine, with simulated clouds",
-      options: help,
-      commands: rehearse,
-    },
+      run: async ({ stack, ...values }) =>
+        (await import("../assess/improve/cli.js")).runImprove({ ...values, stack: chosenStack(stack) }),
+    }),
+    doctor: command({
+      summary: "List the tools that a rehearsal needs, and where they come from",
+      options: {},
+      run: async () => (await machine()).doctor(),
+    }),
+    rehearse: { summary: "Run a stack on this machine, with simulated clouds", options: {}, commands: rehearse },
   },
 };
-
-/** With what every command has. */
-export const optionsOf = (command: Command): Options => ({ ...command.options, ...help });

@@ -1,4 +1,4 @@
-import { type Command, optionsOf } from "./commands";
+import { type Command, listedOptions } from "./command";
 
 /** How the command line is started. */
 export const start = "npx omega-platform";
@@ -6,9 +6,9 @@ export const start = "npx omega-platform";
 /** A command's purpose, usage, commands and options. @param path its name, after those of the commands above it */
 export function helpOf(command: Command, path: readonly string[]): string {
   const listed = Object.entries(command.commands ?? {}).filter(([, { isHidden }]) => !isHidden);
-  const options = Object.entries(optionsOf(command)).map(([name, { short, value, summary }]) => {
+  const options = listedOptions(command).map(([name, { short, value, summary, default: usual }]) => {
     const given = `${short === undefined ? "    " : `-${short}, `}--${name}${value === undefined ? "" : ` ${value}`}`;
-    return [given, summary] as const;
+    return [given, usual === undefined ? summary : `${summary}. Default: ${usual}`] as const;
   });
   const usage = [start, ...path, ...(listed.length > 0 ? ["<command>"] : []), "[options]", command.further ?? ""];
   return [

@@ -1,15 +1,13 @@
-import { readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { suggestion } from "../components/shared/suggestion";
-import { run } from "./run";
-import { option } from "../plan/shared/command-line";
-import { partOption } from "../plan/regions";
-import { stackNames } from "../plan/stack-file";
-import { messageOf, UserError } from "../plan/shared/errors";
-import { packageRoot, projectRoot } from "../plan/shared/paths";
-import { type Command, optionsOf, program } from "./commands";
+import { loadCompilerOnDemand } from "../plan/light-sdk";
+import { fail, messageOf, UserError } from "../plan/shared/errors";
+import { formatStacksWithMessages } from "../plan/stack-traces";
+import { type AnyValues, type Command, listedOptions, type Option, type Options, optionsOf } from "./command";
+import { program } from "./commands";
 import { helpOf, start } from "./help";
+import { ownManifest } from "./own-manifest";
 
 /** A command line that the help would have answered. */
 class UsageError extends UserError {
@@ -21,26 +19,20 @@ class UsageError extends UserError {
 }
 
 async function main(argv: string[]): Promise<void> {
-  // One stack of a larger run, as the rehearsal starts it.
-  if (argv.at(-1) === partOption) return run(argv);
   const { command, path, rest } = find(argv[0] === "help" ? [...argv.slice(1), "--help"] : argv);
-  const { flags, values, positionals } = parse(command, path, rest);
-  if (flags.includes("version")) return console.log(versionOf());
-  if (flags.includes("help") || command.commands !== undefined) return console.log(helpOf(command, path));
+  const { values, positionals } = parse(command, path, rest);
+  if (values.version) return console.log(ownManifest().version);
+  if (values.help || command.run === undefined) return console.log(helpOf(command, path));
   const [unexpected] = positionals;
   if (unexpected !== undefined && command.further === undefined) {
     throw new UsageError(`unexpected argument "${unexpected}"`, path);
   }
-  const name = path.at(-1) ?? "";
-  if (name === "assess" || name === "improve") return report(name, values);
-  for (const variable of ["regions", "nodes", "charts"]) {
-    if (values[variable]) process.env[`OMEGA_${variable.toUpperCase()}`] = values[variable];
+  for (const [name, { variable }] of Object.entries(command.options)) {
+    if (variable !== undefined && values[name] !== undefined) process.env[variable] = String(values[name]);
   }
-  if (values.kubeconfig) process.env.OMEGA_KUBECONFIG = resolve(values.kubeconfig);
-  const stack = "stack" in command.options ? stackOf(values.stack) : "";
-  const region = values.region === undefined ? [] : [values.region];
-  const manifests = values.manifests === undefined ? [] : [resolve(values.manifests)];
-  await run([name, stack, ...region, ...manifests, ...positionals]);
+  loadCompilerOnDemand();
+  formatStacksWithMessages();
+  await command.run(values, positionals);
 }
 
 interface Found {
@@ -78,58 +70,28 @@ function meantBy(word: string, commands: NonNullable<Command["commands"]>, path:
   return found && [start, ...path, found].join(" ");
 }
 
-interface Given {
-  flags: string[];
-  values: Partial<Record<string, string>>;
-  positionals: string[];
-}
-
-function parse(command: Command, path: string[], args: string[]): Given {
+function parse(command: Command, path: string[], args: string[]): { values: AnyValues; positionals: string[] } {
   // `make` gives each command a stack.
-  const options = { stack: { type: "string" } as const, ...optionsOf(command) };
+  const options: Options = { stack: { type: "string", summary: "" }, ...optionsOf(command) };
   try {
-    const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
-    const given: [string, unknown][] = Object.entries(values);
-    return {
-      flags: given.flatMap(([name, value]) => (value === true ? [name] : [])),
-      values: Object.fromEntries(given.flatMap(([name, value]) => (typeof value === "string" ? [[name, value]] : []))),
-      positionals,
-    };
+    const { values: given, positionals } = parseArgs({ args, options, allowPositionals: true });
+    const values = Object.entries(options).map(([name, option]) => [name, valueOf(option, given[name])] as const);
+    return { values: Object.fromEntries(values), positionals };
   } catch (error) {
     // Node's further advice is about its own escapes.
     const [message = ""] = messageOf(error).split(". ");
     const [, unknown] = /^Unknown option '([^']+)'/.exec(message) ?? [];
     if (unknown === undefined) throw new UsageError(message, path);
-    const known = Object.keys(optionsOf(command)).map((name) => `--${name}`);
+    const known = listedOptions(command).map(([name]) => `--${name}`);
     throw new UsageError(`unknown option ${unknown}`, path, suggestion(unknown, known));
   }
 }
 
-async function report(command: "assess" | "improve", { stack, regions, ...given }: Given["values"]): Promise<void> {
-  if (regions) process.env.OMEGA_REGIONS = regions;
-  const all = { ...given, ...(given.state && !stack ? {} : { stack: stackOf(stack) }) };
-  // An empty value is that of a variable that make wasn't given.
-  const passed = Object.entries(all).flatMap(([name, value]) => (value ? [`--${name}`, String(value)] : []));
-  /* eslint-disable @typescript-eslint/no-require-imports -- an import() would need another loader for TypeScript */
-  const { main: begin } = (command === "assess" ? require("../assess/cli") : require("../assess/improve/cli")) as {
-    main(argv: string[]): Promise<void>;
-  };
-  /* eslint-enable @typescript-eslint/no-require-imports */
-  await begin(passed);
-}
-
-function stackOf(given: string | undefined): string {
-  if (given) return given;
-  const names = stackNames(projectRoot);
-  const [only] = names;
-  if (only !== undefined && names.length === 1) return only;
-  if (only === undefined) throw new UserError(`there is no stack file Pulumi.<stack>.yaml in ${projectRoot}`);
-  throw new UserError(`which stack? ${option("stack", `<${names.join(", ")}>`)}`);
-}
-
-function versionOf(): string {
-  const { version } = JSON.parse(readFileSync(join(packageRoot, "package.json"), "utf8")) as { version: string };
-  return version;
+function valueOf(option: Option, given: unknown): AnyValues[string] {
+  if (given === true) return given;
+  // An empty value is that of a variable that isn't set.
+  if (typeof given !== "string" || given === "") return option.default;
+  return option.isPath ? resolve(given) : given;
 }
 
 /** Of a package that only some commands need, and that a project installs itself. */
@@ -138,7 +100,5 @@ const missingPackage = (error: unknown): string | undefined =>
 
 main(process.argv.slice(2)).catch((error: unknown) => {
   const missing = missingPackage(error);
-  if (missing !== undefined) console.error(`This command needs ${missing}: npm install --save-dev ${missing}`);
-  else console.error(process.env.OMEGA_DEBUG === undefined ? messageOf(error) : error);
-  process.exitCode = 1;
+  fail(missing === undefined ? error : `This command needs ${missing}: npm install --save-dev ${missing}`);
 });

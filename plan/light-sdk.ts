@@ -1,6 +1,7 @@
 import { createRequire, Module } from "node:module";
 
-const sdk = createRequire(require.resolve("@pulumi/pulumi/package.json"));
+/** Node's `require` as Pulumi's SDK has it. It finds the SDK's own copy of a package, which a project needn't have. */
+export const sdkRequire = (): NodeJS.Require => createRequire(require.resolve("@pulumi/pulumi/package.json"));
 
 /**
  * Pulumi's SDK loads the TypeScript compiler and npm's library at its start, a seventh of a plan's time. It needs them only to
@@ -8,11 +9,12 @@ const sdk = createRequire(require.resolve("@pulumi/pulumi/package.json"));
  */
 export function loadCompilerOnDemand(): void {
   for (const name of ["typescript", "@npmcli/arborist"]) {
-    const file = sdk.resolve(name);
+    const file = fileOf(name);
+    if (file === undefined || file in require.cache) continue;
     let real: Record<string | symbol, unknown> | undefined;
     const load = (): Record<string | symbol, unknown> => {
       delete require.cache[file];
-      return sdk(name) as Record<string | symbol, unknown>;
+      return sdkRequire()(name) as Record<string | symbol, unknown>;
     };
     const lazy = new Module(file);
     lazy.loaded = true;
@@ -20,5 +22,14 @@ export function loadCompilerOnDemand(): void {
     const get = (_: object, key: string | symbol): unknown => key === "__esModule" || (real ??= load())[key];
     lazy.exports = new Proxy({}, { get });
     require.cache[file] = lazy;
+  }
+}
+
+/** Undefined if there is no SDK, or its version doesn't use the package. */
+function fileOf(name: string): string | undefined {
+  try {
+    return sdkRequire().resolve(name);
+  } catch {
+    return undefined;
   }
 }

@@ -4,9 +4,6 @@ import { UserError } from "./shared/errors";
 import { projectRoot } from "./shared/paths";
 import { type RegionalStack, regionalStacks } from "./stack-file";
 
-/** Option of the command line for one stack that is a part of a larger run. */
-export const partOption = "--part";
-
 /**
  * The regions' stacks for a command, in addition to the shared one. OMEGA_REGIONS has them: all by default, `none`, or names
  * separated by commas.

@@ -11,7 +11,7 @@ const allowed: Record<string, string[]> = {
   plan: ["plan"],
   rehearsal: ["rehearsal", "plan"],
   assess: ["assess", "plan"],
-  cli: ["cli", "assess", "rehearsal", "plan", "components", "examples"],
+  cli: ["cli", "assess", "rehearsal", "plan", "components"],
   runtime: ["runtime"],
 };
 

@@ -1,8 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { join, relative, resolve } from "node:path";
-import { parseArgs } from "node:util";
+import { join, relative } from "node:path";
 import { optionName } from "../../plan/shared/command-line";
-import { messageOf, UserError } from "../../plan/shared/errors";
+import { UserError } from "../../plan/shared/errors";
 import { projectRoot } from "../../plan/shared/paths";
 import { improve } from "./index";
 import { unifiedDiff } from "./diff";
@@ -12,30 +11,27 @@ import { improvementReport, improvementSummary } from "./report";
 /** With less there is no day for the check. Prometheus returns at most 11,000 steps, here of ten minutes. */
 const dayBounds = { least: 2, most: 75 };
 
-export async function main(argv: string[]): Promise<void> {
-  const { values } = parseArgs({
-    args: argv,
-    options: {
-      stack: { type: "string", default: "dev" },
-      prometheus: { type: "string", default: "http://127.0.0.1:9090" },
-      days: { type: "string", default: "14" },
-      out: { type: "string", default: join(projectRoot, "dist/improve") },
-      /** Folder of the stack files. */
-      directory: { type: "string", default: projectRoot },
-    },
-  });
-  const days = Number(values.days);
+interface Options {
+  stack: string;
+  /** Its address. */
+  prometheus: string;
+  days: string;
+  out?: string | undefined;
+}
+
+export async function runImprove(given: Options): Promise<void> {
+  const { stack, out = join(projectRoot, "dist/improve") } = given;
+  const days = Number(given.days);
   if (!Number.isInteger(days) || days < dayBounds.least || days > dayBounds.most) {
     throw new UserError(
-      `${optionName("days")}: "${values.days}" must be a whole number from ${dayBounds.least} to ${dayBounds.most}`,
+      `${optionName("days")}: "${given.days}" must be a whole number from ${dayBounds.least} to ${dayBounds.most}`,
     );
   }
-  const prometheus = new Prometheus(values.prometheus, process.env.PROMETHEUS_AUTHORIZATION || undefined);
-  const directory = resolve(values.directory);
-  const improvement = await improve({ directory, stack: values.stack, prometheus, days });
+  const prometheus = new Prometheus(given.prometheus, process.env.PROMETHEUS_AUTHORIZATION || undefined);
+  const improvement = await improve({ directory: projectRoot, stack, prometheus, days });
   const patch = unifiedDiff(improvement.file, improvement.text, improvement.changed);
-  mkdirSync(values.out, { recursive: true });
-  const paths = { patch: join(values.out, `${values.stack}.patch`), report: join(values.out, `${values.stack}.md`) };
+  mkdirSync(out, { recursive: true });
+  const paths = { patch: join(out, `${stack}.patch`), report: join(out, `${stack}.md`) };
   writeFileSync(paths.report, improvementReport(improvement));
   // A patch of an earlier run could be applied by mistake.
   rmSync(paths.patch, { force: true });
@@ -47,11 +43,4 @@ export async function main(argv: string[]): Promise<void> {
       written.map((path) => relative(process.cwd(), path)),
     ),
   );
-}
-
-if (require.main === module) {
-  main(process.argv.slice(2)).catch((error: unknown) => {
-    console.error(process.env.OMEGA_DEBUG === undefined ? messageOf(error) : error);
-    process.exitCode = 1;
-  });
 }

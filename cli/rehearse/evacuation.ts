@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { commandLine, option } from "../../plan/shared/command-line";
 import { again, drained, readmitted } from "./drained";
-import { partOption } from "../../plan/regions";
 import { readStackFile } from "../../plan/stack-file";
 import { messageOf, UserError } from "../../plan/shared/errors";
 import { writePrivateFile } from "../../plan/shared/files";
@@ -10,8 +9,8 @@ import { projectRoot } from "../../plan/shared/paths";
 import { up } from "./stack";
 
 /** Takes a region out of traffic: changes the stack file, and updates only the stack that the regions share. */
-export async function evacuate(stack: string, argv: string[]): Promise<void> {
-  await change(stack, argv, drained, (region) => [
+export async function evacuate(stack: string, given: string | undefined): Promise<void> {
+  await change(stack, given, drained, (region) => [
     `In this rehearsal ${region} gets no requests any more (a real account: pulumi up --stack ${stack}). Its health checks continue. Tenants with staysInRegion get 503.`,
     'If the region is lost, you still have to do this (docs/disaster-recovery.md, "A region is lost"):',
     ...databaseSteps(stack, region),
@@ -21,8 +20,8 @@ export async function evacuate(stack: string, argv: string[]): Promise<void> {
 }
 
 /** Puts the region back into traffic. */
-export async function readmit(stack: string, argv: string[]): Promise<void> {
-  await change(stack, argv, readmitted, (region) => [
+export async function readmit(stack: string, given: string | undefined): Promise<void> {
+  await change(stack, given, readmitted, (region) => [
     `In this rehearsal ${region} gets requests again where it is healthy (a real account: pulumi up --stack ${stack}). Commit Pulumi.${stack}.yaml if it has changed.`,
   ]);
 }
@@ -31,12 +30,12 @@ type Change = (text: string, stack: string, region: string) => string;
 
 async function change(
   stack: string,
-  [region]: string[],
+  region: string | undefined,
   by: Change,
   next: (region: string) => string[],
 ): Promise<void> {
   const { config } = readStackFile(projectRoot, stack);
-  if (region === undefined || region === "") throw new UserError(`which one? ${option("region")}`);
+  if (region === undefined) throw new UserError(`which one? ${option("region")}`);
   const name = `Pulumi.${stack}.yaml`;
   const file = join(projectRoot, name);
   // A stack without the scope `global` is a region itself, or has only one.
@@ -45,7 +44,7 @@ async function change(
   writePrivateFile(file, by(readFileSync(file, "utf8"), stack, region), 0o644);
   console.log(`\n${name}\n  edge.drained: ${listed(stack)}`);
   try {
-    await up(stack, [partOption]);
+    await up(stack, true);
   } catch (error) {
     throw new UserError(`${messageOf(error)}\n${name} has the change already. Once this is mended: ${again(stack)}`);
   }

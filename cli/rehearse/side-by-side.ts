@@ -1,8 +1,6 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { join } from "node:path";
-import { packageRoot, projectRoot } from "../../plan/shared/paths";
-import { partOption } from "../../plan/regions";
+import { commandFile, projectRoot } from "../../plan/shared/paths";
 
 export interface StackRun {
   stack: string;
@@ -56,7 +54,7 @@ function runStack(
 ): Promise<StackRun> {
   return new Promise((resolve) => {
     // The processes share the standard input, so each knows whether a terminal sends its signals to all.
-    const child = spawn(process.execPath, [join(packageRoot, "bin/omega-platform.js"), command, stack, partOption], {
+    const child = spawn(process.execPath, [commandFile, "rehearse", command, `--stack=${stack}`, "--part"], {
       cwd: projectRoot,
       stdio: ["inherit", "pipe", "pipe"],
     });

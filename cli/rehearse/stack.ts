@@ -8,7 +8,6 @@ import { type NamedResource, whatStays } from "../../rehearsal/pulumi/state";
 import { refuseSecondRun } from "../../rehearsal/pulumi/lock";
 import type { PossibleOrphan } from "../../rehearsal/pulumi/orphans";
 import { forgetOrphans, recover } from "../../rehearsal/pulumi/recovery";
-import { partOption } from "../../plan/regions";
 import { openSession, type Session } from "../../rehearsal/pulumi/session";
 import { imagesOfOperators, startOperators } from "../../rehearsal/operators/start";
 import { storedResources } from "../../plan/stored-state";
@@ -31,8 +30,8 @@ import { rehearsalPaths } from "../../rehearsal/shared/paths";
 import { PhaseTimes, screen } from "../../rehearsal/shared/screen";
 import { summary } from "./summary";
 
-/** Only this stack, whatever others belong to it. */
-export async function up(stack: string, argv: string[] = []): Promise<void> {
+/** Only this stack, whatever others belong to it. @param isPart of a larger run, which prints the summary */
+export async function up(stack: string, isPart = false): Promise<void> {
   const times = new PhaseTimes();
   const { session, environment, plan } = await prepare(stack, times);
   const planned = plan.resources.length;
@@ -59,7 +58,7 @@ export async function up(stack: string, argv: string[] = []): Promise<void> {
   }
   forgetOrphans(session);
   console.log(`\n${times}`);
-  if (argv.includes(partOption)) return;
+  if (isPart) return;
   console.log(summary(stack, storedResources(rehearsalPaths(), stack), environment));
   if (environment.realNodes)
     console.log(await addresses(rehearsalPaths(), stack, plan.resources, environment.realNodes.tools));

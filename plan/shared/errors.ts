@@ -4,3 +4,9 @@ export class UserError extends Error {}
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
+
+/** Ends a command: with the error's message, or with its stack trace if OMEGA_DEBUG is set. */
+export function fail(error: unknown): void {
+  console.error(process.env.OMEGA_DEBUG === undefined ? messageOf(error) : error);
+  process.exitCode = 1;
+}

@@ -4,6 +4,9 @@ import { dirname, join, resolve } from "node:path";
 /** This repository, or the installed package. Compiled commands are in another folder of it than their sources. */
 export const packageRoot = folderWith("bin/omega-platform.js", __dirname) ?? resolve(__dirname, "../..");
 
+/** What starts the command line. */
+export const commandFile = join(packageRoot, "bin/omega-platform.js");
+
 /** A clone compiles its sources when they have changed. The package has them compiled, and never writes to its own folder. */
 export const isClone = existsSync(join(packageRoot, "cli/main.ts"));
 

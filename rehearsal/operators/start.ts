@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { PlannedResource } from "../../plan/plan";
 import { startInside } from "../cluster/nodes/inside";
 import { nodeAddress } from "../cluster/nodes/network";
-import { packageRoot } from "../../plan/shared/paths";
+import { commandFile } from "../../plan/shared/paths";
 import { provideTools } from "../toolchain";
 import { etcdImage, kafkaImage, redisImage, vitessImage } from "../cluster/nodes/engine-images";
 
@@ -24,6 +24,6 @@ export const operatorsFolder = (cluster: string): string => join(cluster, "opera
 /** Starts the stand-ins for operators in the network of a cluster's first node, unless they run. They end with the nodes. */
 export async function startOperators(folder: string): Promise<void> {
   const { vtctldclient } = await provideTools(["vtctldclient"]);
-  const program = [execPath, join(packageRoot, "bin/omega-platform.js"), "rehearse", "operate", `${nodeAddress(0)}/32`];
+  const program = [execPath, commandFile, "rehearse", "operate", `${nodeAddress(0)}/32`];
   await startInside(folder, { name: "operators", program, variables: { VTCTLDCLIENT: vtctldclient } });
 }

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { readStatement } from "../../assess/load";
 import { readState } from "../../assess/state";
-import { projectRoot } from "../../plan/shared/paths";
+import { commandFile, projectRoot } from "../../plan/shared/paths";
 import { stateOf } from "./fixture";
 
 describe("what is no state gives one sentence", () => {
@@ -57,7 +57,7 @@ describe("the command", () => {
   const folder = mkdtempSync(join(tmpdir(), "omega-assess-"));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   const run = (...options: string[]) =>
-    spawnSync(process.execPath, ["--require", "tsx/cjs", "assess/cli.ts", "--out", folder, ...options], {
+    spawnSync(process.execPath, [commandFile, "assess", "--out", folder, ...options], {
       cwd: projectRoot,
       encoding: "utf8",
     });

@@ -49,7 +49,7 @@ class Town {
   /** Seconds of CPU that `make up` takes for a new version of the first team's service, the engine and its plug-ins included. */
   async measure(version: number): Promise<number> {
     this.writeTeam(0, version);
-    const command = [process.execPath, "--require", "tsx/cjs", "cli/run.ts", "up", measured];
+    const command = [process.execPath, "bin/omega-platform.js", "rehearse", "up", "--stack", measured];
     const timed = ["-c", 'TIMEFORMAT="CPU %U %S"; time "$@"', "bash", ...command];
     const output = await succeeded(run("bash", timed, { cwd: this.project.root, env: this.project.environment() }));
     const [, user = NaN, system = NaN] = /CPU ([\d.]+) ([\d.]+)/.exec(output) ?? [];

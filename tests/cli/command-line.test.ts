@@ -1,9 +1,9 @@
 import { execFile } from "node:child_process";
-import { join } from "node:path";
 import { promisify } from "node:util";
 import { program } from "../../cli/commands";
 import { helpOf } from "../../cli/help";
-import { projectRoot } from "../../plan/shared/paths";
+import { ownCommands } from "../../plan/shared/command-line";
+import { commandFile, projectRoot } from "../../plan/shared/paths";
 
 interface Ended {
   code: number;
@@ -12,7 +12,7 @@ interface Ended {
 }
 
 async function omega(...argv: string[]): Promise<Ended> {
-  const command = [join(projectRoot, "bin/omega-platform.js"), ...argv];
+  const command = [commandFile, ...argv];
   const ended = promisify(execFile)(process.execPath, command, { cwd: projectRoot });
   return ended.then(
     ({ stdout, stderr }) => ({ code: 0, stdout, stderr }),
@@ -27,6 +27,22 @@ test("the help lists all commands, and each command its options", () => {
   const [up] = [rehearse.up].flatMap((command) => (command === undefined ? [] : [helpOf(command, ["rehearse", "up"])]));
   expect(up).toMatch(/^Create or update a stack here\n\nUsage: npx omega-platform rehearse up \[options\]\n/);
   for (const name of ["stack", "regions", "kubeconfig", "nodes", "help"]) expect(up).toContain(`--${name}`);
+  expect(up).not.toContain("--part");
+});
+
+test("messages know which commands stand outside of `rehearse`", () => {
+  const own = Object.entries(program.commands ?? {}).filter(([, { run }]) => run !== undefined);
+  expect(own.map(([name]) => name)).toEqual(ownCommands);
+});
+
+test("a stack's full name means its file", async () => {
+  const { code, stdout } = await omega("plan", "--stack", "acme/demo/hello");
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/^hello: \d+ resources/)]);
+});
+
+test("an empty value is the option's default, as a variable of make that isn't set", async () => {
+  const { stderr } = await omega("improve", "--stack", "none", "--days", "", "--prometheus", "");
+  expect(stderr).toMatch(/^there is no stack "none"/);
 });
 
 test.each([

@@ -128,7 +128,9 @@ describe("the CLI typed by hand in the repository's root, in a shell of `make en
   });
 
   test("`make up` works in such a shell too: on the rehearsal's cluster, with the pack", async () => {
-    const { code, output } = await type("PULUMI_OPTION_SKIP_PREVIEW=true node --require tsx/cjs cli/run.ts up");
+    const { code, output } = await type(
+      "PULUMI_OPTION_SKIP_PREVIEW=true node bin/omega-platform.js rehearse up --stack dev",
+    );
     expect(output).toContain("Kubernetes: a real API server");
     expect(output).toMatch(/update HorizontalPodAutoscaler catalog-autoscaler .*: metadata/);
     expect(code).toBe(0);

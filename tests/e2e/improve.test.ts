@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { improve, type Improvement } from "../../assess/improve";
 import { Prometheus } from "../../assess/improve/prometheus";
-import { projectRoot } from "../../plan/shared/paths";
+import { commandFile } from "../../plan/shared/paths";
 import { plannedFile } from "../stacks/planned";
 import type { RunningProgram } from "../../rehearsal/shared/processes";
 import { prometheusWith, type Traffic } from "./improve-traffic";
@@ -168,19 +168,8 @@ test("the command writes a patch that git and patch take; with its settings ther
     succeeded(
       run(
         process.execPath,
-        [
-          ...[
-            "--require",
-            "tsx/cjs",
-            join(projectRoot, "assess/improve/cli.ts"),
-            "--directory",
-            stacks,
-            "--stack",
-            "shop",
-          ],
-          ...["--prometheus", address, "--days", String(days), "--out", out],
-        ],
-        { cwd: projectRoot },
+        [commandFile, "improve", "--stack", "shop", "--prometheus", address, "--days", String(days), "--out", out],
+        { cwd: stacks },
       ),
     );
   expect(await command(addresses.before)).toContain("git apply");

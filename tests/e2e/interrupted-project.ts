@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { stringify } from "yaml";
 import type { Fault } from "../../rehearsal/providers/faults";
-import { type Outcome, ProjectCopy, updateFlags } from "./support";
+import { commandLineOf, type Outcome, ProjectCopy, updateFlags } from "./support";
 
 export interface KubernetesObject {
   kind: string;
@@ -53,7 +53,7 @@ export class InterruptedProject extends ProjectCopy {
   start(faults: Partial<Fault>[], stack = "dev"): Run {
     const file = join(this.root, "faults.yaml");
     writeFileSync(file, stringify(faults.map((fault) => ({ operation: "create", effect: "slow", ...fault }))));
-    const child = spawn(process.execPath, ["--require", "tsx/cjs", ...updateFlags, "cli/run.ts", "up", stack], {
+    const child = spawn(process.execPath, [...updateFlags, ...commandLineOf("up", stack)], {
       cwd: this.root,
       env: this.environment({ OMEGA_FAULTS: file, PULUMI_OPTION_SKIP_PREVIEW: "true" }),
       stdio: ["ignore", "pipe", "pipe"],

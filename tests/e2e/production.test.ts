@@ -76,8 +76,8 @@ describe("the production stacks", () => {
   });
 
   test("the first preview of an empty region has all objects of the cluster, which are deleted with it, but for the gateway's", async () => {
-    const cli = "node --require tsx/cjs cli/run.ts";
-    const typed = `eval "$(${cli} env prod-us-east)" && pulumi preview --json --stack prod-us-east --non-interactive`;
+    const cli = "node bin/omega-platform.js rehearse";
+    const typed = `eval "$(${cli} env --stack prod-us-east)" && pulumi preview --json --stack prod-us-east --non-interactive`;
     const { code, output } = await run("bash", ["-c", `exec 2>/dev/null; ${typed}`], {
       cwd: project.root,
       env: project.environment(),

@@ -18,6 +18,7 @@ import { connectBeforePrograms } from "../../rehearsal/pulumi/connection";
 import { engineEnvironment } from "../../rehearsal/pulumi/session";
 import { LocalClusters } from "../harness/clusters";
 import { type Outcome, run } from "../../rehearsal/shared/outcome";
+import { ownCommands } from "../../plan/shared/command-line";
 import { projectRoot } from "../../plan/shared/paths";
 import { installPlugins } from "../../rehearsal/providers/install";
 import { provideTools } from "../harness/tools";
@@ -33,6 +34,12 @@ export async function succeeded(command: Promise<Outcome>): Promise<string> {
 
 /** Of Node, for quick updates. Pulumi makes an error for each promise, only for its stack. */
 export const updateFlags = ["--stack-trace-limit=0", "--require", join(projectRoot, "tests/e2e/without-policies.js")];
+
+/** Node's arguments for `make <command> STACK=<stack>`, in a clone's folder. */
+export function commandLineOf(command: string, stack: string): string[] {
+  const group = ownCommands.some((own) => own === command) ? [] : ["rehearse"];
+  return ["bin/omega-platform.js", ...group, command, "--stack", stack];
+}
 
 /** A copy of this project with a rehearsal of its own, so that a test can edit and break it beside others. */
 export class ProjectCopy {
@@ -101,7 +108,7 @@ export class ProjectCopy {
     command: string,
     { stack = "dev", argv = [], environment = {} }: OmegaOptions,
   ): Promise<Outcome> {
-    return run(process.execPath, ["--require", "tsx/cjs", ...flags, "cli/run.ts", command, stack, ...argv], {
+    return run(process.execPath, [...flags, ...commandLineOf(command, stack), ...argv], {
       cwd: this.root,
       // Writing the state at every step is for an engine that is killed, and a third of an update's work.
       env: this.environment({ PULUMI_SKIP_CHECKPOINTS: "true", ...environment }),
@@ -150,6 +157,7 @@ export class ProjectCopy {
 interface OmegaOptions {
   /** Default `dev`. */
   stack?: string;
+  /** Further options and arguments. */
   argv?: string[];
   environment?: Record<string, string>;
 }

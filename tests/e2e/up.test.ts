@@ -136,7 +136,7 @@ describe("the dev stack", () => {
     );
     expect((await left("priorityclasses")).filter((name) => name.includes("omega"))).toEqual([]);
     const { output } = await project.omega("kubectl", {
-      argv: ["get", ours, "-A", "-l", "app.kubernetes.io/name=catalog"],
+      argv: ["--", "get", ours, "-A", "-l", "app.kubernetes.io/name=catalog"],
     });
     expect(output).toContain("No resources found");
   });

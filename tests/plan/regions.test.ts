@@ -66,8 +66,8 @@ test("one stack's failure stops no other, and is told with its name", async () =
     ["one", false],
     ["three", false],
   ]);
-  expect(runs[1]?.error).toContain('"nonsense" is no command');
-  expect(lines.map((line) => line.slice(0, 8))).toEqual(["one   | ", "three | "]);
+  expect(runs[1]?.error).toContain('unknown command "nonsense"');
+  expect([...new Set(lines.map((line) => line.slice(0, 8)))]).toEqual(["one   | ", "three | "]);
 }, 60_000);
 
 test("what is protected stays, with all that it is made in, by and of; and nothing else", () => {

@@ -8,16 +8,15 @@ import { isPortFree } from "../../../rehearsal/shared/ports";
 import { ProcessGroup } from "../../../rehearsal/cluster/control-plane/processes";
 import { planProgram } from "../../../plan/plan";
 import { loadProgram } from "../../../plan/program";
-import { partOption } from "../../../plan/regions";
 import { readStackFile } from "../../../plan/stack-file";
 import { clusterTools, controlPlaneOptions } from "../../../rehearsal/environment";
-import { messageOf, UserError } from "../../../plan/shared/errors";
+import { fail, messageOf, UserError } from "../../../plan/shared/errors";
 import { readFileIfExists, writePrivateFile } from "../../../plan/shared/files";
 import { imagesOf, nodesFor, obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
 import { insideName, startInside } from "../../../rehearsal/cluster/nodes/inside";
 import { forwardService, importImages, type NodeTools, realCluster } from "../../../rehearsal/cluster/nodes/nodes";
 import { provideNodeTools, toolsOfNodes } from "../../../rehearsal/cluster/nodes/tools";
-import { packageRoot } from "../../../plan/shared/paths";
+import { commandFile, packageRoot } from "../../../plan/shared/paths";
 import { rehearsalPaths } from "../../../rehearsal/shared/paths";
 import { screen } from "../../../rehearsal/shared/screen";
 import { untilItAnswers } from "./answers";
@@ -37,7 +36,7 @@ const usualPort = 4000;
 const page = "shop";
 
 /** `make shop` and `make shop-down`. */
-export async function shop(stack: string, [action]: string[]): Promise<void> {
+async function shop([stack = "", action]: string[]): Promise<void> {
   const folder = projectOfShop(rehearsalPaths());
   if (action === "down") return console.log((await removeShop(folder)) ? "The shop has ended." : "There is no shop.");
   const obstacle = obstacleOfMachine();
@@ -107,7 +106,7 @@ async function startPage(cluster: string, tools: NodeTools): Promise<number> {
 
 /** `up` for the shop's project, in a process of its own, because a process has one project. */
 async function update(folder: string): Promise<void> {
-  const child = spawn(execPath, [join(packageRoot, "bin/omega-platform.js"), "up", shopStack, partOption], {
+  const child = spawn(execPath, [commandFile, "rehearse", "up", "--stack", shopStack, "--part"], {
     cwd: folder,
     stdio: "inherit",
     env: {
@@ -123,3 +122,5 @@ async function update(folder: string): Promise<void> {
   process.off("SIGINT", wait);
   if (code !== 0) throw new UserError("The update of its stack failed.");
 }
+
+shop(process.argv.slice(2)).catch(fail);

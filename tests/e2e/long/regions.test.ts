@@ -35,7 +35,7 @@ describe("production as one command", () => {
   /** What was done to resources, by the stack that did it. */
   const changes = (output: string) =>
     output.split("\n").filter((line) => /^prod\S* +\| {3}(create|update|replace|delete|failed) /.test(line));
-  const inCluster = (stack: string, ...argv: string[]) => project.omega("kubectl", { stack, argv });
+  const inCluster = (stack: string, ...argv: string[]) => project.omega("kubectl", { stack, argv: ["--", ...argv] });
   const remaining = (stack: string) => {
     const file = JSON.parse(text(`.rehearsal/state/.pulumi/stacks/omega/${stack}.json`)) as {
       checkpoint: { latest?: { resources?: Resource[] } };
@@ -83,7 +83,7 @@ describe("production as one command", () => {
 
   test("evacuation refuses what is no region, and changes nothing", async () => {
     const before = text("Pulumi.prod.yaml");
-    const { code, output } = await omega("evacuate", {}, ["us-west"]);
+    const { code, output } = await omega("evacuate", {}, ["--region", "us-west"]);
     expect(output).toContain('"us-west" is no region of prod');
     expect(code).toBe(1);
     expect(text("Pulumi.prod.yaml")).toBe(before);
@@ -108,7 +108,7 @@ describe("production as one command", () => {
     });
 
     test("evacuation takes it out of traffic by the stack that the regions share, alone", async () => {
-      const { code, output } = await omega("evacuate", {}, [lost.region]);
+      const { code, output } = await omega("evacuate", {}, ["--region", lost.region]);
       expect({ code, output: code === 0 ? "" : output }).toEqual({ code: 0, output: "" });
       expect(output).toMatch(/^ {2}update LoadBalancer edge-api\.shop\.example .*defaultPools/m);
       expect(output).toContain(`make readmit STACK=prod REGION=${lost.region}`);
@@ -143,7 +143,7 @@ describe("production as one command", () => {
       const up = await project.omega("up", { stack: lost.stack });
       expect(outcome(up)).toEqual(succeeds);
       expect(up.output).toMatch(/^ {2}update Deployment catalog-deployment/m);
-      const back = await omega("readmit", {}, [lost.region]);
+      const back = await omega("readmit", {}, ["--region", lost.region]);
       expect(outcome(back)).toEqual(succeeds);
       expect(back.output).toMatch(/^ {2}update LoadBalancer edge-api\.shop\.example .*defaultPools/m);
       expect(text("Pulumi.prod.yaml")).toBe(

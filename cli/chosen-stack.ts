@@ -1,0 +1,14 @@
+import { option } from "../plan/shared/command-line";
+import { UserError } from "../plan/shared/errors";
+import { projectRoot } from "../plan/shared/paths";
+import { stackNames } from "../plan/stack-file";
+
+/** The stack of `--stack`, or the project's only one. As for Pulumi, `acme/demo/dev` and `acme/dev` have the file of `dev`. */
+export function chosenStack(given: string | undefined): string {
+  if (given !== undefined) return given.slice(given.lastIndexOf("/") + 1);
+  const names = stackNames(projectRoot);
+  const [only] = names;
+  if (only !== undefined && names.length === 1) return only;
+  if (only === undefined) throw new UserError(`there is no stack file Pulumi.<stack>.yaml in ${projectRoot}`);
+  throw new UserError(`which stack? ${option("stack", `<${names.join(", ")}>`)}`);
+}
