@@ -1,19 +1,51 @@
 import type { PolicyResource, ReportViolation, ResourceValidationPolicy, StackValidationPolicy } from "@pulumi/policy";
 import { AnalyzerService } from "@pulumi/pulumi/proto/analyzer_grpc_pb";
-import { policies, unreadTypes } from "./rules";
-import { assertLevels, uncheckedTypesName } from "./pack/levels";
-import { isEnforced, packName, packSettings, parsePackSettings } from "./pack/pack-settings";
-import type { Policy, ResourceUnderTest, Violation } from "./pack/policy";
+import type { PackConfig, Settings } from "./pack/config";
+import { staleBaselineWarnings } from "./pack/exemptions";
+import { assertLevels, packSettingsIn, uncheckedTypesName } from "./pack/levels";
+import { advisoryUntil, isEnforced, packName, packSettings } from "./pack/pack-settings";
+import { type Policy, type ResourceUnderTest, stackOf, type Violation } from "./pack/policy";
 import { nameOf, withGivenNames } from "./pack/preview-names";
+import {
+  describeProduction,
+  environmentOf,
+  inProduction,
+  type Production,
+  productionOf,
+  type Runner,
+} from "./pack/production";
 import { withoutProxy } from "./pack/properties";
+import { describeUnchecked, describeUnreadTypes, uncheckedIn } from "./pack/unchecked";
+import { printable } from "./resources/values";
+import { policies, unreadTypes } from "./rules";
+
+/** The engine starts one process for each run, and configures it once. */
+let config: PackConfig = {};
+let pack = packSettingsIn(config);
+/** `omega:environment` by stack, from the first resource that carries it. */
+const environments = new Map<string, string>();
+const configuredEnvironment = readEnvironment();
+
+const productionIn = (stack: string): Production =>
+  productionOf(stack, environments.get(stack) ?? configuredEnvironment, pack);
+
+function readEnvironment(): string | undefined {
+  const value: unknown = Reflect.get(Object(JSON.parse(process.env.PULUMI_CONFIG || "{}")), "omega:environment");
+  return typeof value === "string" ? value : undefined;
+}
 
 /** Converts a policy for CrossGuard. If it has both kinds of rules, CrossGuard calls both. */
-export function crossGuard({
-  metadata,
-  settings,
-  resource,
-  stack,
-}: Policy): ResourceValidationPolicy | StackValidationPolicy {
+export function crossGuard(policy: Policy): ResourceValidationPolicy | StackValidationPolicy {
+  const { metadata, settings, resource, stack } = policy;
+  // The SDK copies the settings for each resource, and each copy would be validated again.
+  const runners = new Map<string, Runner>();
+  const runnerFor = (stacks: readonly string[], given: () => object): Runner => {
+    const productions = stacks.map(productionIn);
+    const key = productions.map((each) => `${each.stack} ${each.isProduction}`).join();
+    const runner = runners.get(key) ?? inProduction(policy, given(), productions, pack);
+    runners.set(key, runner);
+    return runner;
+  };
   return {
     name: metadata.name,
     description: metadata.description,
@@ -22,21 +54,28 @@ export function crossGuard({
     tags: [metadata.principle, metadata.family],
     remediationSteps: metadata.fix,
     url: metadata.url,
-    configSchema: { properties: settings },
+    configSchema: { properties: withoutDefaultStacks(settings) },
     ...(resource && {
       validateResource: (args, report) => {
-        const subject = toResourceUnderTest(args);
-        const name = nameOf(subject);
-        if (name !== undefined) givenNames.set(subject.urn, name);
-        resource(subject, args.getConfig(), new Date()).forEach(reportTo(report));
+        const subject = toInputs(args);
+        const run = runnerFor([stackOf(subject)], () => args.getConfig());
+        run((given) => resource(subject, given, new Date())).forEach(reportTo(report));
       },
     }),
     ...(stack && {
       validateStack: (args, report) => {
-        stack(toStack(args.resources), args.getConfig(), new Date()).forEach(reportTo(report));
+        const subjects = toStack(args.resources);
+        const run = runnerFor([...new Set(subjects.map(stackOf))], () => args.getConfig());
+        run((given) => stack(subjects, given, new Date())).forEach(reportTo(report));
       },
     }),
   };
+}
+
+/** The engine would fill in the default, which then looks as if the user had set it. */
+function withoutDefaultStacks(settings: Settings): Settings {
+  const { stacks } = settings;
+  return stacks?.type === "array" ? { ...settings, stacks: { ...stacks, default: undefined } } : settings;
 }
 
 export const uncheckedTypesPolicy: StackValidationPolicy = {
@@ -45,24 +84,34 @@ export const uncheckedTypesPolicy: StackValidationPolicy = {
   enforcementLevel: "advisory",
   severity: "low",
   validateStack: ({ resources }, report) => {
-    const types = unreadTypes(resources.map(toResourceUnderTest));
+    const subjects = resources.map(toResourceUnderTest);
+    const lines = describeUnreadTypes(uncheckedIn(subjects, unreadTypes(subjects)), printable);
     // The CLI's `policy analyze` crashes on a violation without a resource, so this one belongs to the stack.
     const [owner] = [...resources.filter(({ type }) => type === "pulumi:pulumi:Stack"), ...resources];
-    if (types.length > 0) report(`No policy looks at ${types.join(", ")}.`, owner?.urn);
+    for (const line of lines) report(line, owner?.urn);
   },
 };
 
-/** The engine accepts settings only under the name of a policy. */
+/** The engine accepts settings only under the name of a policy. This one finds no violations: the engine shows what it prints. */
 export const packPolicy: StackValidationPolicy = {
   name: packName,
-  description: "Has the settings that apply to all policies.",
+  description: "Has the settings of the whole pack, and says what wasn't checked.",
   enforcementLevel: "advisory",
   severity: "low",
   configSchema: { properties: packSettings },
-  validateStack: () => {},
+  validateStack: ({ resources }) => {
+    const subjects = resources.map((each) => inputs.get(each.urn) ?? toResourceUnderTest(each));
+    const [first] = subjects;
+    if (first === undefined) return;
+    const name = stackOf(first);
+    const notes = [
+      describeProduction(productionIn(name), printable),
+      ...staleBaselineWarnings(config, name).map((warning) => `Warning: ${warning}`),
+      ...describeUnchecked(uncheckedIn(subjects, unreadTypes(subjects)), printable),
+    ];
+    console.log(notes.map((note) => `omega-policies: ${note}`).join("\n"));
+  },
 };
-
-let pack = parsePackSettings({});
 
 /**
  * Reads the settings of the whole pack, and makes unknown names in `--policy-pack-config` an error. The SDK gives each policy only its own part, so a misspelt name would have no
@@ -73,12 +122,13 @@ export function readConfiguration(): void {
   const { requestDeserialize } = configure;
   configure.requestDeserialize = (bytes) => {
     const request = requestDeserialize(bytes);
-    const names = [...request.getPolicyconfigMap().keys()];
-    const given = request.getPolicyconfigMap().get(packName)?.getProperties()?.toJavaScript() ?? {};
+    const map = request.getPolicyconfigMap();
+    const names = [...map.keys()];
+    config = Object.fromEntries(names.map((name) => [name, map.get(name)?.getProperties()?.toJavaScript() ?? {}]));
     request.getPolicyconfigMap = new Proxy(request.getPolicyconfigMap, {
       apply: (method, target, argv) => {
         assertLevels(Object.fromEntries(names.map((name) => [name, {}])), policies);
-        pack = parsePackSettings(given);
+        pack = packSettingsIn(config);
         const groups = names.filter((name) => name.includes(":"));
         if (groups.length === 0) return Reflect.apply(method, target, argv);
         throw new Error(
@@ -92,7 +142,9 @@ export function readConfiguration(): void {
 
 type Delivered = Pick<PolicyResource, "type" | "name" | "urn" | "props" | "opts">;
 
-/** Names of Kubernetes objects in their inputs, by URN. The engine sends the inputs of each resource before the whole stack. */
+/** By URN. The engine sends the inputs of each resource before the whole stack. */
+const inputs = new Map<string, ResourceUnderTest>();
+/** Names of Kubernetes objects in their inputs, by URN. */
 const givenNames = new Map<string, string>();
 const known = new WeakMap<object, ResourceUnderTest>();
 let latest: { subjects: ResourceUnderTest[]; stack: readonly ResourceUnderTest[] } = { subjects: [], stack: [] };
@@ -107,6 +159,17 @@ function toResourceUnderTest({ type, name, urn, props, opts }: Delivered): Resou
   return subject;
 }
 
+function toInputs(delivered: Delivered): ResourceUnderTest {
+  const subject = toResourceUnderTest(delivered);
+  if (inputs.get(subject.urn) === subject) return subject;
+  inputs.set(subject.urn, subject);
+  const environment = environmentOf(subject);
+  if (environment !== undefined && !environments.has(stackOf(subject))) environments.set(stackOf(subject), environment);
+  const name = nameOf(subject);
+  if (name !== undefined) givenNames.set(subject.urn, name);
+  return subject;
+}
+
 /** The same list for each policy. */
 function toStack(resources: readonly Delivered[]): readonly ResourceUnderTest[] {
   const subjects = resources.map(toResourceUnderTest);
@@ -118,8 +181,8 @@ function toStack(resources: readonly Delivered[]): readonly ResourceUnderTest[] 
 
 function reportTo(report: ReportViolation): (violation: Violation) => void {
   return ({ message, urn, since }) => {
-    if (isEnforced(since, pack)) report(message, urn);
-    else advise(report, `${message} This check is advisory until ${packName}.enforceVersion is ${since}.`, urn);
+    if (since === undefined || isEnforced(since, pack)) report(message, urn);
+    else advise(report, `${message} ${advisoryUntil(since)}`, urn);
   };
 }
 

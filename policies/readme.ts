@@ -60,6 +60,9 @@ function describeSettings(settings: Settings): string {
   const defaults = defaultsOf(settings);
   return Object.entries(settings)
     .filter(([name]) => name !== "exemptions")
-    .map(([name, schema]) => `\`${name}\`: ${schema.description} Default \`${JSON.stringify(defaults[name])}\`.`)
+    .map(([name, { description }]) => {
+      const value = name === "stacks" ? "the production stacks" : `\`${JSON.stringify(defaults[name])}\``;
+      return `\`${name}\`: ${description} Default ${value}.`;
+    })
     .join("<br>");
 }

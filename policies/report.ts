@@ -1,5 +1,9 @@
+import type { Report } from "./check";
+import { advisoryUntil } from "./pack/pack-settings";
+import { describeProduction } from "./pack/production";
+import { describeUnchecked, describeUnreadTypes, firstThree } from "./pack/unchecked";
+import { count, printable } from "./resources/values";
 import { policies, type Verdict } from "./rules";
-import { count } from "./resources/values";
 
 /** The violations of one policy, summarised. */
 interface Line {
@@ -30,48 +34,62 @@ function summarize(verdicts: readonly Verdict[]): Line[] {
     .sort((one, other) => rank(one) - rank(other));
 }
 
-function firstThree(texts: readonly string[], format: (text: string) => string, separator: string): string {
-  const others = texts.length > 3 ? ` and ${texts.length - 3} more` : "";
-  return `${texts.slice(0, 3).map(format).join(separator)}${others}`;
+function headline({ violations, resources }: Report): string {
+  const stopping = violations.filter(({ level }) => level === "mandatory").length;
+  const concerned = new Set(violations.map(({ urn }) => urn)).size;
+  return violations.length === 0
+    ? `No violations in ${count(resources, "resource")}.`
+    : `${stopping} mandatory and ${violations.length - stopping} advisory violations, in ${concerned} of ${count(resources, "resource")}.`;
 }
 
-function headline(verdicts: readonly Verdict[], total: number): string {
-  const stopping = verdicts.filter(({ level }) => level === "mandatory").length;
-  const concerned = new Set(verdicts.map(({ urn }) => urn)).size;
-  return verdicts.length === 0
-    ? `No violations in ${count(total, "resource")}.`
-    : `${stopping} mandatory and ${verdicts.length - stopping} advisory violations, in ${concerned} of ${count(total, "resource")}.`;
+/** What a reader must know beside the violations: which stack was production, what wasn't seen, and warnings. */
+export function notesOf(report: Report, format = printable, list = firstThree): string[] {
+  const { stacks, unchecked, warnings, notEnforced } = report;
+  return [
+    ...Object.entries(notEnforced).map(
+      ([since, number]) => `${count(number, "violation")} of new checks. ${advisoryUntil(since)}`,
+    ),
+    ...stacks.map((stack) => describeProduction(stack, format)),
+    ...warnings.map((warning) => `Warning: ${warning}`),
+    ...describeUnchecked(unchecked, format, list),
+    ...describeUnreadTypes(unchecked, format),
+  ];
 }
-
-const uncheckedLine = (unread: readonly string[]): string => `No policy looks at ${unread.join(", ")}.`;
 
 /** The report for a terminal: one line for each policy, or with details for each violation. */
-export function textReport(
-  verdicts: readonly Verdict[],
-  total: number,
-  unread: readonly string[],
-  hasDetails: boolean,
-): string {
-  const lines = summarize(verdicts).map(({ policy, severity, level, count, resources }) => {
+export function textReport(report: Report, hasDetails: boolean): string {
+  const { violations } = report;
+  const lines = summarize(violations).map(({ policy, severity, level, count, resources }) => {
     const start = `  ${level.padEnd(9)} ${severity.padEnd(8)} ${policy.padEnd(22)} ${String(count).padStart(4)}`;
-    return `${start}  ${firstThree(resources, printable, ", ")}`;
+    return `${start}  ${firstThree(resources, printable)}`;
   });
-  const details = verdicts.map(({ level, message }) => `  [${level}] ${printable(message)}`);
+  const details = violations.map(({ level, location, message }) =>
+    printable(`  [${level}] ${location ? `${location.file}:${location.line}: ` : ""}${message}`),
+  );
   return [
-    headline(verdicts, total),
+    headline(report),
     ...(hasDetails ? details : lines),
-    ...(verdicts.length > 0 && !hasDetails ? ["Each violation with its fix: --details"] : []),
-    ...(unread.length > 0 ? [uncheckedLine(unread)] : []),
+    ...(violations.length > 0 && !hasDetails ? ["Each violation with its fix: --details"] : []),
+    ...notesOf(report, printable, hasDetails ? (names) => names.map(printable).join(", ") : firstThree),
   ].join("\n");
 }
 
-/** Removes control characters, because names of resources may come from others. */
-const printable = (text: string): string => text.replace(/[\p{Cc}\p{Cf}]+/gu, " ");
+/** The report as commands of GitHub Actions, which annotate the lines of a pull request. */
+export function githubReport(report: Report): string {
+  const data = (text: string): string => printable(text).replaceAll("%", "%25");
+  const property = (text: string): string => data(text).replaceAll(":", "%3A").replaceAll(",", "%2C");
+  const annotations = report.violations.map(({ level, policy, location, message }) => {
+    const place = location ? `file=${property(location.file)},line=${location.line},` : "";
+    return `::${level === "mandatory" ? "error" : "warning"} ${place}title=${policy}::${data(message)}`;
+  });
+  return [...annotations, ...notesOf(report).map((note) => `::notice::${data(note)}`), headline(report)].join("\n");
+}
 
 /** The report as a comment for a pull request. GitHub's limit is 65,536 characters. */
-export function markdownReport(verdicts: readonly Verdict[], total: number, unread: readonly string[]): string {
+export function markdownReport(report: Report): string {
+  const verdicts = report.violations;
   const rows = summarize(verdicts).map(({ policy, severity, level, count, resources, fixes }) => {
-    const [shown, advice] = [firstThree(resources, code, ", "), firstThree(fixes, code, "<br>")];
+    const [shown, advice] = [firstThree(resources, code), firstThree(fixes, code, "<br>")];
     return `| ${level} | ${severity} | ${code(policy)} | ${count} | ${shown} | ${advice} |`;
   });
   const header = [
@@ -84,12 +102,12 @@ export function markdownReport(verdicts: readonly Verdict[], total: number, unre
   return [
     "### Policies",
     "",
-    headline(verdicts, total),
+    headline(report),
     ...(rows.length > 0 ? ["", ...header, ...rows] : []),
     ...(rows.length > 0
       ? ["", "<details><summary>Each violation</summary>", "", ...details, ...rest, "", "</details>"]
       : []),
-    ...(unread.length > 0 ? ["", `No policy looks at ${unread.map(code).join(", ")}.`] : []),
+    ...notesOf(report, code).flatMap((note) => ["", note]),
     "",
   ].join("\n");
 }

@@ -1,8 +1,9 @@
 import type { Level, PackConfig } from "./pack/config";
 import { needsPolicy } from "./pack/ignored-types";
-import { assertLevels, levelOf, settingsOf } from "./pack/levels";
-import { isEnforced, packName, parsePackSettings } from "./pack/pack-settings";
+import { assertLevels, levelOf, packSettingsIn, settingsOf } from "./pack/levels";
+import { isEnforced } from "./pack/pack-settings";
 import { type Policy, type ResourceUnderTest, type Violation, withoutDuplicates } from "./pack/policy";
+import { inProduction, productionsOf } from "./pack/production";
 import * as all from "./policies";
 import { isChecked } from "./resources/kubernetes";
 
@@ -18,15 +19,24 @@ export interface Verdict extends Violation {
   level: Exclude<Level, "disabled">;
 }
 
+export interface EvaluateOptions {
+  /** The same resources with their outputs, for the rules that check the whole stack. */
+  outputs?: readonly ResourceUnderTest[];
+  /** `omega:environment`, for a stack of the platform whose resources don't carry it. */
+  environment?: string;
+}
+
 /** Checks resources from any source with every policy. Throws if the configuration is invalid. */
 export function evaluate(
   given: readonly ResourceUnderTest[],
   config: PackConfig = {},
   today: Date = new Date(),
+  { outputs, environment }: EvaluateOptions = {},
 ): Verdict[] {
   assertLevels(config, policies);
   // The policies share caches for this list, and the caller may change its own.
   const resources = [...given];
+  const whole = outputs === undefined ? resources : [...outputs];
   const errors: string[] = [];
   const configured = policies.map((policy) => {
     const settings = settingsOf(config, policy.metadata.name);
@@ -35,19 +45,26 @@ export function evaluate(
     } catch (error) {
       errors.push(error instanceof Error ? error.message : String(error));
     }
-    return { ...policy, settings };
+    return { policy, settings };
   });
   if (errors.length > 0) throw new Error(errors.join("\n"));
-  const pack = parsePackSettings(settingsOf(config, packName));
-  return configured.flatMap(({ metadata, settings, resource, stack }) => {
+  const pack = packSettingsIn(config);
+  const productions = productionsOf(resources, pack, environment);
+  return configured.flatMap(({ policy, settings: own }) => {
+    const { metadata, resource, stack } = policy;
     const level = levelOf(config, metadata);
     if (level === "disabled") {
       return [];
     }
-    const found = [
+    const found = inProduction(
+      policy,
+      own,
+      productions,
+      pack,
+    )((settings) => [
       ...(resource ? resources.flatMap((each) => resource(each, settings, today)) : []),
-      ...(stack ? stack(resources, settings, today) : []),
-    ];
+      ...(stack ? stack(whole, settings, today) : []),
+    ]);
     // Both rules of a policy may report the same violation.
     return withoutDuplicates(found).map((violation) => ({
       ...violation,

@@ -64,7 +64,12 @@ function checkStatements(resource: Resource, path: string, statements: readonly 
     if (all === undefined && !isInverted) return [];
     const on = everything === "*" ? "all resources" : textOf(everything);
     const reason = `allows ${isInverted ? "all but a few actions" : textOf(all)} on ${on}`;
-    return [{ resource, path, reason, fix: namedActions(path) }];
+    const evidence = {
+      actions: oneOrMore(at(statement, "Action")).filter(isWildcardAction),
+      resources: oneOrMore(at(statement, "Resource")).filter(isWildcardResource),
+      except: ["NotAction", "NotResource"].flatMap((key) => oneOrMore(at(statement, key))),
+    };
+    return [{ resource, path, reason, fix: namedActions(path), evidence }];
   });
 }
 

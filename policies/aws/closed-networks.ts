@@ -72,7 +72,10 @@ function checkIngress(resources: readonly Resource[]): Finding[] {
     const own = wholeInternet(blocks);
     const open = own.length > 0 || !blocks.some((block) => all.some((each) => each === block)) ? own : all;
     const fix = `list the allowed networks in ${path}; if the group must be open, say why in its tag omega-policies/open`;
-    return open.length === 0 ? [] : [{ resource, path, reason: `has ${describeInternet(open)}`, fix }];
+    const evidence = ["fromPort", "toPort", "protocol", "ipProtocol"].map((key): Value => ({
+      [key]: at(resource.props, key),
+    }));
+    return open.length === 0 ? [] : [{ resource, path, reason: `has ${describeInternet(open)}`, fix, evidence }];
   });
 }
 
@@ -112,6 +115,7 @@ function checkDefaultGroup(resource: Resource): Finding[] {
     .map(() => ({
       resource,
       path: "ingress",
+      evidence: at(resource.props, "ingress"),
       reason: "is not empty, so resources without a security group of their own are open",
       fix: "leave ingress out, and use a separate SecurityGroup for resources that need it",
     }));

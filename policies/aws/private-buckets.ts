@@ -1,5 +1,5 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
-import { aws, isPublicStatement, namedPrincipals, statementsIn } from "../resources/aws";
+import { aws, isPublicStatement, namedPrincipals, publicGrants, statementsIn } from "../resources/aws";
 import { stores } from "../resources/data-stores";
 import { ofKind } from "../resources/kubernetes";
 import {
@@ -26,7 +26,13 @@ export const privateBuckets = definePolicy<object>({
     ...checkRequirements(resource, requirements),
     ...ofKind([resource], aws.bucketPolicy)
       .filter((policy) => statementsIn(policy, "policy").some(isPublicStatement))
-      .map(() => ({ resource, path: "policy", reason: "allows everybody", fix: namedPrincipals("policy") })),
+      .map((): Finding => ({
+        resource,
+        path: "policy",
+        reason: "allows everybody",
+        fix: namedPrincipals("policy"),
+        evidence: publicGrants(resource, "policy"),
+      })),
   ],
   stack: (resources) => {
     const blocks = ofKind(resources, aws.bucketPublicAccessBlock);

@@ -1,5 +1,5 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
-import { aws, isPublicStatement, namedPrincipals, statementsIn } from "../resources/aws";
+import { aws, isPublicStatement, namedPrincipals, publicGrants, statementsIn } from "../resources/aws";
 import { ofKind } from "../resources/kubernetes";
 import { describeValue, isTrue } from "../resources/requirements";
 import { at, numberOf, unknown, type Value } from "../resources/values";
@@ -63,6 +63,14 @@ function checkDeletion(resource: Resource, least: number): Finding[] {
 
 function checkPrincipals(resource: Resource): Finding[] {
   return statementsIn(resource, "policy").some(isPublicStatement)
-    ? [{ resource, path: "policy", reason: "allows everybody to use it", fix: namedPrincipals("policy") }]
+    ? [
+        {
+          resource,
+          path: "policy",
+          reason: "allows everybody to use it",
+          fix: namedPrincipals("policy"),
+          evidence: publicGrants(resource, "policy"),
+        },
+      ]
     : [];
 }

@@ -1,5 +1,13 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
-import { aws, isPublicStatement, namedActions, namedPrincipals, oneOrMore, statementsIn } from "../resources/aws";
+import {
+  aws,
+  isPublicStatement,
+  namedActions,
+  namedPrincipals,
+  publicGrants,
+  oneOrMore,
+  statementsIn,
+} from "../resources/aws";
 import { stores } from "../resources/data-stores";
 import { accessRulesOf } from "../resources/kafka";
 import { entryForKind, ofKind } from "../resources/kubernetes";
@@ -76,7 +84,15 @@ const policyPaths: Record<string, string> = {
 function checkResourcePolicy(resource: Resource): Finding[] {
   const path = entryForKind(policyPaths, resource);
   return path !== undefined && statementsIn(resource, path).some(isPublicStatement)
-    ? [{ resource, path, reason: "allows everybody to use it", fix: namedPrincipals(path) }]
+    ? [
+        {
+          resource,
+          path,
+          reason: "allows everybody to use it",
+          fix: namedPrincipals(path),
+          evidence: publicGrants(resource, path),
+        },
+      ]
     : [];
 }
 
@@ -88,7 +104,15 @@ function checkSearchDomain(resource: Resource): Finding[] {
   const path = "accessPolicies";
   const reason = "allows everybody, and there are no vpcOptions to keep the internet out";
   return isOpen && !isGuarded
-    ? [{ resource, path, reason, fix: `${namedPrincipals(path)}, or set vpcOptions.subnetIds` }]
+    ? [
+        {
+          resource,
+          path,
+          reason,
+          fix: `${namedPrincipals(path)}, or set vpcOptions.subnetIds`,
+          evidence: publicGrants(resource, path),
+        },
+      ]
     : [];
 }
 
@@ -152,8 +176,11 @@ function checkStatements(resource: Resource): Finding[] {
     const all = actions.find((action) => textOf(action).endsWith(":*"));
     const isEverywhere = oneOrMore(at(statement, "Resource")).includes("*");
     const fix = namedActions(path);
+    const evidence = [...actions, ...oneOrMore(at(statement, "Resource"))];
     return [
-      ...(all === undefined ? [] : [{ resource, path, reason: `allows ${textOf(all)}, which no client needs`, fix }]),
+      ...(all === undefined
+        ? []
+        : [{ resource, path, reason: `allows ${textOf(all)}, which no client needs`, fix, evidence }]),
       ...(isEverywhere ? [{ resource, path, reason: `allows ${actions.join(", ")} on all resources`, fix }] : []),
     ];
   });

@@ -21,6 +21,8 @@ export interface Exemption {
   resource: string;
   /** Exempts only this property. Without it, the whole resource is exempt. */
   path?: string;
+  /** Exempts only the violation with this fingerprint. Baselines have one for each. */
+  fingerprint?: string;
   reason: string;
   expires: string;
 }
@@ -37,6 +39,7 @@ export const exemptionsSetting: Schema = {
         minLength: 1,
         description: "The only property that is exempt, as the violation names it. * matches any characters.",
       },
+      fingerprint: { type: "string", minLength: 1, description: "The only violation that is exempt." },
       reason: { type: "string", minLength: 1 },
       expires: { type: "string", format: "date", description: "Last day of the exemption, YYYY-MM-DD." },
     },
@@ -46,12 +49,15 @@ export const exemptionsSetting: Schema = {
   default: [],
 };
 
-/** A setting with the names of stacks, for requirements that apply only to production. */
+/** The names of production stacks in version 0.1.0, and for rules that are called without the pack's settings. */
+export const formerProduction = "prod*";
+
+/** A setting with the names of stacks, for requirements that apply only to production. Unless it is set, the pack's setting decides. */
 export function stacksSetting(description: string): Schema {
   return {
     type: "array",
     items: { type: "string", minLength: 1 },
-    default: ["prod*"],
+    default: [formerProduction],
     description: `${description}. * matches any characters.`,
   };
 }
@@ -61,7 +67,7 @@ export function assertConfig<C>(policy: string, settings: Settings, value: unkno
   const shape: Schema = {
     type: "object",
     properties: settings,
-    required: Object.keys(settings),
+    required: [],
     additionalProperties: false,
   };
   const problems = checkValue(shape, value, "");
@@ -72,7 +78,7 @@ export function assertConfig<C>(policy: string, settings: Settings, value: unkno
 
 export function defaultsOf(settings: Settings): Record<string, unknown> {
   return Object.fromEntries(
-    Object.entries(settings).map(([key, schema]) => [key, "default" in schema ? schema.default : undefined]),
+    Object.entries(settings).flatMap(([key, schema]) => ("default" in schema ? [[key, schema.default]] : [])),
   );
 }
 

@@ -1,48 +1,120 @@
+import { withPlaintexts } from "../resources/values";
 import type { ResourceUnderTest } from "./policy";
 
 /** A resource in the CLI's files. */
 interface Stored {
   urn?: unknown;
   type?: unknown;
+  parent?: unknown;
   inputs?: unknown;
   outputs?: unknown;
   protect?: unknown;
+  /** Whether the stack only reads it. */
+  external?: unknown;
   /** Whether it is replaced, and will be deleted. */
   delete?: unknown;
+  sourcePosition?: unknown;
+  stackTrace?: unknown;
 }
 
-/**
- * Resources from the output of `pulumi stack export` or `pulumi preview --json`, parsed, or from a list as for `evaluate`. Inputs come from the
- * program. Outputs also include the defaults of providers and API servers.
- */
-export function resourcesIn(content: unknown, from: "inputs" | "outputs" = "inputs"): ResourceUnderTest[] {
-  if (Array.isArray(content)) return content.flatMap(fromList);
+/** Where a resource comes from. */
+export interface Origin {
+  parent?: string;
+  /** The calls that created it, innermost first, e.g. `project:///index.ts#12,3`. */
+  positions: string[];
+}
+
+/** A stack as the engine would give it to the pack. It leaves out resources that the stack only reads. */
+export interface StackContent {
+  /** With the properties that come from the program. */
+  inputs: ResourceUnderTest[];
+  /** With ids, and with the defaults of providers and API servers. */
+  outputs: ResourceUnderTest[];
+  /** What version 0.1.0 read: also resources that the stack only reads, but no secrets. */
+  formerly(from: "inputs" | "outputs"): ResourceUnderTest[];
+  /** By URN. */
+  origins: Map<string, Origin>;
+  /** Resources that a preview left out because they don't change. */
+  unchangedResources: number;
+  /** `omega:environment` in a preview's configuration. */
+  environment?: string;
+}
+
+/** Reads the parsed output of `pulumi stack export` or `pulumi preview --json`, or a list as for `evaluate`. */
+export function stackIn(content: unknown): StackContent {
+  if (Array.isArray(content)) {
+    const inputs = content.flatMap(fromList);
+    return { inputs, outputs: inputs, formerly: () => inputs, origins: new Map(), unchangedResources: 0 };
+  }
   const deployment = fieldOf(content, "deployment");
   // A stack without resources has no list either.
   const stored = deployment === undefined ? undefined : (fieldOf(deployment, "resources") ?? []);
+  if (Array.isArray(stored)) return { ...fromStates(stored), unchangedResources: 0 };
   const steps = fieldOf(content, "steps");
-  if (Array.isArray(stored)) return stored.flatMap((each: Stored) => fromStored(each, from));
-  if (Array.isArray(steps)) {
-    // A replaced resource has several steps.
-    const planned = steps.flatMap((step) => fromStored(fieldOf(step, "newState") ?? {}, from));
-    return [...new Map(planned.map((resource) => [resource.urn, resource])).values()];
+  if (!Array.isArray(steps)) {
+    throw new Error(
+      "has no resources of a stack. Fix: write it with pulumi stack export, or with pulumi preview --json --show-sames",
+    );
   }
-  throw new Error(
-    "has no resources of a stack. Fix: write it with pulumi stack export, or with pulumi preview --json --show-sames",
-  );
+  const unchanged = Number(fieldOf(fieldOf(content, "changeSummary"), "same") ?? 0);
+  const shown = steps.filter((step) => fieldOf(step, "op") === "same").length;
+  return {
+    ...fromStates(steps.map(plannedState)),
+    unchangedResources: Math.max(0, unchanged - shown),
+    environment: textIn(fieldOf(content, "config"), "omega:environment"),
+  };
 }
 
 function fieldOf(value: unknown, key: string): unknown {
   return typeof value === "object" && value !== null ? Reflect.get(value, key) : undefined;
 }
 
-function fromStored(stored: Stored, from: "inputs" | "outputs"): ResourceUnderTest[] {
-  const { urn, type, protect } = stored;
-  if (typeof urn !== "string" || typeof type !== "string" || stored.delete === true) return [];
-  const given = stored[from] ?? stored.inputs;
-  const props = typeof given === "object" && given !== null ? Object.fromEntries(Object.entries(given)) : {};
-  const name = urn.split("::").slice(3).join("::");
-  return [{ type, name, urn, props, isProtected: protect === true }];
+function textIn(value: unknown, key: string): string | undefined {
+  const text = fieldOf(value, key);
+  return typeof text === "string" ? text : undefined;
+}
+
+/** A preview has no new outputs. An unchanged resource keeps all of its old ones, and an updated one its identity. */
+function plannedState(step: unknown): Stored {
+  const state: Stored = Object(fieldOf(step, "newState"));
+  const old = fieldOf(fieldOf(step, "oldState"), "outputs");
+  switch (fieldOf(step, "op")) {
+    case "same":
+      return { ...state, outputs: old ?? state.outputs };
+    case "update":
+      return { ...state, outputs: { id: fieldOf(old, "id"), arn: fieldOf(old, "arn"), ...Object(state.inputs) } };
+    default:
+      return state;
+  }
+}
+
+type Named = Stored & { urn: string; type: string };
+
+const isNamed = (state: Stored | null): state is Named =>
+  typeof state?.urn === "string" && typeof state.type === "string";
+
+function fromStates(states: readonly Stored[]): Omit<StackContent, "unchangedResources"> {
+  const kept = states.filter(isNamed).filter((state) => state.delete !== true);
+  // A replaced resource has several steps.
+  const all = [...new Map(kept.map((state) => [state.urn, state])).values()];
+  const managed = all.filter(({ external }) => external !== true);
+  return {
+    inputs: managed.map((state) => toResource(state, withPlaintexts(state.inputs))),
+    outputs: managed.map((state) => toResource(state, withPlaintexts(state.outputs ?? state.inputs))),
+    formerly: (from) => all.map((state) => toResource(state, state[from] ?? state.inputs)),
+    origins: new Map(managed.map((state) => [state.urn, originOf(state)])),
+  };
+}
+
+function toResource({ urn, type, protect }: Named, given: unknown): ResourceUnderTest {
+  const props = typeof given === "object" && given !== null ? { ...given } : {};
+  return { type, name: urn.split("::").slice(3).join("::"), urn, props, isProtected: protect === true };
+}
+
+function originOf(state: Stored): Origin {
+  const frames: unknown[] = Array.isArray(state.stackTrace) ? state.stackTrace : [];
+  const positions = [state, ...frames].flatMap((frame) => textIn(frame, "sourcePosition") ?? []);
+  return { parent: textIn(state, "parent"), positions };
 }
 
 function fromList(value: unknown): ResourceUnderTest[] {

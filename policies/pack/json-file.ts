@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 
 /** The content of a JSON file. `-` is the standard input. */
 export function readJson(file: string): unknown {
-  const text = decode(read(file));
+  const text = readText(file);
   if (text.trim() === "") throw new Error("is empty, so the command that wrote it failed. Fix: run that command again");
   try {
     return JSON.parse(text);
@@ -11,6 +11,8 @@ export function readJson(file: string): unknown {
     throw new Error("isn't valid JSON, or is cut off. Fix: write the file again");
   }
 }
+
+export const readText = (file: string): string => decode(read(file));
 
 function read(file: string): Buffer {
   try {

@@ -1,5 +1,5 @@
 import type { Level, PackConfig } from "./config";
-import { packName } from "./pack-settings";
+import { packName, type PackSettings, parsePackSettings } from "./pack-settings";
 import { families, type Metadata, type Policy } from "./policy";
 
 /** The policy that reports types without a policy. */
@@ -53,6 +53,11 @@ export function settingsOf(config: PackConfig, name: string): object {
   if (typeof value !== "object") return {};
   return Object.fromEntries(Object.entries(value).filter(([key]) => key !== "enforcementLevel"));
 }
+
+export const packSettingsIn = (config: PackConfig): PackSettings => parsePackSettings(settingsOf(config, packName));
+
+export const unreadTypesLevel = (config: PackConfig): Level =>
+  configuredLevel(config, uncheckedTypesName) ?? "advisory";
 
 /** The same configuration with names of policies only, because the Pulumi CLI doesn't know families and severities. */
 export function expandedConfig(config: PackConfig, policies: readonly Policy[]): PackConfig {

@@ -7,6 +7,7 @@ export const packName = "pack";
 /** Settings that apply to all policies. */
 export interface PackSettings {
   enforceVersion: Version | "latest";
+  production?: string[];
 }
 
 export const packSettings: Record<keyof PackSettings, Schema> = {
@@ -16,6 +17,12 @@ export const packSettings: Record<keyof PackSettings, Schema> = {
     default: "0.1.0",
     description: "Checks that were added after this version of the pack are advisory, whatever their policy's level.",
   },
+  production: {
+    type: "array",
+    items: { type: "string", minLength: 1 },
+    description:
+      "Names of production stacks, or of the platform's environments. * matches any characters. Default: names with the word prod, production, prd or live.",
+  },
 };
 
 /** The given settings with defaults. Throws if they are invalid. */
@@ -24,6 +31,9 @@ export function parsePackSettings(given: object): PackSettings {
   assertConfig<PackSettings>(packName, packSettings, settings);
   return settings;
 }
+
+/** Explains the level of a violation whose check isn't enforced yet. */
+export const advisoryUntil = (since: string): string => `Advisory until ${packName}.enforceVersion is ${since}.`;
 
 /** Whether a check that was added in this version has its policy's level. Otherwise it is advisory. */
 export function isEnforced(since: Version | undefined, { enforceVersion }: PackSettings): boolean {

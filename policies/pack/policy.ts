@@ -10,6 +10,7 @@ import {
   type Schema,
   type Settings,
 } from "./config";
+import { fingerprintOf } from "./fingerprint";
 
 export type { Finding, Resource };
 
@@ -57,6 +58,8 @@ export interface Violation {
   /** Names the policy, the resource, the path, the reason and the fix. */
   message: string;
   fix: string;
+  /** Identifies what is wrong with the resource, whatever its position in lists. */
+  fingerprint: string;
   /** The version that added the check, if it wasn't the first. */
   since?: Version;
 }
@@ -117,7 +120,7 @@ export function definePolicy<C>({ settings: own, resource, stack, ...metadata }:
 }
 
 /** Whether rules can check the resource. They know Kubernetes, AWS and Cloudflare, and the AWS provider itself. */
-function isSupported(resource: ResourceUnderTest): boolean {
+export function isSupported(resource: ResourceUnderTest): boolean {
   return /^((kubernetes|aws|cloudflare):|pulumi:providers:aws$)/.test(resource.type);
 }
 
@@ -153,8 +156,12 @@ function toViolations(
 ): Violation[] {
   if (findings.length === 0) return [];
   const day = today.toISOString().slice(0, 10);
-  const violations = findings.flatMap(({ resource, path, reason, fix = metadata.fix, since = metadata.since }) => {
-    const matching = exempt.filter((exemption) => applies(exemption, resource, path));
+  const violations = findings.flatMap((finding) => {
+    const { resource, path, reason, fix = metadata.fix, since = metadata.since } = finding;
+    const fingerprint = fingerprintOf(finding);
+    const matching = exempt.filter(
+      (exemption) => (exemption.fingerprint ?? fingerprint) === fingerprint && applies(exemption, resource, path),
+    );
     if (matching.some((exemption) => day <= exemption.expires)) {
       return [];
     }
@@ -163,7 +170,7 @@ function toViolations(
     );
     const { type, name, urn } = resource;
     const message = `${metadata.name}: ${name} (${type}) ${path}: ${reason}.${expired.join("")} Fix: ${fix}.`;
-    return [{ policy: metadata.name, resource: name, type, urn, path, message, fix, since }];
+    return [{ policy: metadata.name, resource: name, type, urn, path, message, fix, fingerprint, since }];
   });
   return withoutDuplicates(violations);
 }
@@ -172,19 +179,26 @@ function toViolations(
 export function withoutDuplicates(violations: readonly Violation[]): Violation[] {
   const kept = new Map<string, Violation>();
   for (const violation of violations) {
-    const key = `${violation.urn} ${violation.message}`;
+    const key = `${violation.urn} ${violation.message} ${violation.fingerprint}`;
     if (!kept.has(key) || violation.since === undefined) kept.set(key, violation);
   }
   return [...kept.values()];
 }
 
 /** Whether the name of the resource's stack matches one of the patterns. */
-export function isInStacks({ urn }: Resource, patterns: readonly string[]): boolean {
-  const stack = /^urn:pulumi:([^:]+)::/.exec(urn)?.[1] ?? "";
+export function isInStacks(resource: Resource, patterns: readonly string[]): boolean {
+  const stack = stackOf(resource);
   return patterns.some((pattern) => matchesPattern(pattern, stack));
 }
 
-function applies({ resource: pattern, path: property }: Exemption, resource: Resource, path: string): boolean {
+export const stackOf = ({ urn }: { urn: string }): string => /^urn:pulumi:([^:]+)::/.exec(urn)?.[1] ?? "";
+
+/** Whether the exemption is for this place. */
+export function applies(
+  { resource: pattern, path: property }: Exemption,
+  resource: Pick<Resource, "name" | "urn">,
+  path: string,
+): boolean {
   const isIt = matchesPattern(pattern, resource.name) || matchesPattern(pattern, resource.urn);
   return isIt && (property === undefined || matchesPattern(property, path));
 }

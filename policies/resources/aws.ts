@@ -100,6 +100,14 @@ export function isPublicStatement(statement: Value): boolean {
   return at(statement, "Effect") === "Allow" && isOpen && isMissing(at(statement, "Condition"));
 }
 
+/** What the public statements of a policy allow, as a finding's evidence. */
+export const publicGrants = (resource: Resource, path: string): Value =>
+  statementsIn(resource, path)
+    .filter(isPublicStatement)
+    .map((statement) =>
+      ["Action", "NotAction", "Resource", "NotResource"].flatMap((key) => oneOrMore(at(statement, key))),
+    );
+
 /** Fixes for IAM policies. */
 export const namedPrincipals = (path: string): string => `list accounts or roles as the Principal in ${path}`;
 

@@ -24,7 +24,7 @@ export function checkEnvironmentVariables(resource: Resource, names: readonly st
     const inside = findSecretInVariable(variable, names);
     const reason = `contains ${inside}, which everybody with read access can see`;
     const fix = fixByType[kindOf(resource)] ?? "put it into a Secret, and refer to that in valueFrom.secretKeyRef";
-    return inside === undefined ? [] : [{ resource, path, reason, fix }];
+    return inside === undefined ? [] : [{ resource, path, reason, fix, evidence: at(variable, "name") }];
   });
 }
 

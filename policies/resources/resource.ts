@@ -16,6 +16,8 @@ export interface Finding {
   reason: string;
   /** Replaces the policy's general fix. */
   fix?: string;
+  /** What could get worse while path and reason stay the same, e.g. a rule's ports. Baselines store its hash. Never a secret. */
+  evidence?: Value;
   /** The version that added this check to an older policy. It is advisory until the setting `enforceVersion` reaches that version. */
   since?: Version;
 }

@@ -17,9 +17,10 @@ const placeholders = new Set([
   "030794c1-ac77-496b-92df-f27374a8bd58",
   "e48ece36-62e2-4504-bad9-02848725956a",
   "dd056dcd-154b-4c76-9bd3-c8f88648b5ff",
-  // The CLI writes this for an encrypted secret.
-  "[secret]",
 ]);
+
+/** The CLI writes this for a secret in a preview. */
+const maskedSecret = "[secret]";
 
 /** Marks a wrapped value (a secret, an output) in the engine's wire format. */
 const signature = "4dabf18193072939515e22adb298388d";
@@ -30,7 +31,7 @@ const signature = "4dabf18193072939515e22adb298388d";
  */
 export function toValue(source: unknown): Value {
   if (typeof source === "string") {
-    return placeholders.has(source) ? unknown : source;
+    return placeholders.has(source) || source === maskedSecret ? unknown : source;
   }
   if (typeof source === "number" || typeof source === "boolean" || source === null) {
     return source;
@@ -48,6 +49,30 @@ export function toValue(source: unknown): Value {
     return "value" in source ? readField(source, "value") : unknown;
   }
   return Object.fromEntries(Object.keys(source).map((key) => [key, readField(source, key)]));
+}
+
+/** Why a value of the engine or of the CLI's files can't be read, if it can't. */
+export function hiddenAs(source: unknown): "secret" | "unknown" | undefined {
+  if (typeof source === "string") {
+    return source === maskedSecret ? "secret" : placeholders.has(source) ? "unknown" : undefined;
+  }
+  if (typeof source !== "object" || source === null) return undefined;
+  return "__pulumiUnknown" in source ? "unknown" : signature in source && "ciphertext" in source ? "secret" : undefined;
+}
+
+/** Replaces the secrets of `pulumi stack export --show-secrets` by their values. */
+export function withPlaintexts(source: unknown): unknown {
+  if (typeof source !== "object" || source === null) return source;
+  if (Array.isArray(source)) return source.map(withPlaintexts);
+  if (signature in source && "plaintext" in source) {
+    try {
+      return withPlaintexts(JSON.parse(String(source.plaintext)));
+    } catch {
+      // The parser's message would quote the secret.
+      return maskedSecret;
+    }
+  }
+  return Object.fromEntries(Object.entries(source).map(([key, value]) => [key, withPlaintexts(value)]));
 }
 
 function readField(container: object, key: string | number): Value {
@@ -134,10 +159,13 @@ export function parsedJson(text: Value): Value {
   }
 }
 
-/** A value as text for a message. */
 /** `1 day`, `2 days`. */
 export const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? "" : "s"}`;
 
+/** Removes control characters, because names of resources may come from others. */
+export const printable = (text: string): string => text.replace(/[\p{Cc}\p{Cf}]+/gu, " ");
+
+/** A value as text for a message. */
 export function textOf(value: Value): string {
   return typeof value === "object" && value !== null ? JSON.stringify(value) : String(value);
 }

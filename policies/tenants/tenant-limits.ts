@@ -22,14 +22,22 @@ export const tenantLimits = definePolicy<object>({
         if (value === unknown || parsed === unknown) return [];
         // An entry with the prefix "part:" has several tenants by their keys.
         const isPart = textOf(at(entry.props, "keyName")).startsWith("part:") && isRecord(parsed);
-        const tenants = isPart ? Object.values(parsed) : [parsed];
+        const tenants = isPart ? Object.entries(parsed) : [["", parsed] as const];
         const isLimited = (tenant: Value) => {
           const limit = isRecord(tenant) ? numberOf(tenant["requestsPerMinute"]) : undefined;
           return limit === unknown || (typeof limit === "number" && limit > 0);
         };
-        return tenants.every(isLimited)
+        const evidence = tenants.filter(([, tenant]) => !isLimited(tenant)).map(([key]) => key);
+        return evidence.length === 0
           ? []
-          : [{ resource: entry, path: "value", reason: "has no requestsPerMinute, so the tenant has no limit" }];
+          : [
+              {
+                resource: entry,
+                path: "value",
+                reason: "has no requestsPerMinute, so the tenant has no limit",
+                evidence,
+              },
+            ];
       }),
 });
 

@@ -35,7 +35,8 @@ export const closedLoadBalancers = definePolicy<object>({
         const isAnnotated = empty(ranges) === true;
         if (isAnnotated && isMissing(annotated)) {
           const reason = "is not set, so everybody can reach it and bypass the edge";
-          return [{ resource, path, reason }];
+          const evidence = list(at(resource.props, "spec", "ports")).map((port) => at(port, "port"));
+          return [{ resource, path, reason, evidence }];
         }
         const given = isAnnotated && typeof annotated === "string" ? annotated.split(",") : list(ranges);
         const open = wholeInternet(given);

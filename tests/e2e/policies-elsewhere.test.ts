@@ -11,6 +11,8 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import * as aws from "@pulumi/aws";
+import * as pulumi from "@pulumi/pulumi";
+import type { Report } from "../../policies/check";
 import { engineEnvironment, installCommands } from "../../rehearsal/pulumi/session";
 import { projectRoot } from "../../plan/shared/paths";
 import { provideTools } from "../harness/tools";
@@ -51,20 +53,22 @@ beforeAll(async () => {
   const [archive = ""] = readdirSync(folder).filter((file) => file.endsWith(".tgz"));
   mkdirSync(pack, { recursive: true });
   await succeeded(run("tar", ["-xzf", join(folder, archive), "-C", pack, "--strip-components=1"]));
-  symlinkSync(join(projectRoot, "node_modules/@pulumi"), join(folder, "node_modules/@pulumi"));
+  for (const name of ["@pulumi", "yaml"]) {
+    symlinkSync(join(projectRoot, "node_modules", name), join(folder, "node_modules", name));
+  }
   // As npm does it.
   mkdirSync(join(folder, "node_modules/.bin"));
   symlinkSync(join(pack, "bin/cli.js"), join(folder, "node_modules/.bin/omega-policies"));
   chmodSync(join(pack, "bin/cli.js"), 0o755);
   writeFileSync(state, JSON.stringify(exported));
 
-  const { pulumi } = await provideTools(["pulumi"]);
+  const { pulumi: command } = await provideTools(["pulumi"]);
   const { paths } = rehearsal;
   writeFileSync(paths.passphraseFile, "rehearsal");
-  installCommands(paths, pulumi);
-  const tools = { pulumi, customResourceDefinitions: folder, kubeconfig: paths.kubeconfig };
+  installCommands(paths, command);
+  const tools = { pulumi: command, customResourceDefinitions: folder, kubeconfig: paths.kubeconfig };
   const variables = { ...process.env, ...engineEnvironment(paths, tools) };
-  environment = { ...variables, PATH: `${dirname(pulumi)}:${variables.PATH}` };
+  environment = { ...variables, PATH: `${dirname(command)}:${variables.PATH}` };
 });
 afterAll(async () => {
   await rehearsal.remove();
@@ -88,7 +92,11 @@ test("its command judges an exported state, and exempts what is there", async ()
   writeFileSync(policies, await succeeded(check(...argv)));
   expect(await check("check", state, "--config", policies)).toEqual({
     code: 0,
-    output: "No violations in 3 resources.\nNo policy looks at gcp:storage/bucket:Bucket.\n",
+    output: [
+      "No violations in 3 resources.",
+      "Stack prod is production, by its name (setting: pack.production).",
+      "No policy looks at gcp:storage/bucket:Bucket (1 resource).\n",
+    ].join("\n"),
   });
   const { code, output } = await check("check", "missing.json");
   expect([code, output]).toEqual([1, "omega-policies: missing.json: doesn't exist. Fix: correct the path\n"]);
@@ -97,7 +105,7 @@ test("its command judges an exported state, and exempts what is there", async ()
 test("the Pulumi CLI runs it from there, and says at the end what no policy looked at", async () => {
   const { code, output } = await analyze({ all: "advisory" });
   expect(output).toMatch(/\[advisory\].*least-privilege.*orders/s);
-  expect(output).toContain("No policy looks at gcp:storage/bucket:Bucket.");
+  expect(output).toContain("No policy looks at gcp:storage/bucket:Bucket (1 resource).");
   expect(code).toBe(0);
 });
 
@@ -198,4 +206,59 @@ test("on a stack that has grown only new violations stop the engine, once its ba
   const after = await preview("expanded.json");
   expect(after.found).toEqual(["mandatory closed-networks shell"]);
   expect(after.error).toContain("preview failed");
+});
+
+/** A secret policy, a network that is only read, and a database that is fit only for a test. */
+async function partlyHiddenStack(): Promise<void> {
+  const cloud = { provider: new aws.Provider("aws", { region: "eu-west-1" }) };
+  const own = new aws.ec2.Vpc("own", { cidrBlock: "10.0.0.0/16" }, cloud);
+  aws.ec2.Vpc.get("shared", own.id, {}, cloud);
+  const everything = { Version: "2012-10-17", Statement: [{ Effect: "Allow", Action: "*", Resource: "*" }] };
+  new aws.iam.Policy("admin", { policy: pulumi.secret(JSON.stringify(everything)) }, cloud);
+  new aws.s3.Bucket("files", { forceDestroy: true }, cloud);
+}
+
+test("check and the engine report the same violations at the same levels, and check says what it didn't see", async () => {
+  const stack = await rehearsal.stack("eu-prod", partlyHiddenStack);
+  await stack.up();
+  const exportTo = async (...flags: string[]): Promise<void> => {
+    const argv = ["stack", "export", "--stack", "eu-prod", "--file", state, ...flags];
+    await succeeded(run("pulumi", argv, { cwd: stack.workspace.workDir, env: environment }));
+  };
+  const report = async (): Promise<Report> =>
+    JSON.parse((await check("check", state, "--config", policies, "--format", "json")).output) as Report;
+  const both = async (config: object) => {
+    writeFileSync(policies, JSON.stringify(config));
+    const engine = new Set<string>();
+    const notes: string[] = [];
+    const preview = stack.preview({
+      policyPacks: [pack],
+      policyPackConfigs: [policies],
+      onEvent: ({ policyEvent: event, diagnosticEvent }) => {
+        if (event) engine.add(`${event.enforcementLevel} ${event.policyName} ${event.resourceUrn?.split("::").at(-1)}`);
+        if (diagnosticEvent) notes.push(diagnosticEvent.message);
+      },
+    });
+    await expect(preview).rejects.toThrow("preview failed");
+    const checked = new Set((await report()).violations.map((each) => `${each.level} ${each.policy} ${each.resource}`));
+    return { engine, checked, notes: notes.join("") };
+  };
+
+  await exportTo("--show-secrets");
+  const enforced = await both({ pack: { enforceVersion: "0.2.0" } });
+  expect(enforced.checked).toEqual(enforced.engine);
+  expect([...enforced.engine]).toEqual(
+    expect.arrayContaining(["mandatory bounded-roles admin", "mandatory kept-data files", "mandatory flow-logs own"]),
+  );
+  expect([...enforced.engine].filter((each) => each.endsWith(" shared"))).toEqual([]);
+  expect(enforced.notes).toContain("Stack eu-prod is production, by its name");
+
+  // Version 0.1.0 didn't take this name for production.
+  const { engine, checked } = await both({ all: "mandatory" });
+  for (const found of [engine, checked]) {
+    expect([...found]).toEqual(expect.arrayContaining(["advisory kept-data files", "mandatory flow-logs own"]));
+  }
+
+  await exportTo();
+  expect((await report()).unchecked.secretValues).toMatchObject([{ resource: "admin", paths: ["policy"] }]);
 });

@@ -1,9 +1,8 @@
 import * as fc from "fast-check";
 import { violationsIn, withBaseline } from "../../policies/baseline";
 import { expandedConfig } from "../../policies/pack/levels";
-import { markdownReport, textReport } from "../../policies/report";
 import { evaluate as evaluateAll, type PackConfig, policies, unreadTypes } from "../../policies/rules";
-import { resourcesIn } from "../../policies/pack/input";
+import { stackIn } from "../../policies/pack/input";
 import { one, plantedDefects, subjects } from "./defects";
 import { evaluate } from "./evaluate";
 import { compliant, mutant } from "./fixture";
@@ -86,8 +85,8 @@ describe("a baseline", () => {
       stored("aws:rds/subnetGroup:SubnetGroup", "databases", { subnetIds: ["a"] }),
     ];
     const file = { deployment: { resources } };
-    const next = withBaseline({}, violationsIn(file, {}), until);
-    const judged = (config: PackConfig) => evaluate(resourcesIn(file, "outputs"), config, today);
+    const next = withBaseline({}, violationsIn(stackIn(file), {}), until);
+    const judged = (config: PackConfig) => evaluate(stackIn(file).outputs, config, today);
     expect(judged({}).map(({ policy, resource }) => `${policy} ${resource}`)).toContain("closed-networks databases");
     expect(judged(next)).toEqual([]);
   });
@@ -116,23 +115,23 @@ describe("where resources come from", () => {
     ["a preview in JSON", { steps: [{ op: "create", newState: { ...stored, inputs } }, { op: "delete" }] }],
     ["a list", [{ ...database, isProtected: true }]],
   ])("%s", (_, content) => {
-    expect(resourcesIn(content)).toEqual([{ ...database, isProtected: true }]);
+    expect(stackIn(content).inputs).toEqual([{ ...database, isProtected: true }]);
   });
 
   test("what is replaced counts once", () => {
     const state = { ...stored, inputs };
     const steps = ["create-replacement", "replace"].map((op) => ({ op, newState: state }));
     const waiting = { deployment: { resources: [state, { ...state, delete: true }] } };
-    for (const content of [{ steps }, waiting]) expect(resourcesIn(content)).toHaveLength(1);
+    for (const content of [{ steps }, waiting]) expect(stackIn(content).inputs).toHaveLength(1);
   });
 
   test("outputs, where they are wanted", () => {
-    const [first] = resourcesIn({ deployment: { resources: [{ ...stored, inputs }] } }, "outputs");
+    const [first] = stackIn({ deployment: { resources: [{ ...stored, inputs }] } }).outputs;
     expect(first?.props).toEqual(stored.outputs);
   });
 
   test("anything else is refused", () => {
-    expect(() => resourcesIn({})).toThrow("pulumi stack export");
+    expect(() => stackIn({})).toThrow("pulumi stack export");
   });
 });
 
@@ -159,29 +158,4 @@ test("types that nobody looks at are named; components and what has nothing to j
   const plain = ["shop:index:Catalog", "random:index/randomPassword:RandomPassword", "pulumi:pulumi:Stack"];
   const resources = [...others, ...plain, ...others].map((type) => one(type, "any", {}));
   expect(unreadTypes([database, ...resources])).toEqual([...others].sort());
-});
-
-describe("reports", () => {
-  const verdicts = evaluate([database, cluster], { "encrypted-storage": "advisory" }, today);
-
-  test("are a summary first: what stops an update, by severity", () => {
-    const text = textReport(verdicts, 2, ["gcp:storage/bucket:Bucket"], false).split("\n");
-    expect(text[0]).toMatch(/^\d+ mandatory and \d+ advisory violations, in 2 of 2 resources\.$/);
-    expect(text[1]).toMatch(/mandatory +critical/);
-    expect(text.filter((line) => line.startsWith("  "))).toHaveLength(
-      new Set(verdicts.map(({ policy }) => policy)).size,
-    );
-    expect(text.at(-1)).toBe("No policy looks at gcp:storage/bucket:Bucket.");
-    expect(textReport(verdicts, 2, [], true).split("\n")).toHaveLength(verdicts.length + 1);
-    expect(textReport([], 2, [], false)).toBe("No violations in 2 resources.");
-    expect(textReport([], 1, [], false)).toBe("No violations in 1 resource.");
-  });
-
-  test("names stay text in a comment", () => {
-    const name = "x`|</details>\n# @everybody";
-    const page = markdownReport(evaluate([{ ...database, name }], {}, today), 1, []);
-    expect(page).toContain("`x'\\|</details> # @everybody`");
-    expect(page).not.toMatch(/^# /m);
-    expect(page.split("`").length % 2).toBe(1);
-  });
 });

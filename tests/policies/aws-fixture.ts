@@ -5,7 +5,7 @@ const account = "111122223333";
 const keyArn = `arn:aws:kms:us-east-1:${account}:key/internal`;
 
 const tags = Object.fromEntries(
-  ["environment", "stack", "owner", "cost-center"].map((tag) => [`omega-platform:${tag}`, "shop"]),
+  ["environment", "stack", "owner", "cost-center"].map((tag) => [`omega-platform:${tag}`, "prod"]),
 );
 
 const provider = kept({

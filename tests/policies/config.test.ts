@@ -22,6 +22,7 @@ test("a violation names the policy, the resource, the path, the reason and the f
         "minimum-replicas: orders (kubernetes:apps/v1:StatefulSet) spec.replicas: is 1, " +
         "must be at least 2 to survive the loss of a pod. Fix: set spec.replicas, or an autoscaler's minimum, to 2 or more.",
       fix: "set spec.replicas, or an autoscaler's minimum, to 2 or more",
+      fingerprint: expect.stringMatching(/^[\da-f]{16}$/),
     },
   ]);
 });

@@ -98,7 +98,9 @@ test("types that no policy looks at are reported on the stack, once", async () =
   const report = jest.fn();
   const shared = { stackTags: new Map(), getConfig: jest.fn().mockReturnValue({}), notApplicable };
   await uncheckedTypesPolicy.validateStack({ resources, ...shared }, report);
-  expect(report.mock.calls).toEqual([["No policy looks at gcp:storage/bucket:Bucket.", resources[0]?.urn]]);
+  expect(report.mock.calls).toEqual([
+    ["No policy looks at gcp:storage/bucket:Bucket (1 resource).", resources[0]?.urn],
+  ]);
 });
 
 test("the random name that Pulumi's Kubernetes provider reports in the preview of a replacement breaks no rule", async () => {

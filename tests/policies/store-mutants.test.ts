@@ -193,10 +193,10 @@ describe("data in production", () => {
   });
 
   test("other stacks may delete theirs", () => {
-    const mine = unprotected("VitessCluster/shop").map((each) => ({
-      ...each,
-      urn: each.urn.replace(":prod-us:", ":dev:"),
-    }));
+    const mine = unprotected("VitessCluster/shop")
+      // Its tags say that the environment is production.
+      .filter(({ type }) => type !== "pulumi:providers:aws")
+      .map((each) => ({ ...each, urn: each.urn.replace(":prod-us:", ":dev:") }));
     expect(evaluate(mine)).toEqual([]);
     expect(evaluate(mine, { "kept-data": { stacks: ["dev"] } })).toHaveLength(1);
   });

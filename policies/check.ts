@@ -1,0 +1,74 @@
+import type { PackConfig } from "./pack/config";
+import { staleBaselineWarnings } from "./pack/exemptions";
+import type { StackContent } from "./pack/input";
+import { packSettingsIn, uncheckedTypesName, unreadTypesLevel } from "./pack/levels";
+import type { Location, Project } from "./pack/locations";
+import { isEnforced } from "./pack/pack-settings";
+import { markAdded, type Production, productionsOf } from "./pack/production";
+import { type Unchecked, uncheckedIn } from "./pack/unchecked";
+import { evaluate, unreadTypes, type Verdict } from "./rules";
+
+export interface LocatedVerdict extends Verdict {
+  location?: Location;
+}
+
+/** The result of a check. `--format json` prints it. */
+export interface Report {
+  passed: boolean;
+  /** The number of resources that the stack manages. */
+  resources: number;
+  stacks: Production[];
+  violations: LocatedVerdict[];
+  /** Numbers of violations whose checks aren't enforced yet, by the version that added them. */
+  notEnforced: Record<string, number>;
+  unchecked: Unchecked;
+  warnings: string[];
+}
+
+export interface CheckOptions {
+  /** What the rules for single resources read. Default inputs. */
+  from?: "inputs" | "outputs";
+  project?: Project;
+  today?: Date;
+}
+
+/** Checks a stack as the engine does: each resource by its inputs, and the whole stack by its outputs. */
+export function check(stack: StackContent, config: PackConfig, options: CheckOptions = {}): Report {
+  const { from = "inputs", project, today = new Date() } = options;
+  const { environment } = stack;
+  const pack = packSettingsIn(config);
+  const resources = stack[from];
+  const found = evaluate(resources, config, today, { outputs: stack.outputs, environment });
+  const isCurrent = isEnforced("0.2.0", pack);
+  const judged =
+    isCurrent || !found.some(isMandatory)
+      ? found
+      : markAdded(found, () => evaluate(stack.formerly(from), config, today, { environment })).map((verdict): Verdict =>
+          isEnforced(verdict.since, pack) ? verdict : { ...verdict, level: "advisory" },
+        );
+  // Violations that differ only in their evidence read the same.
+  const verdicts = [...new Map(judged.map((each) => [`${each.level} ${each.urn} ${each.message}`, each])).values()];
+  const all = uncheckedIn(resources, unreadTypes(resources), stack.unchangedResources);
+  const level = unreadTypesLevel(config);
+  const unchecked = level === "disabled" ? { ...all, unreadTypes: {} } : all;
+  const stopsForTypes = isCurrent && level === "mandatory" && Object.keys(all.unreadTypes).length > 0;
+  const stacks = productionsOf(stack.inputs, pack, environment);
+  const notEnforced: Record<string, number> = {};
+  for (const { since } of verdicts) {
+    if (since !== undefined && !isEnforced(since, pack)) notEnforced[since] = (notEnforced[since] ?? 0) + 1;
+  }
+  return {
+    passed: !verdicts.some(isMandatory) && !stopsForTypes,
+    resources: resources.length,
+    stacks,
+    violations: verdicts.map((verdict) => ({ ...verdict, location: project?.locate(verdict.urn, stack.origins) })),
+    notEnforced,
+    unchecked,
+    warnings: [
+      ...stacks.flatMap(({ stack: name }) => staleBaselineWarnings(config, name)),
+      ...(stopsForTypes ? [`The check fails because ${uncheckedTypesName} is mandatory.`] : []),
+    ],
+  };
+}
+
+const isMandatory = ({ level }: Verdict): boolean => level === "mandatory";

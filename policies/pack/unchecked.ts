@@ -1,0 +1,97 @@
+import { count, hiddenAs } from "../resources/values";
+import { needsPolicy } from "./ignored-types";
+import { isSupported, type ResourceUnderTest } from "./policy";
+
+/** Values of one resource that rules couldn't read. */
+export interface HiddenValues {
+  resource: string;
+  urn: string;
+  paths: string[];
+}
+
+/** What a check didn't see. */
+export interface Unchecked {
+  secretValues: HiddenValues[];
+  unknownValues: HiddenValues[];
+  /** Names of Helm releases. The engine doesn't know their objects. */
+  helmReleases: string[];
+  /** Types that no policy reads, with the number of their resources. */
+  unreadTypes: Record<string, number>;
+  /** Resources that a preview left out because they don't change. */
+  unchangedResources: number;
+}
+
+/** @param unread the types that no policy reads */
+export function uncheckedIn(
+  resources: readonly ResourceUnderTest[],
+  unread: readonly string[],
+  unchangedResources = 0,
+): Unchecked {
+  const types = [...new Map(resources.map((each) => [each.type, each])).values()];
+  const read = new Set(types.filter((each) => isSupported(each) && needsPolicy(each)).map(({ type }) => type));
+  const hidden = resources
+    .filter(({ type }) => read.has(type) && !unread.includes(type))
+    .map(({ name, urn, props }) => ({ resource: name, urn, values: hiddenIn(props, "") }));
+  const ofKind = (wanted: Hidden["kind"]): HiddenValues[] =>
+    hidden
+      .map(({ values, ...rest }) => ({
+        ...rest,
+        paths: values.filter(({ kind }) => kind === wanted).map(({ path }) => path),
+      }))
+      .filter(({ paths }) => paths.length > 0);
+  return {
+    secretValues: ofKind("secret"),
+    unknownValues: ofKind("unknown"),
+    helmReleases: resources
+      .filter(({ type }) => /^kubernetes:helm\.sh\/\w+:Release$/.test(type))
+      .map(({ name }) => name),
+    unreadTypes: Object.fromEntries(
+      unread.map((type) => [type, resources.filter((each) => each.type === type).length]),
+    ),
+    unchangedResources,
+  };
+}
+
+interface Hidden {
+  kind: "secret" | "unknown";
+  path: string;
+}
+
+function hiddenIn(value: unknown, path: string): Hidden[] {
+  const kind = hiddenAs(value);
+  if (kind !== undefined) return [{ kind, path }];
+  if (typeof value !== "object" || value === null) return [];
+  if (Array.isArray(value)) return value.flatMap((item, index) => hiddenIn(item, `${path}[${index}]`));
+  return Object.entries(value).flatMap(([key, item]) => hiddenIn(item, path === "" ? key : `${path}.${key}`));
+}
+
+type Format = (name: string) => string;
+
+/** The first three names, and how many more there are. */
+export function firstThree(names: readonly string[], format: Format, separator = ", "): string {
+  const others = names.length > 3 ? ` and ${names.length - 3} more` : "";
+  return `${names.slice(0, 3).map(format).join(separator)}${others}`;
+}
+
+/** One line for each reason, except types without a policy. */
+export function describeUnchecked(unchecked: Unchecked, format: Format, list = firstThree): string[] {
+  const { secretValues, unknownValues, helmReleases, unchangedResources } = unchecked;
+  const values = (hidden: HiddenValues[], noun: string, advice: string): string[] => {
+    const places = hidden.flatMap(({ resource, paths }) => paths.map((path) => `${resource} ${path}`));
+    return places.length === 0 ? [] : [`${count(places.length, noun)} (${list(places, format)}). ${advice}`];
+  };
+  const releases = `the objects of ${count(helmReleases.length, "Helm release")} (${list(helmReleases, format)})`;
+  return [
+    ...values(secretValues, "secret value", "Pulumi with --policy-pack checks them."),
+    ...values(unknownValues, "unknown value", "An update with --policy-pack checks them."),
+    ...(helmReleases.length === 0 ? [] : [`${releases}. Those of a Chart are checked.`]),
+    ...(unchangedResources === 0
+      ? []
+      : [`${count(unchangedResources, "unchanged resource")}. Write the preview with --show-sames.`]),
+  ].map((line) => `Not checked: ${line}`);
+}
+
+export function describeUnreadTypes({ unreadTypes }: Unchecked, format: Format): string[] {
+  const types = Object.entries(unreadTypes).map(([type, number]) => `${format(type)} (${count(number, "resource")})`);
+  return types.length === 0 ? [] : [`No policy looks at ${types.join(", ")}.`];
+}
