@@ -132,9 +132,12 @@ export interface InhibitionSpec {
   inhibitRules: { sourceMatch: Matcher[]; targetMatch: Matcher[]; equal: string[] }[];
 }
 
+/** Routes, receivers and inhibition in one object. */
+export interface AlertmanagerConfigSpec extends RoutingSpec, InhibitionSpec {}
+
 export interface AlertmanagerConfigArgs {
   metadata: Metadata;
-  spec: RoutingSpec | InhibitionSpec;
+  spec: AlertmanagerConfigSpec | RoutingSpec | InhibitionSpec;
 }
 
 export class AlertmanagerConfig extends kubernetes.apiextensions.CustomResource {

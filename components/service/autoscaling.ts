@@ -129,7 +129,7 @@ export interface ScaledObjectSpec {
   minReplicaCount: number;
   maxReplicaCount: number;
   fallback: { failureThreshold: number; replicas: number; behavior: "currentReplicasIfHigher" };
-  advanced: { horizontalPodAutoscalerConfig: { behavior: typeof consumerBehavior } };
+  advanced: { horizontalPodAutoscalerConfig: { name?: string; behavior: typeof consumerBehavior } };
   triggers: {
     type: "cpu" | "memory" | "kafka";
     metricType?: "Utilization" | "AverageValue";

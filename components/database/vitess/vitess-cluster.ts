@@ -68,7 +68,7 @@ export interface BackupSchedule {
   successfulJobsHistoryLimit: number;
   failedJobsHistoryLimit: number;
   /** Annotations of the Jobs' pods. */
-  annotations: Record<string, string>;
+  annotations?: Record<string, string>;
 }
 
 export interface VitessClusterArgs {
@@ -89,7 +89,7 @@ export interface VitessClusterArgs {
       }[];
       schedules: BackupSchedule[];
       /** Settings of the pod that lists backups. */
-      subcontroller: { serviceAccountName: pulumi.Input<string> };
+      subcontroller?: { serviceAccountName: pulumi.Input<string> };
     };
     globalLockserver: { etcd: { createPDB: boolean; resources: Resources; dataVolumeClaimTemplate: VolumeClaim } };
     vitessDashboard: { cells: string[]; replicas: number; resources: Resources };

@@ -33,7 +33,7 @@ export interface LoadBalancer {
   simple: LoadBalancing;
   /** Time in which a new endpoint gets less than its share. */
   warmup?: { duration: string; minimumPercent?: number };
-  localityLbSetting?: { enabled: boolean };
+  localityLbSetting?: { enabled: boolean; failoverPriority?: string[] };
 }
 
 export interface TrafficPolicy {
