@@ -3,7 +3,7 @@ import { append } from "../shared/grouping";
 import type { ServiceContract } from "../service/contract";
 import { BySubject, common, commonTypes } from "./event-types";
 import { type Subscription, subscriptionOf } from "./subscriptions";
-import { type TopicDeclaration, topicProblems } from "./topics";
+import { type TopicDeclaration, topicDefaults, topicProblems } from "./topics";
 
 /** The part of a contract about events. */
 export type EventContract = Pick<ServiceContract, "name" | "publishes" | "consumes">;
@@ -36,6 +36,8 @@ export interface EventClientPlan {
   managedGroups?: string[];
   /** Topic of each event type that it publishes. */
   publishes: Record<string, string>;
+  /** Largest message of each topic that it publishes to. Default: its publisher checks no size. */
+  maxMessageBytes?: Record<string, number>;
   subscriptions: Subscription[];
 }
 
@@ -70,8 +72,14 @@ function topicsNear(bySubject: BySubject<Numbered>, types: readonly string[]): T
 }
 
 function clientPlan(bySubject: BySubject<Numbered>, service: EventContract): EventClientPlan {
-  const published = topicsNear(bySubject, service.publishes).flatMap(({ name, events }) =>
+  const targets = topicsNear(bySubject, service.publishes).filter(
+    ({ events }) => commonTypes(service.publishes, events).length > 0,
+  );
+  const published = targets.flatMap(({ name, events }) =>
     commonTypes(service.publishes, events).map((type) => [type, name] as const),
+  );
+  const limits = targets.map(
+    ({ name, maxMessageBytes = topicDefaults.maxMessageBytes }) => [name, maxMessageBytes] as const,
   );
   const subscriptions = topicsNear(bySubject, service.consumes).flatMap(({ name, events }) => {
     const types = commonTypes(service.consumes, events);
@@ -85,6 +93,7 @@ function clientPlan(bySubject: BySubject<Numbered>, service: EventContract): Eve
     ),
     groups: subscriptions.map(({ group }) => group),
     publishes: Object.fromEntries(published),
+    maxMessageBytes: limits.length === 0 ? undefined : Object.fromEntries(limits),
     subscriptions,
   };
 }
@@ -104,9 +113,10 @@ function grants(published: string[], subscriptions: Subscription[]): TopicGrant[
 }
 
 /** `OMEGA_EVENTS`: what the runtime of a service needs to publish and consume. */
-export function eventsVariable({ publishes, subscriptions }: EventClientPlan): string {
+export function eventsVariable({ publishes, maxMessageBytes, subscriptions }: EventClientPlan): string {
   return JSON.stringify({
     publishes,
+    maxMessageBytes,
     subscriptions: subscriptions.map(({ topic, types, group, retryTopics, deadLetterTopic }) => ({
       topic,
       types,

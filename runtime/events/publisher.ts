@@ -1,9 +1,13 @@
+import { gzipSync } from "node:zlib";
 import { envelopeOf, type EventEnvelope, type NewEvent } from "./envelope";
 import { kafkaClient, type Log, toStandardOutput } from "./kafka";
 import { entryFor } from "./patterns";
 import { RecordStore } from "./record-store";
-import { type EventSchemas, EventValidator } from "./schemas";
+import { type EventSchemas, EventValidator, InvalidEventError } from "./schemas";
 import type { EventSettings } from "./settings";
+
+/** The limit is on a record batch: its header has 61 bytes, and a record's own fields and gzip's frame have fewer than the rest. */
+const batchOverheadBytes = 128;
 
 export interface EventPublisherOptions extends EventSettings {
   /** Name of the service, which becomes the source of its events. */
@@ -53,13 +57,15 @@ export class EventPublisher {
   /**
    * Makes the event without publishing it.
    *
-   * @throws InvalidEventError
+   * @throws InvalidEventError, also if the event is too large for its topic
    */
   envelope<Data extends object>(event: NewEvent<Data>): EventEnvelope<Data> {
-    this.topicOf(event.type);
+    const topic = this.topicOf(event.type);
     const envelope = envelopeOf(event, this.service);
+    const text = JSON.stringify(envelope);
     // Checks the event as consumers get it, because JSON leaves out some values.
-    this.validator.assertData(this.validator.parse(JSON.stringify(envelope)));
+    this.validator.assertData(this.validator.parse(text));
+    this.assertSize(event.type, topic, event.aggregateId + text);
     return envelope;
   }
 
@@ -75,6 +81,19 @@ export class EventPublisher {
   /** Name of the service. */
   get service(): string {
     return this.options.service;
+  }
+
+  /** In an outbox, an event that the brokers refuse would hold up all later ones of its aggregate. */
+  private assertSize(type: string, topic: string, record: string): void {
+    const limit = this.options.routes.maxMessageBytes?.[topic];
+    // Compression makes no JSON twice as large, so most events needn't be compressed here.
+    if (limit === undefined || 2 * Buffer.byteLength(record) + batchOverheadBytes <= limit) return;
+    const bytes = gzipSync(record).length + batchOverheadBytes;
+    if (bytes <= limit) return;
+    throw new InvalidEventError(
+      `${type} has ${bytes} bytes after compression, and the topic ${topic} takes ${limit}: ` +
+        "store the data elsewhere and publish a reference, or raise the topic's maxMessageBytes.",
+    );
   }
 
   private topicOf(type: string): string {

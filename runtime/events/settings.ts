@@ -12,7 +12,12 @@ const subscription = z.object({
   deadLetterTopic: z.string(),
 });
 
-const events = z.object({ publishes: z.record(z.string(), z.string()), subscriptions: z.array(subscription) });
+const events = z.object({
+  publishes: z.record(z.string(), z.string()),
+  /** By topic. The publisher doesn't check the size of events for other topics. */
+  maxMessageBytes: z.record(z.string(), z.int().positive()).optional(),
+  subscriptions: z.array(subscription),
+});
 
 /** A subscription to a topic, with the topics for failed events. */
 export type Subscription = z.infer<typeof subscription>;

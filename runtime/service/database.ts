@@ -153,7 +153,15 @@ export class ServiceDatabase {
       return new Pool({ ...login, password, max: size, ssl: ssl ?? false, connectionTimeoutMillis: 5_000 });
     }
     const { createPool } = await import("mysql2/promise").catch(missing("mysql2"));
-    return createPool({ ...login, password: given, connectionLimit: size, timezone: "Z", ssl });
+    // Without `supportBigNumbers` a BIGINT above 2^53 is rounded. With it, it is a string.
+    return createPool({
+      ...login,
+      password: given,
+      connectionLimit: size,
+      timezone: "Z",
+      supportBigNumbers: true,
+      ssl,
+    });
   }
 }
 

@@ -77,7 +77,11 @@ test("a contract's publisher and consumer, as the runtime and Kafka are told", (
     },
   ]);
   const [publisher, consumer] = clients.map((client) => JSON.parse(eventsVariable(client)) as unknown);
-  expect(publisher).toEqual({ publishes: { "order.*": "orders" }, subscriptions: [] });
+  expect(publisher).toEqual({
+    publishes: { "order.*": "orders" },
+    maxMessageBytes: { orders: 1_048_576 },
+    subscriptions: [],
+  });
   expect(consumer).toEqual({
     publishes: {},
     subscriptions: [
