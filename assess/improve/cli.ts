@@ -8,8 +8,8 @@ import { unifiedDiff } from "./diff";
 import { Prometheus } from "./prometheus";
 import { improvementReport, improvementSummary } from "./report";
 
-/** With less there is no day for the check. Prometheus returns at most 11,000 steps, here of ten minutes. */
-const dayBounds = { least: 2, most: 75 };
+/** With less there is no day for the check. Traffic of more than a year ago says little about today's. */
+const dayBounds = { least: 2, most: 365 };
 
 interface Options {
   stack: string;

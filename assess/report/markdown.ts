@@ -29,11 +29,11 @@ export const escapeMarkdown = (text: string): string =>
 
 const table = ({ header, rows, note }: Table): string =>
   markdownTable(
-    header,
+    header.map(cell),
     rows.map((row) => row.map(cell)),
   ) + (note === undefined ? "" : `\n\n${cell(note)}`);
 
-const section = (each: Table, level = 3): string => `${"#".repeat(level)} ${each.title}\n\n${table(each)}`;
+const section = (each: Table, level = 3): string => `${"#".repeat(level)} ${cell(each.title)}\n\n${table(each)}`;
 
 const list = (items: readonly string[]): string => items.map((item) => `- ${cell(item)}`).join("\n");
 
@@ -77,7 +77,7 @@ export function markdownReport(assessment: Assessment, other?: Assessment): stri
       const items = decision?.[key] ?? [];
       return `### ${title}\n\n${items.length > 0 ? list(items) : toWrite(`omega:decision.${key}`)}`;
     }),
-    `## ${bill.table.title}`,
+    `## ${cell(bill.table.title)}`,
     ...(unpriced.length === 0 ? [] : [`**No price**, and so not in any sum:\n\n${list(unpriced)}`]),
     table(bill.table),
     `Sources:\n\n${list(bill.sources)}`,

@@ -6,7 +6,7 @@ import { assess } from "../../assess/assessment";
 import { readState } from "../../assess/state";
 import { escapeHtml } from "../../assess/report/drawings";
 import { htmlReport } from "../../assess/report/html";
-import { escapeMarkdown, markdownReport } from "../../assess/report/markdown";
+import { comparisonReport, escapeMarkdown, markdownReport } from "../../assess/report/markdown";
 import { failureTable, headline } from "../../assess/report/sections";
 import { assessState, type Entry, stateOf } from "./fixture";
 
@@ -93,6 +93,12 @@ test("no text of a user becomes markup", () => {
     }),
     options,
   );
+});
+
+test("nor does a stack's name in the headers of a comparison", () => {
+  const report = comparisonReport({ ...assessState(web(2)), name: "a|<b>c" }, assessState(web(1)));
+  expect(report).toContain("| a\\|&lt;b\\>c ");
+  expect(report).not.toContain("<b>");
 });
 
 test("a comparison names what differs, and nothing else", () => {
