@@ -13,8 +13,8 @@ const page = { severity: Severity.Page };
  * Releases by `namespace` and `service`. Argo Rollouts' own labels are `namespace` and `name`, and Prometheus renames the first
  * if the monitor doesn't honour it.
  */
-function releasesIn(phase: string): string {
-  const inNamespace = `label_replace(rollout_info{phase="${phase}"}, "namespace", "$1", "exported_namespace", "(.+)")`;
+function releasesIn(phases: string): string {
+  const inNamespace = `label_replace(rollout_info{phase=~"${phases}"}, "namespace", "$1", "exported_namespace", "(.+)")`;
   return `label_replace(${inNamespace}, "service", "$1", "name", "(.+)")`;
 }
 
@@ -78,7 +78,8 @@ const resilience: Alert[] = [
   },
   {
     alert: "ReleaseTakenBack",
-    expr: `max by (namespace, service) (${releasesIn("Degraded")}) == 1`,
+    // The metric has phases of its own: Degraded is only in a Rollout's status.
+    expr: `max by (namespace, service) (${releasesIn("Abort|Timeout")}) == 1`,
     for: "1m",
     labels: ticket,
     summary: "{{ $labels.service }}: the new version was taken back",

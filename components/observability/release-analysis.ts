@@ -36,10 +36,11 @@ export class ReleaseAnalysis extends pulumi.ComponentResource {
     const query =
       `${ratio("5m")}${service} > ${budget} ` +
       `and sum_over_time(${bad}${service}[5m]) * ${evaluationSeconds} >= ${fewestBadRequests}`;
-    // Each time that such a pod is ready for a moment, its Rollout's deadline begins anew.
+    // Each time that such a pod is ready for a moment, its Rollout's deadline begins anew. Pods are found by their ReplicaSet,
+    // because Kubernetes cuts their own names.
     const restarts =
-      "max(kube_pod_container_status_restarts_total" +
-      `{namespace="{{args.namespace}}", pod=~"{{args.service}}-{{args.version}}-.+"}) >= ${fewestRestarts}`;
+      'max(kube_pod_container_status_restarts_total{namespace="{{args.namespace}}"} and on (namespace, pod) ' +
+      `kube_pod_owner{owner_kind="ReplicaSet", owner_name="{{args.service}}-{{args.version}}"}) >= ${fewestRestarts}`;
     const never = (metric: string, found: string) => ({
       name: metric,
       interval: `${evaluationSeconds}s`,

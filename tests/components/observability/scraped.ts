@@ -52,8 +52,11 @@ export const logAgentUp = up("log-agent", ', pod="log-agent-0"');
 export const exportFailures =
   'otelcol_exporter_send_failed_spans_total{job="telemetry-collector", pod="telemetry-collector-0"}';
 
+/** https://github.com/argoproj/argo-rollouts/blob/master/controller/metrics/rollouts.go */
+type RolloutPhase = "InvalidSpec" | "Completed" | "Progressing" | "Paused" | "Timeout" | "Error" | "Abort";
+
 /** As Prometheus stores it: `namespace` and `service` are the controller's own. */
-export const release = (phase: string) =>
+export const release = (phase: RolloutPhase) =>
   `rollout_info{namespace="argo-rollouts", service="argo-rollouts-metrics", exported_namespace="shop", name="catalog", phase="${phase}"}`;
 export const rolloutsDeployment =
   'kube_deployment_spec_replicas{namespace="argo-rollouts", deployment="argo-rollouts"}';
@@ -85,7 +88,7 @@ export const healthy: Input = {
   [logAgentUp]: always(1),
   [rolloutsDeployment]: always(2),
   [rolloutsController]: always(1),
-  [release("Healthy")]: always(1),
+  [release("Completed")]: always(1),
 };
 
 /** Whoever reports them, by the names of what it reports: all of it ends together. */

@@ -65,6 +65,14 @@ const podsOf = (image: string): string[] =>
     .filter(({ spec }) => spec.containers[0]?.image === image)
     .map(({ metadata }) => metadata.name);
 
+/** As kube-state-metrics reports it. */
+function ownerOf(pod: string) {
+  const [owner_kind = "", owner_name = ""] = ["kind", "name"].map((field) =>
+    kubectl(`get pod ${pod} -o jsonpath={.metadata.ownerReferences[0].${field}}`),
+  );
+  return { namespace: "default", labels: { pod, owner_kind, owner_name }, series: { kube_pod_owner: 1 } };
+}
+
 interface Pod {
   metadata: { name: string; deletionTimestamp?: string };
   spec: { containers: { image: string }[] };
@@ -132,7 +140,7 @@ test("so does one whose pods get ready, and crash again and again", async () => 
   const isAborted = async () => {
     const [pod = ""] = podsOf("catalog:4");
     const crashes = { namespace: "default", labels: { pod }, series: { kube_pod_container_status_restarts_total: 3 } };
-    if (pod !== "") await prometheus.show({ services: [crashes] });
+    if (pod !== "") await prometheus.show({ services: [crashes, ownerOf(pod)] });
     return kubectl("get rollout catalog -o jsonpath={.status.abort}") === "true";
   };
   await waitFor("the release to be taken back", isAborted, 300);
