@@ -1,3 +1,6 @@
+import { Bulkhead, bulkheads, podPriority, priorityClassName } from "../mesh/bulkheads";
+import { dedicatedNodesKey } from "../service/isolation";
+
 /** Hosts and a path that a team's routes may answer. */
 export interface RoutePlace {
   path: string;
@@ -6,16 +9,58 @@ export interface RoutePlace {
   except: string[];
 }
 
+export interface TeamLimits {
+  /** Name of the namespace that is made for it. */
+  namespace: string;
+  /** What its HTTPRoutes may answer. */
+  routes: RoutePlace[];
+  /** Classes of its services. Its pods can't have the priority of a higher one, or of the system. Default: all classes. */
+  bulkheads?: Bulkhead[];
+  /** Whether the cluster has nodes of dedicated services, from which its pods must stay away. Default false. */
+  hasDedicatedNodes?: boolean;
+  /**
+   * Whether it can't have Services of type LoadBalancer or NodePort, which bypass the gateway, or Prometheus rules without its own
+   * label `namespace`. Default false.
+   */
+  restricted?: boolean;
+}
+
+/** Kinds that the validations look at, by API group. */
+export const guardedResources: Record<string, string[]> = {
+  "": ["services"],
+  apps: ["deployments"],
+  batch: ["cronjobs", "jobs"],
+  "gateway.networking.k8s.io": ["httproutes"],
+  "monitoring.coreos.com": ["prometheusrules"],
+  "networking.istio.io": ["envoyfilters", "serviceentries", "virtualservices"],
+  "networking.k8s.io": ["networkpolicies"],
+  "security.istio.io": ["authorizationpolicies"],
+};
+
+/** How the names of PriorityClasses begin that outrank the given classes. Jobs are standard, whatever their team's classes. */
+export function outrankingPrefixes(given: readonly Bulkhead[]): string[] {
+  const highest = Math.max(...[...given, Bulkhead.Standard].map(podPriority));
+  return ["system-", ...bulkheads.filter((each) => podPriority(each) > highest).map(priorityClassName)];
+}
+
+interface Validation {
+  expression: string;
+  message: string;
+}
+
+const isDeletion = 'request.operation == "DELETE"';
+
 const isOf = (resource: string) => `request.resource.resource == "${resource}"`;
 
 /** Written as JSON, a text is one of CEL too. */
 const text = JSON.stringify;
 
 /**
- * What a team's stack can't do in its own namespace, in CEL: open what is closed by default, answer for others at the gateway, or
- * route others' requests.
+ * What a team's stack can't do in its own namespace, in CEL: open what is closed by default, answer for others at the gateway, route
+ * others' requests, outrank others' pods, or run on their nodes.
  */
-export function guardValidations(routes: readonly RoutePlace[]): { expression: string; message: string }[] {
+export function guardValidations(limits: TeamLimits): Validation[] {
+  const { routes, namespace, restricted = false } = limits;
   // An expression has at most 100,000 characters, and there can be many teams below a path.
   const below = (paths: string[]): string =>
     `${text(paths)}.exists(p, m.path.value == p || m.path.value.startsWith(p + "/"))`;
@@ -30,11 +75,21 @@ export function guardValidations(routes: readonly RoutePlace[]): { expression: s
       ? "false"
       : "has(object.spec.hostnames) && object.spec.rules.all(r, has(r.matches) && " +
         `r.matches.all(m, has(m.path) && m.path.type == "PathPrefix" && (${routes.map((route) => `(${within(route)})`).join(" || ")})))`;
-  const isDeletion = 'request.operation == "DELETE"';
+  const hasOwnLabel = `has(r.labels) && "namespace" in r.labels && r.labels["namespace"] == ${text(namespace)}`;
+  const ownSeries = {
+    expression:
+      `${isDeletion} || !(${isOf("prometheusrules")}) || !has(object.spec.groups) || ` +
+      `object.spec.groups.all(g, !has(g.rules) || g.rules.all(r, ${hasOwnLabel}))`,
+    message: `each rule must have the label namespace: ${namespace}, because others' series decide on their alerts and releases`,
+  };
   return [
     {
       expression: `!(${isOf("networkpolicies")} || ${isOf("authorizationpolicies")}) || request.name != "default-deny"`,
       message: "default-deny belongs to the region's stack",
+    },
+    {
+      expression: `!(${isOf("envoyfilters")}) || request.name != "load-balancing"`,
+      message: "load-balancing belongs to the region's stack",
     },
     {
       expression: `${isDeletion} || !(${isOf("httproutes")}) || (${mayAnswer})`,
@@ -48,5 +103,31 @@ export function guardValidations(routes: readonly RoutePlace[]): { expression: s
       expression: `${isDeletion} || !(${isOf("serviceentries")}) || (has(object.spec.exportTo) && object.spec.exportTo.all(n, n == "."))`,
       message: 'exportTo must be ["."]: other namespaces have their own entries',
     },
+    {
+      expression: `${isDeletion} || !(${isOf("services")}) || !has(object.spec.externalIPs) || size(object.spec.externalIPs) == 0`,
+      message: "externalIPs must be empty: they take others' connections to these addresses",
+    },
+    ...(restricted ? [ownSeries] : []),
+    ...podValidations(limits),
   ];
+}
+
+/** Templates are checked, not pods: a team can't create pods itself, and those of a running service can always be replaced. */
+function podValidations({ bulkheads: given = [...bulkheads], hasDedicatedNodes = false }: TeamLimits): Validation[] {
+  const ofPod = (condition: string): string =>
+    `${isDeletion} || !(request.resource.group in ["apps", "batch"]) || ` +
+    `[${isOf("cronjobs")} ? object.spec.jobTemplate.spec.template.spec : object.spec.template.spec].all(pod, ${condition})`;
+  const priority = {
+    expression: ofPod(
+      `!has(pod.priorityClassName) || !${text(outrankingPrefixes(given))}.exists(p, pod.priorityClassName.startsWith(p))`,
+    ),
+    message: "priorityClassName outranks the team's classes: see bulkheads of omega:teams in the region's stack",
+  };
+  // A toleration without a key is for every taint.
+  const isElsewhere = `(has(t.effect) && !(t.effect in ["", "NoSchedule"])) || (has(t.key) && !(t.key in ["", ${text(dedicatedNodesKey)}]))`;
+  const placement = {
+    expression: ofPod(`!has(pod.nodeName) && (!has(pod.tolerations) || pod.tolerations.all(t, ${isElsewhere}))`),
+    message: `nodes of dedicated services take no other pods: remove nodeName, and tolerations without a key or for ${dedicatedNodesKey}`,
+  };
+  return hasDedicatedNodes ? [priority, placement] : [priority];
 }

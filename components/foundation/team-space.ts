@@ -2,16 +2,12 @@ import * as aws from "@pulumi/aws";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ImageRegistry, MeshNamespace } from "../mesh/mesh-namespace";
-import { guardValidations, type RoutePlace } from "./team-guard";
+import { guardedResources, guardValidations, type TeamLimits } from "./team-guard";
 
-export interface TeamSpaceArgs {
+export interface TeamSpaceArgs extends TeamLimits {
   team: string;
-  /** Name of the namespace that is made for it. */
-  namespace: string;
   /** Most that its pods request together. */
   quota: { cpu: string; memory: string; pods: number };
-  /** What its HTTPRoutes may answer. */
-  routes: RoutePlace[];
   /** On EKS: the IAM role that gets the namespace's role. Default: none does. */
   access?: { clusterName: pulumi.Input<string>; roleArn: string };
   labels?: Record<string, pulumi.Input<string>>;
@@ -69,7 +65,7 @@ export class TeamSpace extends pulumi.ComponentResource {
 
   constructor(name: string, args: TeamSpaceArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:TeamSpace", name, {}, options);
-    const { team, quota, labels, imageRegistry, routes } = args;
+    const { team, quota, labels, imageRegistry, restricted = false } = args;
     const child = { parent: this };
     this.namespace = new MeshNamespace(
       name,
@@ -87,7 +83,14 @@ export class TeamSpace extends pulumi.ComponentResource {
       `${name}-quota`,
       {
         metadata,
-        spec: { hard: { "requests.cpu": quota.cpu, "requests.memory": quota.memory, pods: String(quota.pods) } },
+        spec: {
+          hard: {
+            "requests.cpu": quota.cpu,
+            "requests.memory": quota.memory,
+            pods: String(quota.pods),
+            ...(restricted ? { "services.loadbalancers": "0", "services.nodeports": "0" } : {}),
+          },
+        },
       },
       child,
     );
@@ -140,28 +143,15 @@ export class TeamSpace extends pulumi.ComponentResource {
         metadata: { name: `omega-${args.namespace}` },
         spec: {
           matchConstraints: {
-            resourceRules: [
-              {
-                apiGroups: [
-                  "gateway.networking.k8s.io",
-                  "networking.istio.io",
-                  "networking.k8s.io",
-                  "security.istio.io",
-                ],
-                apiVersions: ["*"],
-                operations: ["CREATE", "UPDATE", "DELETE"],
-                resources: [
-                  "httproutes",
-                  "virtualservices",
-                  "serviceentries",
-                  "networkpolicies",
-                  "authorizationpolicies",
-                ],
-              },
-            ],
+            resourceRules: Object.entries(guardedResources).map(([apiGroup, resources]) => ({
+              apiGroups: [apiGroup],
+              apiVersions: ["*"],
+              operations: ["CREATE", "UPDATE", "DELETE"],
+              resources,
+            })),
           },
           matchConditions: [{ name: "of-the-team", expression: `"${group}" in request.userInfo.groups` }],
-          validations: guardValidations(routes),
+          validations: guardValidations(args),
         },
       },
       child,

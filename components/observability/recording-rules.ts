@@ -120,7 +120,7 @@ function objectiveRules(objective: ServiceObjective): RecordingRule[] {
   return [
     { record: indicators.availability.budget, expr: budget(promised.availabilityPercent), labels },
     { record: indicators.latency.budget, expr: budget(promised.latencyPercent), labels },
-    { record: indicators.latency.bad, expr: `clamp_min(${all} - ${fast}, 0)` },
+    { record: indicators.latency.bad, expr: `clamp_min(${all} - ${fast}, 0)`, labels },
   ];
 }
 

@@ -1,4 +1,5 @@
 import type { types } from "@pulumi/kubernetes";
+import { isRecord } from "../shared/records";
 
 /** What a service shares with others. */
 export enum Isolation {
@@ -28,4 +29,21 @@ export function dedicatedPlacement(service: string): DedicatedPlacement {
     nodeSelector: { [dedicatedNodesKey]: service },
     tolerations: [{ key: dedicatedNodesKey, operator: "Equal", value: service, effect: "NoSchedule" }],
   };
+}
+
+/** Fields of a PodSpec that let a pod onto the nodes of a dedicated service other than `own`. */
+export function fieldsOntoDedicatedNodes({ nodeName, tolerations }: Record<string, unknown>, own?: string): string[] {
+  const isOnto = (toleration: unknown): boolean => {
+    if (!isRecord(toleration)) return false;
+    const { key = "", effect = "", operator, value } = toleration;
+    if (effect !== "" && effect !== "NoSchedule") return false;
+    // A toleration without a key is for every taint.
+    return key === "" || (key === dedicatedNodesKey && (operator === "Exists" || value !== own));
+  };
+  return [
+    ...(typeof nodeName === "string" ? ["nodeName"] : []),
+    ...(Array.isArray(tolerations) ? tolerations : []).flatMap((each, index) =>
+      isOnto(each) ? [`tolerations[${index}]`] : [],
+    ),
+  ];
 }
