@@ -10,6 +10,7 @@ import { Schedule } from "./chaos-mesh";
 import { type Experiment, experiments as allExperiments, hitsRequests } from "./experiment";
 import { type ChaosLimits, limitsProblems } from "./limits";
 import { type ChaosWindow, scheduleSpec, trafficLabels, workflowMinutes } from "./workflow";
+import { images } from "../shared/images";
 
 /** A service that has opted in. */
 export interface ChaosTarget {
@@ -48,7 +49,7 @@ export interface ChaosExperimentsArgs {
   experimentMinutes?: number;
   /** Where Chaos Mesh reaches Prometheus, e.g. `Operators.prometheusUrl`. */
   prometheusUrl: pulumi.Input<string>;
-  /** Image of fortio, which sends the requests. Default `docker.io/fortio/fortio:1.75.3`. */
+  /** Image of fortio, which sends the requests. Default: the one on Docker Hub. */
   image?: pulumi.Input<string>;
 }
 
@@ -74,7 +75,7 @@ export class ChaosExperiments extends pulumi.ComponentResource {
     super("omega:index:ChaosExperiments", name, {}, options);
     assertNoProblems(`ChaosExperiments "${name}"`, chaosProblems(args));
 
-    const { experiments = allExperiments, image = "docker.io/fortio/fortio:1.75.3" } = args;
+    const { experiments = allExperiments, image = images.fortio } = args;
     const targets = args.targets.map(({ service, entry = service, port = 8080, path = "/health/ready" }) => ({
       service,
       entry,

@@ -14,14 +14,10 @@ import { VitessEngine } from "./vitess/engine";
 import { poolVariables } from "./pools";
 import { databaseProblems } from "./problems";
 import { KeyspaceIsolation } from "./tenancy";
+import { images } from "../shared/images";
 
-/** Images by engine. For an external database the jobs need its dialect's client. */
-const images = {
-  vitess: "docker.io/vitess/lite:v24.0.0",
-  aws: "public.ecr.aws/aws-cli/aws-cli:2.31.9",
-  [Dialect.PostgreSql]: "docker.io/library/postgres:17.6-alpine3.22",
-  [Dialect.MySql]: "docker.io/library/mysql:8.4.6",
-};
+/** For an external database the jobs need its dialect's client. */
+const clientImages = { [Dialect.PostgreSql]: images.postgres, [Dialect.MySql]: images.mysql };
 
 /**
  * The services' database, whatever engine runs it. Each service has an account, which reaches its own keyspace and nothing
@@ -147,10 +143,10 @@ function createEngine(
     );
   }
   if (args.engine === DatabaseEngine.Aurora && aurora !== undefined) {
-    return new AuroraEngine(name, { ...filled, connection: aurora, image: args.image ?? images.aws }, options);
+    return new AuroraEngine(name, { ...filled, connection: aurora, image: args.image ?? images.awsCli }, options);
   }
   if (args.engine === DatabaseEngine.External && external !== undefined) {
-    const image = args.image ?? images[external.dialect];
+    const image = args.image ?? clientImages[external.dialect];
     return new ExternalEngine(name, { ...filled, region: args.region, settings: external, image }, options);
   }
   throw new pulumi.RunError(`${args.engine} lacks its own arguments`);

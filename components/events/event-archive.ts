@@ -2,7 +2,7 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
 import type { AwsStatement } from "../shared/store-connection";
-import { dataOptions, deletableAnnotations, type ProtectionArgs } from "../shared/protection";
+import { dataOptions, deletableAnnotations, forceDestroy, type ProtectionArgs } from "../shared/protection";
 import { recoveryAnnotations, type RecoveryObjectives, recoveryProblems } from "../data/recovery";
 import { closeBucket } from "../foundation/private-bucket";
 import { segmentSeconds } from "./event-store";
@@ -70,6 +70,7 @@ export class EventArchive extends pulumi.ComponentResource {
       `${name}-bucket`,
       {
         objectLockEnabled: hasLock ? true : undefined,
+        forceDestroy: forceDestroy(args),
         tags: { ...recoveryAnnotations(recovery), ...deletableAnnotations(args) },
       },
       data,

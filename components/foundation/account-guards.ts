@@ -1,7 +1,7 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
-import { dataOptions, type ProtectionArgs } from "../shared/protection";
+import type { ProtectionArgs } from "../shared/protection";
 import { privateBucket } from "./private-bucket";
 
 export interface TrailArgs {
@@ -66,7 +66,7 @@ export class AccountGuards extends pulumi.ComponentResource {
   private createTrail(
     name: string,
     { trailName, keyArn, retentionDays = defaultTrailDays }: TrailArgs,
-    protection: ProtectionArgs,
+    { protectData }: ProtectionArgs,
   ): pulumi.Output<string> {
     const child = { parent: this };
     const place = pulumi.all([aws.getCallerIdentityOutput({}, child), aws.getRegionOutput({}, child)]);
@@ -89,7 +89,7 @@ export class AccountGuards extends pulumi.ComponentResource {
       {
         keyArn,
         expiryDays: retentionDays,
-        data: dataOptions(protection),
+        protectData,
         statements: (bucketArn) => [
           allow("TrailLooks", "s3:GetBucketAcl", bucketArn),
           allow("TrailWrites", "s3:PutObject", pulumi.interpolate`${bucketArn}/AWSLogs/${accountId}/*`, {

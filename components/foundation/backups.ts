@@ -7,8 +7,9 @@ import {
   assertNoProblems,
   wholeNumberProblems,
 } from "../shared/arguments";
-import { dataOptions, type ProtectionArgs } from "../shared/protection";
+import { dataOptions, forceDestroy, type ProtectionArgs } from "../shared/protection";
 import { createAlarm } from "./alarm";
+import { iamRole } from "./iam-role";
 
 export interface BackupsArgs extends ProtectionArgs {
   /** Name of the vault, unique in its account and region: 2 to 50 letters, digits, `_` and `-`. */
@@ -69,16 +70,17 @@ export class Backups extends pulumi.ComponentResource {
     const child = { parent: this };
     const vault = new aws.backup.Vault(
       `${name}-vault`,
-      { name: args.vaultName, kmsKeyArn: args.keyArn },
+      { name: args.vaultName, kmsKeyArn: args.keyArn, forceDestroy: forceDestroy(args) },
       { ...child, ...dataOptions(args) },
     );
     const lock = new aws.backup.VaultLockConfiguration(
       `${name}-lock`,
       // Without changeableForDays the lock has governance mode. With it, nobody could ever remove the lock.
       { backupVaultName: vault.name, minRetentionDays: lockDays },
-      child,
+      // A vault has one lock: deleting the old one last would remove the new one.
+      { ...child, deleteBeforeReplace: true },
     );
-    const role = new aws.iam.Role(
+    const role = iamRole(
       `${name}-role`,
       {
         assumeRolePolicy: JSON.stringify({

@@ -56,7 +56,8 @@ export function accessEntries(
         policyArn: `arn:aws:eks::aws:cluster-access-policy/${policies[level]}`,
         accessScope: namespaces === undefined ? { type: "cluster" } : { type: "namespace", namespaces },
       },
-      options,
+      // An entry has each policy once: deleting the old scope last would remove the new one.
+      { ...options, deleteBeforeReplace: true },
     );
   }
 }

@@ -7,6 +7,7 @@ import { clusterProblems } from "./cluster-problems";
 import { keyPolicy } from "./key-policy";
 import { keptLogs, type LogKeeping } from "./log-retention";
 import { kubeconfig } from "./kubeconfig";
+import { iamRole } from "./iam-role";
 
 export interface DedicatedGroups {
   /** Names of the services. Each gets a security group for its nodes, which stores admit. */
@@ -216,7 +217,7 @@ export class Cluster extends pulumi.ComponentResource {
       Version: "2012-10-17",
       Statement: [{ Effect: "Allow", Principal: { Service: service }, Action: actions }],
     });
-    return new aws.iam.Role(name, { assumeRolePolicy, tags }, { parent: this });
+    return iamRole(name, { assumeRolePolicy, tags }, { parent: this });
   }
 
   private attach(name: string, role: aws.iam.Role, policies: string[]): aws.iam.RolePolicyAttachment[] {

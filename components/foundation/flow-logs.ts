@@ -2,6 +2,7 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { assertNoProblems } from "../shared/arguments";
 import { keptLogs, type LogKeeping, retentionProblems } from "./log-retention";
+import { iamRole } from "./iam-role";
 
 export interface FlowLogsArgs extends LogKeeping {
   vpcId: pulumi.Input<string>;
@@ -26,7 +27,7 @@ export class FlowLogs extends pulumi.ComponentResource {
     const child = { parent: this };
     const group = new aws.cloudwatch.LogGroup(`${name}-group`, { ...keptLogs(args), tags }, child);
     const accountId = aws.getCallerIdentityOutput({}, child).accountId;
-    const role = new aws.iam.Role(
+    const role = iamRole(
       `${name}-role`,
       {
         assumeRolePolicy: pulumi.jsonStringify({

@@ -2,6 +2,7 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
 import type { AwsStatement } from "../shared/store-connection";
+import { iamRole } from "./iam-role";
 
 export interface PodRoleArgs {
   /** Name of the EKS cluster; its nodes run the Pod Identity agent, as those of Auto Mode do. */
@@ -36,7 +37,7 @@ export class PodRole extends pulumi.ComponentResource {
     super("omega:index:PodRole", name, {}, options);
     assertNoProblems(`PodRole "${name}"`, statementProblems(args));
     const child = { parent: this };
-    const role = new aws.iam.Role(
+    const role = iamRole(
       `${name}-role`,
       {
         assumeRolePolicy: JSON.stringify({

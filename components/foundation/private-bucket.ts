@@ -1,5 +1,6 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
+import { dataOptions, deletableAnnotations, forceDestroy, type ProtectionArgs } from "../shared/protection";
 
 interface Closing {
   bucket: pulumi.Output<string>;
@@ -63,13 +64,12 @@ export function closeBucket(
   return { versioning, encryption, policy };
 }
 
-export interface PrivateBucketArgs {
+export interface PrivateBucketArgs extends ProtectionArgs {
   keyArn: pulumi.Input<string>;
   /** What its writer may do. */
   statements: (bucketArn: pulumi.Output<string>) => pulumi.Input<Record<string, unknown>>[];
   /** Days after which an object is deleted, and its old versions with it. */
   expiryDays: number;
-  data: pulumi.CustomResourceOptions;
 }
 
 export interface PrivateBucket {
@@ -81,10 +81,15 @@ export interface PrivateBucket {
 /** A bucket for one service of AWS to write to: versioned, encrypted by a key, closed to the public. */
 export function privateBucket(
   name: string,
-  { keyArn, statements, expiryDays, data }: PrivateBucketArgs,
+  args: PrivateBucketArgs,
   child: pulumi.CustomResourceOptions,
 ): PrivateBucket {
-  const { bucket, arn } = new aws.s3.Bucket(`${name}-bucket`, {}, { ...child, ...data });
+  const { keyArn, statements, expiryDays } = args;
+  const { bucket, arn } = new aws.s3.Bucket(
+    `${name}-bucket`,
+    { forceDestroy: forceDestroy(args), tags: args.protectData === false ? deletableAnnotations(args) : undefined },
+    { ...child, ...dataOptions(args) },
+  );
   const closing = { bucket, arn, keyArn, statements: statements(arn) };
   const { versioning, encryption, policy } = closeBucket(name, closing, child);
   new aws.s3.BucketLifecycleConfiguration(

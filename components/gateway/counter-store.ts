@@ -15,6 +15,7 @@ import {
 import { resourceRequirements } from "../service/size";
 import { podAccount } from "../service/platform-pods";
 import { limiterName, type RedisAddress } from "./rate-limiter-pod";
+import { images } from "../shared/images";
 
 export interface CounterStoreArgs {
   /** Name of the rate limiter's namespace. */
@@ -63,7 +64,7 @@ export class CounterStore extends pulumi.ComponentResource {
           strategy: { type: "RollingUpdate", rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } },
           template: {
             metadata: { labels: selector, annotations: proxyAnnotations },
-            spec: podSpec(args.image ?? "docker.io/valkey/valkey:9.0.1-alpine3.23", account.metadata.name, selector),
+            spec: podSpec(args.image ?? images.valkey, account.metadata.name, selector),
           },
         },
       },

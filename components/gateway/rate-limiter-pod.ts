@@ -5,6 +5,7 @@ import { drainFirst, gracePeriodSeconds, restricted, restrictedPod, zoneSpread }
 import { containerResources, resourceRequirements, Size } from "../service/size";
 import type { SecretKey } from "../shared/secret-key";
 import type { StoreAccess } from "../service/stores";
+import { images } from "../shared/images";
 
 /** A store with Redis' protocol. The mesh must know its host from a Service or a ServiceEntry. */
 export interface RedisAddress {
@@ -34,7 +35,7 @@ export const limiterName = "rate-limiter";
 export const limiterPorts = { grpc: 8081, http: 8080, metrics: 9090 };
 
 /** The project has only commits after version 1.4. Tests use this one. The image has no user of its own. */
-export const defaultLimiterImage = "docker.io/envoyproxy/ratelimit:3fb70258";
+export const defaultLimiterImage = images.rateLimiter;
 
 export const limiterConfigurationFile = "limits.yaml";
 

@@ -4,10 +4,10 @@ import { restricted } from "../service/pod";
 import { resourceRequirements } from "../service/size";
 import { healthPort } from "./collector-configuration";
 import { collectorMetricsPort } from "./scraping";
+import { images } from "../shared/images";
 
 /** The distribution for Kubernetes, which has the necessary receivers and exporters, and few others. */
-export const defaultCollectorImage =
-  "ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-k8s:0.154.0";
+export const defaultCollectorImage = images.collector;
 
 interface CollectorPodArgs {
   name: string;

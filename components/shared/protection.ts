@@ -14,6 +14,10 @@ export function dataOptions({ protectData = true }: ProtectionArgs): pulumi.Cust
   return { protect: protectData, retainOnDelete: protectData };
 }
 
+/** AWS deletes only empty buckets and vaults. With this input the provider empties them first. */
+export const forceDestroy = ({ protectData = true }: ProtectionArgs): true | undefined =>
+  protectData ? undefined : true;
+
 /**
  * Annotation or tag of something that may be deleted, or of its namespace. In production the policy kept-data requires a reason.
  */

@@ -8,6 +8,7 @@ import type { DatabaseAdministration } from "../database/administration";
 import { jobLabels, runJob } from "../database/jobs";
 import { applySteps, stepFiles } from "../database/migration";
 import { type ExportBucket, exportFiles, exportJob } from "./tenant-jobs";
+import { images } from "../shared/images";
 
 export interface TenantOffboardingArgs {
   tenant: LeavingTenant;
@@ -26,7 +27,7 @@ export interface TenantOffboardingArgs {
 /** Seconds after which a job has failed. */
 const deadlineSeconds = 4 * 3600;
 
-const defaultImage = "public.ecr.aws/aws-cli/aws-cli:2.31.9";
+const defaultImage = images.awsCli;
 
 /**
  * Removes a tenant: a Job exports its rows to a bucket, and later another one deletes them. An update waits for both. If one

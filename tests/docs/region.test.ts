@@ -41,6 +41,9 @@ test("the deploying role may make all that a region has in AWS, and hand its rol
   const modules = resources.flatMap(({ type }) => /^aws:(cloudwatch\/(?:event|log)|\w+)/.exec(type)?.[1] ?? []);
   const services = [...new Set(modules)].filter((name) => name !== "iam").map((name) => `${prefixes[name] ?? name}:*`);
   expect(statement("WhatTheStacksMake")?.Action).toEqual(expect.arrayContaining(services));
+  // ec2:CreateVpcEndpoint depends on it for private DNS.
+  expect(resources.some(({ props }) => props.privateDnsEnabled === true)).toBe(true);
+  expect(statements.map(({ Action }) => Action)).toContain("route53:AssociateVPCWithHostedZone");
 
   const trusted = resources
     .filter(({ type }) => type === "aws:iam/role:Role")

@@ -1,6 +1,7 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
+import { chartImages } from "../../components/foundation/operators/chart-images";
 import { controlPlaneMonitorSpec } from "../../components/observability/scraping";
 import { provideTools } from "../harness/tools";
 import { planned } from "../stacks/planned";
@@ -76,6 +77,25 @@ test("the chart has every value that it is given", () => {
   expect(unknown).toEqual([]);
   const misspelt = { pilot: { autoscaleMin: 2, podDisruptionBudget: { minAvailable: 1 } } };
   expect(unknownPaths(misspelt, knownValues("istiod"))).toEqual(["pilot.podDisruptionBudget"]);
+});
+
+test("and every value that a mirror sets", () => {
+  const unknown = (Object.keys(folders) as ChartName[]).flatMap((chart) =>
+    Object.keys(chartImages[chart] ?? {}).flatMap((path) => {
+      const values = path.split(".").reduceRight<unknown>((inner, key) => ({ [key]: inner }), "");
+      return unknownPaths(values as Values, knownValues(chart));
+    }),
+  );
+  expect(unknown).toEqual([]);
+});
+
+test("the Istio that tests run has the minor version that stacks install", async () => {
+  // A release has a compatibility profile for each minor version before it. All of Istio's tools are built from one commit.
+  const files = readdirSync(join(chartFolders.base, "files"));
+  const earlier = files.flatMap((file) => /compatibility-version-1\.(\d+)/.exec(file)?.[1] ?? []).map(Number);
+  const { resources } = await planned("dev", {}, false);
+  const installed = resources.find(({ props }) => String(props.chart).endsWith("istiod"))?.props.version;
+  expect(String(installed).replace(/\.\d+$/, "")).toBe(`1.${Math.max(...earlier) + 1}`);
 });
 
 /** Istio's charts hide their defaults under a key, and take them with and without the chart's old name before them. */

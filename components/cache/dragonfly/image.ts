@@ -1,7 +1,7 @@
 import type { types } from "@pulumi/kubernetes";
+import { images } from "../../shared/images";
 
-/** The Dragonfly version that the operator's release was made for. */
-export const dragonflyImage = "docker.dragonflydb.io/dragonflydb/dragonfly:v1.39.0";
+export const dragonflyImage = images.dragonfly;
 
 /** User and group in the image. */
 const imageId = 999;

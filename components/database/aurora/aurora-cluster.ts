@@ -147,13 +147,14 @@ export class AuroraCluster extends pulumi.ComponentResource {
     );
     // A region that only reads forwards writes from the cluster itself, because a proxy can't.
     const groups = createGroups(name, { ...args, isDirect: !isPrimary }, child);
+    const major = Number.parseInt(engineVersion, 10);
     const parameters = new aws.rds.ClusterParameterGroup(
       `${name}-parameters`,
       {
         name: clusterName,
-        family: `${engine}${engineVersion.split(".")[0] ?? ""}`,
+        family: `${engine}${major}`,
         description: "TLS only; slow statements and logins are logged",
-        parameters: Object.entries(clusterParameters).map(([parameter, value]) => ({ name: parameter, value })),
+        parameters: clusterParameters(major),
       },
       // The family belongs to the version with which the cluster was created, and is in use.
       { ...child, ignoreChanges: ["family"] },
@@ -231,9 +232,9 @@ export class AuroraCluster extends pulumi.ComponentResource {
       },
     );
     const { instanceClass } = auroraSize(size);
-    const created = Array.from(
-      { length: instances },
-      (_, index) =>
+    const created: aws.rds.ClusterInstance[] = [];
+    for (let index = 0; index < instances; index += 1) {
+      created.push(
         new aws.rds.ClusterInstance(
           `${name}-instance-${index}`,
           {
@@ -253,9 +254,11 @@ export class AuroraCluster extends pulumi.ComponentResource {
             caCertIdentifier: instanceAuthority,
             applyImmediately: true,
           },
-          { ...child, customTimeouts: { create: "60m", update: "60m", delete: "60m" } },
+          // One at a time: the first one created is the writer, and a new size leaves instances to fail over to.
+          { ...child, dependsOn: created.slice(-1), customTimeouts: { create: "60m", update: "60m", delete: "60m" } },
         ),
-    );
+      );
+    }
     const proxy = new DatabaseProxy(
       `${name}-proxy`,
       { proxyName: clusterName, cluster, placement, groups, isPrimary, instances: created },
@@ -296,11 +299,13 @@ function authorityProblems({ isPrimary, placement: { region } }: AuroraClusterAr
 const finalSnapshotName = (clusterName: string, keyId: string): string =>
   `${clusterName.slice(0, 48).replace(/-$/, "")}-final-${keyId.slice(0, 8)}`;
 
-const clusterParameters = {
-  "rds.force_ssl": "1",
-  log_connections: "1",
-  log_disconnections: "1",
-  log_min_duration_statement: "1000",
+const clusterParameters = (major: number): aws.types.input.rds.ClusterParameterGroupParameter[] => [
+  // From version 17 on, 1 is the default. RDS doesn't register a default, and reports it as pending-reboot: another method
+  // would show as drift.
+  { name: "rds.force_ssl", value: "1", applyMethod: major >= 17 ? "pending-reboot" : undefined },
+  { name: "log_connections", value: "1" },
+  { name: "log_disconnections", value: "1" },
+  { name: "log_min_duration_statement", value: "1000" },
   // An abandoned transaction would keep its locks, and a connection of the shared budget.
-  idle_in_transaction_session_timeout: String(1_000 * transactionSeconds),
-};
+  { name: "idle_in_transaction_session_timeout", value: String(1_000 * transactionSeconds) },
+];

@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { AwsPlacement } from "../../data/placement";
 import type { DatabaseGroups } from "./network";
 import { proxyPercent } from "./sizes";
+import { iamRole } from "../../foundation/iam-role";
 
 export interface DatabaseProxyArgs {
   /** Name of the proxy, unique in the account and region. */
@@ -27,7 +28,7 @@ export class DatabaseProxy extends pulumi.ComponentResource {
     super("omega:index:DatabaseProxy", name, {}, options);
     const { proxyName, cluster, placement, groups } = args;
     const child = { parent: this };
-    const role = new aws.iam.Role(
+    const role = iamRole(
       `${name}-role`,
       {
         assumeRolePolicy: JSON.stringify({

@@ -6,6 +6,7 @@ import { archiveFolders } from "../event-archive";
 import type { DeliveryRequest } from "../engine";
 import { TopicKind } from "../topics";
 import { mskArn } from "./access";
+import { iamRole } from "../../foundation/iam-role";
 
 export interface MskDeliveryArgs extends DeliveryRequest {
   clusterArn: pulumi.Input<string>;
@@ -33,7 +34,7 @@ export class MskDelivery extends pulumi.ComponentResource {
     const { archive, topics, clusterArn, access, alarmTopicArn } = args;
     const child = { parent: this };
     const logs = new aws.cloudwatch.LogGroup(`${name}-logs`, keptLogs(args.logs), child);
-    const role = new aws.iam.Role(
+    const role = iamRole(
       `${name}-role`,
       {
         assumeRolePolicy: JSON.stringify({

@@ -8,6 +8,7 @@ import { restricted, restrictedPod, zoneSpread } from "../../service/pod";
 import { resourceRequirements } from "../../service/size";
 import { limitDisruption, podAccount } from "../../service/platform-pods";
 import { exporterMonitorSpec } from "../monitoring";
+import { images } from "../../shared/images";
 
 /** Also the name of its ServiceAccount, which has an IAM role. */
 export const exporterName = "kafka-exporter";
@@ -23,7 +24,7 @@ export interface KafkaExporterArgs {
 }
 
 const port = 9308;
-const image = "docker.io/danielqsj/kafka-exporter:v1.9.0";
+const image = images.kafkaExporter;
 
 /** Exports offsets, lags and replicas of MSK's topics, under the same names as Strimzi's exporter. */
 export class KafkaExporter extends pulumi.ComponentResource {

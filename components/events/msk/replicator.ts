@@ -4,6 +4,7 @@ import type { AwsStatement } from "../../shared/store-connection";
 import { createAlarm } from "../../foundation/alarm";
 import type { MirrorRequest } from "../engine";
 import { mskArn } from "./access";
+import { iamRole } from "../../foundation/iam-role";
 
 export interface MskReplicatorArgs extends MirrorRequest {
   clusterArn: pulumi.Input<string>;
@@ -24,7 +25,7 @@ export class MskReplicator extends pulumi.ComponentResource {
     const child = { parent: this };
     for (const source of sources) {
       const sourceArn = source.clusterArn ?? "";
-      const role = new aws.iam.Role(
+      const role = iamRole(
         `${name}-${source.region}-role`,
         {
           assumeRolePolicy: JSON.stringify({
@@ -77,8 +78,16 @@ export class MskReplicator extends pulumi.ComponentResource {
             consumerGroupReplications: [{ consumerGroupsToReplicates: groups, synchroniseConsumerGroupOffsets: true }],
           },
         },
-        // AWS takes up to half an hour to create one, which is all that the provider waits by default.
-        { ...child, dependsOn: [policy], customTimeouts: { create: "90m", update: "90m", delete: "60m" } },
+        {
+          ...child,
+          dependsOn: [policy],
+          // The provider plans an update for these, and then doesn't send them.
+          replaceOnChanges: ["kafkaClusters", "replicatorName", "serviceExecutionRoleArn"],
+          // Two can't have one name.
+          deleteBeforeReplace: true,
+          // AWS takes up to half an hour to create one, which is all that the provider waits by default.
+          customTimeouts: { create: "90m", update: "90m", delete: "60m" },
+        },
       );
       const ofReplicator = { namespace: "AWS/Kafka", alarmTopicArn } as const;
       const dimensions = { ReplicatorName: replicatorName };

@@ -8,6 +8,7 @@ import { resourceRequirements } from "../../service/size";
 import { onlyReaching, podAccount } from "../../service/platform-pods";
 import { type Registrations, registrationScript } from "./registrations";
 import { registryName } from "./storage";
+import { images } from "../../shared/images";
 
 export interface RegistrarArgs {
   /** Name of its job, its ServiceAccount and its pods. */
@@ -85,7 +86,7 @@ export class Registrar extends pulumi.ComponentResource {
               containers: [
                 {
                   name: args.name,
-                  image: args.image ?? "docker.io/curlimages/curl:8.17.0",
+                  image: args.image ?? images.curl,
                   command: ["/bin/sh", "-ceu", script],
                   env: [{ name: "REGISTRY_URL", value: url }],
                   resources: resourceRequirements({ cpu: "50m", memory: "64Mi" }),

@@ -12,6 +12,7 @@ import { type EventSchema, eventSchemaProblems } from "../event-schemas";
 import { Registrar } from "./registrar";
 import { registrations } from "./registrations";
 import { registryName } from "./storage";
+import { images } from "../../shared/images";
 
 export interface SchemaRegistryArgs {
   /** Name of the services' namespace, which must be in the mesh. */
@@ -77,7 +78,7 @@ export class SchemaRegistry extends pulumi.ComponentResource {
       {
         namespace,
         contract: registryContract,
-        image: args.image ?? "quay.io/apicurio/apicurio-registry:3.3.3",
+        image: args.image ?? images.schemaRegistry,
         size: Size.Medium,
         replicas: args.replicas ?? defaultRegistryReplicas,
         bulkhead: Bulkhead.Background,

@@ -7,14 +7,14 @@ export const chartImages: Record<string, Record<string, string>> = {
   "cert-manager": { imageRegistry: "quay.io" },
   "chaos-mesh": {
     "images.registry": "ghcr.io",
-    "controllerManager.podChaos.pauseImage": "gcr.io/google-containers/pause:latest",
+    "controllerManager.podChaos.podFailure.pauseImage": "gcr.io/google-containers/pause:latest",
   },
-  cni: { "global.hub": "registry.istio.io/release" },
+  cni: { "global.hub": "docker.io/istio" },
   "dragonfly-operator": {
     "manager.image.repository": "docker.dragonflydb.io/dragonflydb/operator",
     "rbacProxy.image.repository": "quay.io/brancz/kube-rbac-proxy",
   },
-  istiod: { "global.hub": "registry.istio.io/release" },
+  istiod: { "global.hub": "docker.io/istio" },
   keda: { "global.image.registry": "ghcr.io" },
   "kube-prometheus-stack": {
     "alertmanager.alertmanagerSpec.image.registry": "quay.io",

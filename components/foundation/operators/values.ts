@@ -149,7 +149,7 @@ export function strimziValues({ highlyAvailable, isMonitored, priorityClassName 
 
 /**
  * It refuses to evict Kafka's pods, and has Strimzi move them: one by one, and none while its partitions would lose a copy too many.
- * An eviction knows nothing of copies. cert-manager makes its certificate; its containers are restricted by the chart itself.
+ * An eviction knows nothing of copies. cert-manager makes its certificate.
  */
 export function drainCleanerValues({ highlyAvailable }: Pick<ValuesArgs, "highlyAvailable">) {
   return {
@@ -157,6 +157,9 @@ export function drainCleanerValues({ highlyAvailable }: Pick<ValuesArgs, "highly
     podDisruptionBudget: { create: highlyAvailable, minAvailable: 1 },
     namespace: { create: false, name: charts.drainCleaner.namespace },
     topologySpreadConstraints: zoneSpread({ app: "strimzi-drain-cleaner" }),
+    // Its namespace admits only restricted pods. The image's user is 1001.
+    podSecurityContext: { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } },
+    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
     resources: resources("20m", 128),
   };
 }

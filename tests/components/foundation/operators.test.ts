@@ -134,6 +134,14 @@ describe("charts that are in no package registry, whose values are compared with
   );
 });
 
+test("the Drain Cleaner's pod is restricted, as its namespace demands, whatever the chart's defaults", async () => {
+  const { releases } = await make({ strimzi: true });
+  expect(releases.find(({ props }) => String(props.chart).endsWith("drain-cleaner"))?.props.values).toMatchObject({
+    podSecurityContext: { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } },
+    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
+  });
+});
+
 test("a Prometheus that the cluster has already watches the controllers too", async () => {
   const { releases } = await make({ prometheus: false, isMonitored: true });
   const certManager = releases.find(({ props }) => String(props.chart).endsWith("/cert-manager"));

@@ -9,7 +9,9 @@ import {
   Cluster,
   DataClass,
   DataKeys,
+  EventArchive,
   Network,
+  PodRole,
   VpcEndpoints,
 } from "../../../components";
 import { planProgram } from "../../../plan/plan";
@@ -58,6 +60,28 @@ test("backups are locked, and it is an alarm when none was made", async () => {
   expect(resources["Vault backups-vault"]).toMatchObject({ name: "prod", kmsKeyArn: keyArn });
   expect(resources).toHaveProperty(["VaultLockConfiguration backups-lock"]);
   expect(resources["MetricAlarm backups-missing"]).toMatchObject({ treatMissingData: "breaching" });
+});
+
+test.each([true, false])("with protectData %s, only what may be deleted is emptied first", async (protectData) => {
+  const resources = await planned(() => {
+    new Backups("backups", { vaultName: "prod", keyArn, tags: { stack: "prod" }, protectData });
+    new AccountGuards("account", { trail: { trailName: "prod-account", keyArn }, protectData });
+    new EventArchive("archive", { protectData });
+  });
+  const stores = resources.filter(({ type }) => /:(Bucket|Vault)$/.test(type));
+  expect(stores.map(({ props }) => props.forceDestroy === true)).toEqual(Array(3).fill(!protectData));
+});
+
+test("roles with long names fit into IAM's 64 characters, differ, and keep their former URNs", async () => {
+  const names = ["one", "two"].map((end) => `${"payment-authorization-".repeat(3)}${end}`);
+  const statements = [{ actions: ["s3:GetObject"], resources: ["*"] }];
+  const resources = await planned(() => {
+    for (const name of names) new PodRole(name, { clusterName: "a", namespace: "a", serviceAccount: name, statements });
+  });
+  const roles = resources.filter(({ type }) => type === "aws:iam/role:Role");
+  expect([...new Set(roles.map(({ name }) => `test-${name}-1a2b3c4`))].map(({ length }) => length)).toEqual([64, 64]);
+  const former = roles.flatMap(({ formerUrns }) => formerUrns.map((urn) => urn.split("::").at(-1)));
+  expect(former.sort()).toEqual(names.map((name) => `${name}-role`));
 });
 
 test("the cluster's log group is there before it, under the name that EKS writes to, and the principal has its scope", async () => {

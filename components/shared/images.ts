@@ -1,0 +1,17 @@
+/** Images that the platform itself runs. Charts name their own. */
+export const images = {
+  awsCli: "public.ecr.aws/aws-cli/aws-cli:2.31.9",
+  collector: "ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-k8s:0.154.0",
+  curl: "docker.io/curlimages/curl:8.17.0",
+  /** The version that the operator's release was made for. */
+  dragonfly: "docker.dragonflydb.io/dragonflydb/dragonfly:v1.39.0",
+  fortio: "docker.io/fortio/fortio:1.75.3",
+  kafkaExporter: "docker.io/danielqsj/kafka-exporter:v1.9.0",
+  mysql: "docker.io/library/mysql:8.4.6",
+  postgres: "docker.io/library/postgres:17.6-alpine3.22",
+  /** Its project tags images by commit. */
+  rateLimiter: "docker.io/envoyproxy/ratelimit:3fb70258",
+  schemaRegistry: "quay.io/apicurio/apicurio-registry:3.3.3",
+  valkey: "docker.io/valkey/valkey:9.0.4-alpine3.23",
+  vitess: "docker.io/vitess/lite:v24.0.3",
+};
