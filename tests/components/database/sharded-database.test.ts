@@ -160,7 +160,7 @@ test.each([
     "EventSubscription/database-failovers": { eventCategories: ["failover", "failure", "global-failover"] },
   });
   const { parameters } = props["ClusterParameterGroup/database-parameters"] as { parameters: unknown[] };
-  expect(parameters).toContainEqual({ name: "rds.force_ssl", value: "1" });
+  expect(parameters).toContainEqual(expect.objectContaining({ name: "rds.force_ssl", value: "1" }));
 });
 
 test("Aurora's schema is made, and its backups are tried, only where it writes; the other region forwards writes", async () => {

@@ -251,7 +251,7 @@ test("vitess on EKS: backups have volumes that go with their claims, and who mak
   const accounts = built.resources.flatMap(({ type, props }) =>
     type.endsWith(":PodIdentityAssociation") ? [props.serviceAccount] : [],
   );
-  expect(accounts).toEqual(["default", spec.backup.subcontroller.serviceAccountName]);
+  expect(accounts).toEqual(["default", spec.backup.subcontroller?.serviceAccountName]);
 });
 
 test("aurora: of several regions one is global and writes, with a role for its jobs; its data is kept", async () => {
