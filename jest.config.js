@@ -1,5 +1,7 @@
 // So that tests do the same as root. Those of real nodes choose for themselves.
 process.env.OMEGA_NODES = "simulated";
+// So that a resource type or an input that plan/tables lacks fails a test.
+process.env.OMEGA_STRICT_TABLES = "true";
 
 const compile = (syntax) => ["@swc/jest", { jsc: { target: "es2022", parser: { syntax } } }];
 // What a rehearsal keeps here is its own: jest would take an etcd's snapshots for stale ones of tests.

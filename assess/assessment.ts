@@ -199,7 +199,10 @@ const nodesOf = (traffic: Traffic, losses: readonly Loss[]): Node[] =>
     ...{ id: part.id, name: part.name, kind: part.kind, region: part.region },
     isEntry: traffic.entryShare(part) > 0 || part.isOnEveryPath === true,
     isSinglePoint: losses.some(({ id, singlePoint }) => id === part.id && singlePoint !== undefined),
-    needs: traffic.needs(part).map(({ id }) => id),
+    needs: traffic
+      .needs(part)
+      .map(({ id }) => id)
+      .sort(),
   }));
 
 function notesOf(design: Design, lines: readonly Line[], regions: number, strange: readonly string[]): string[] {

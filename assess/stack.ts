@@ -58,9 +58,8 @@ async function planOne(stack: string): Promise<Design> {
 }
 
 export function designOfPlan(stack: string, { resources, outputs }: Plan, configurationLines?: number): Design {
-  const raw = resources.map(({ urn, type, name, parent, props }) => ({
-    ...{ urn, type, name, parent, props },
-    isComponent: type.startsWith("omega:"),
+  const raw = resources.map(({ urn, type, name, parent, props, isComponent }) => ({
+    ...{ urn, type, name, parent, props, isComponent },
     uses: [],
     providerRegion: undefined,
   }));

@@ -25,7 +25,7 @@ interface Identity {
   parent: string;
 }
 
-const stackType = "pulumi:pulumi:Stack";
+export const stackType = "pulumi:pulumi:Stack";
 
 const partsOf = (urn: string) => {
   const [head = "", project = "", qualified = "", ...name] = urn.split("::");
@@ -39,13 +39,11 @@ export function urnOf(stack: string, project: string, parent: string, type: stri
   return `urn:pulumi:${stack}::${project}::${prefix}${type}::${name}`;
 }
 
-type EngineUrn = (urn: string) => string;
-
-function ownAlias({ urn, type, name, parent }: Identity, alias: AliasRequest, engineUrn: EngineUrn): string {
+function ownAlias({ urn, type, name, parent }: Identity, alias: AliasRequest): string {
   const spec = alias.getSpec();
-  if (alias.hasUrn() || spec === undefined) return engineUrn(alias.getUrn());
+  if (alias.hasUrn() || spec === undefined) return alias.getUrn();
   const own = partsOf(urn);
-  const formerParent = spec.getNoparent() ? "" : engineUrn(spec.getParenturn()) || parent;
+  const formerParent = spec.getNoparent() ? "" : spec.getParenturn() || parent;
   return urnOf(
     spec.getStack() || own.stack,
     spec.getProject() || own.project,
@@ -66,18 +64,15 @@ function inherited(child: { stack: string; project: string; type: string; name: 
  * URNs under which the engine finds a resource in an older state: by its own aliases and by its parent's, as the engine combines
  * them (pulumi, pkg/resource/deploy/step_generator.go, generateAliases).
  *
- * @param resource with URNs as the engine makes them
  * @param parentAliases former URNs of the parent
- * @param engineUrn returns the engine's URN for one of the mocks
  */
 export function formerUrns(
   resource: Identity,
   aliases: readonly AliasRequest[],
   parentAliases: readonly string[],
-  engineUrn: EngineUrn,
 ): string[] {
   const { stack, project } = partsOf(resource.urn);
-  const own = aliases.map((alias) => ownAlias(resource, alias, engineUrn));
+  const own = aliases.map((alias) => ownAlias(resource, alias));
   const identities = [resource.urn, ...own].map((urn) => {
     const { name } = partsOf(urn);
     return { stack, project, type: typeOf(urn), name };

@@ -7,7 +7,7 @@ export const policyPack = join(packageRoot, "policies");
 
 export interface PureRules {
   policies: object[];
-  evaluate(resources: object[]): { message: string }[];
+  evaluate(resources: object[]): { message: string; level: string }[];
 }
 
 /** The pack's rules without the engine. They are loaded at run time, so that the rehearsal doesn't depend on the pack. */

@@ -1,49 +1,72 @@
+import { createRequire } from "node:module";
 import { Resource } from "@pulumi/pulumi";
-import { Struct } from "google-protobuf/google/protobuf/struct_pb";
+import type * as structs from "google-protobuf/google/protobuf/struct_pb";
+import type { Properties } from "./shared/properties";
 
-type Plain = Parameters<typeof Struct.fromJavaScript>[0];
+const sdk = createRequire(require.resolve("@pulumi/pulumi/package.json"));
 
-/** With sorted keys, like a Struct. */
+// Messages take only those of their own copy of the library.
+const { Struct } = sdk("google-protobuf/google/protobuf/struct_pb") as typeof structs;
+const { fromJavaScript } = Struct;
+
+type Plain = Parameters<typeof fromJavaScript>[0];
+
+/** With sorted keys and without undefined values, like a Struct. */
 function ordered(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(ordered);
   if (typeof value !== "object" || value === null) return value;
-  const entries = Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1));
-  return Object.fromEntries(entries.map(([key, item]) => [key, ordered(item)]));
+  const copy: Properties = {};
+  for (const key of Object.keys(value).sort()) {
+    const item = (value as Properties)[key];
+    if (item !== undefined) copy[key] = ordered(item);
+  }
+  return copy;
 }
 
-/** An empty message that returns its original object. */
-function plainStruct(value: Plain): Struct {
+/** A protocol message that keeps the plain object. It gets its fields only if something reads or sends them. */
+export function structOf(value: Properties): structs.Struct {
   const struct = new Struct();
-  struct.toJavaScript = () => ordered(value) as Plain;
+  let plain: Plain | undefined;
+  let filled: structs.Struct | undefined;
+  struct.toJavaScript = () => (plain ??= ordered(value) as Plain);
+  struct.getFieldsMap = () => (filled ??= fromJavaScript(struct.toJavaScript())).getFieldsMap();
   return struct;
 }
 
-type OnPromise = <Value>(promise: Promise<Value>) => Promise<Value>;
+/** Replaces a function, if this version of the SDK has it. Returns how to undo that. */
+function replace(owner: object | undefined, name: string, replacement: unknown): () => void {
+  const former: unknown = owner && Reflect.get(owner, name);
+  if (owner === undefined || typeof former !== "function") return () => undefined;
+  Reflect.set(owner, name, replacement);
+  return () => void Reflect.set(owner, name, former);
+}
 
-/** Internal functions of the SDK, which its types lack: they record where each promise and each resource was made. */
-// eslint-disable-next-line @typescript-eslint/no-require-imports -- nothing can be set in what is imported
-const promises = require("@pulumi/pulumi/runtime/debuggable") as { debuggablePromise: OnPromise };
-const places = Resource as unknown as { callsites: () => object[] };
+function internalModule(path: string): object | undefined {
+  try {
+    return sdk(path) as object;
+  } catch {
+    return undefined;
+  }
+}
 
 /**
  * Runs a program against mocks in this process. Pulumi's SDK then passes properties as plain objects instead of protocol messages, and
  * takes no stack traces. This saves a third of a plan's time. Its warnings lose the prefix that they have only without an engine.
  */
 export async function withQuickMocks<Result>(run: () => Promise<Result>): Promise<Result> {
-  const { fromJavaScript } = Struct;
-  const { debuggablePromise } = promises;
-  const { callsites } = places;
   const { warn } = console;
-  Struct.fromJavaScript = plainStruct;
-  promises.debuggablePromise = (promise) => promise;
-  places.callsites = () => [];
-  console.warn = (text: unknown) => warn(String(text).replace("[runtime] ", ""));
+  const undos = [
+    replace(Struct, "fromJavaScript", structOf),
+    // These two record where each promise and each resource was made.
+    replace(internalModule("./runtime/debuggable"), "debuggablePromise", (promise: unknown) => promise),
+    replace(Resource, "callsites", () => []),
+    replace(console, "warn", (text: unknown, ...rest: unknown[]) =>
+      warn(typeof text === "string" ? text.replace("[runtime] ", "") : text, ...rest),
+    ),
+  ];
   try {
     return await run();
   } finally {
-    Struct.fromJavaScript = fromJavaScript;
-    promises.debuggablePromise = debuggablePromise;
-    places.callsites = callsites;
-    console.warn = warn;
+    for (const undo of undos) undo();
   }
 }

@@ -1,4 +1,5 @@
 import { commandLine } from "./shared/command-line";
+import { leftOpen, uncheckedLines } from "./answers";
 import { awaitedSecrets } from "./awaited-secrets";
 import type { Plan, PlannedResource } from "./plan";
 import { kindOf } from "./shared/urn";
@@ -6,6 +7,8 @@ import { kindOf } from "./shared/urn";
 /** A violation of a policy. */
 export interface Verdict {
   message: string;
+  /** Only a mandatory one fails a plan, as in an update. */
+  level: string;
 }
 
 /** Lines of the stack's file, and of the one that it inherits from. */
@@ -24,33 +27,45 @@ const unreported = new Set(["gateway", "kubeconfig", "msk", "platform", "contrac
 /** The resource tree by component, the lines it took, the verdicts and the outputs, as plain text. */
 export function planReport(
   stack: string,
-  { resources: all, outputs }: Pick<Plan, "resources" | "outputs">,
+  { resources: all, outputs, unchecked }: Pick<Plan, "resources" | "outputs" | "unchecked">,
   lines: Lines,
   verdicts: Verdict[],
   policies: number,
 ): string {
   // Providers and references to stacks create nothing.
   const resources = all.filter(({ type }) => !type.startsWith("pulumi:"));
-  const components = resources.filter(({ type }) => type.startsWith("omega:"));
-  const custom = resources.filter(({ type }) => !type.startsWith("omega:"));
+  const components = resources.filter(({ isComponent }) => isComponent);
+  const custom = resources.filter(({ isComponent }) => !isComponent);
+  const violations = verdicts.filter(isMandatory);
+  const advice = verdicts.filter((verdict) => !isMandatory(verdict));
   const summary = `${stack}: ${counted(custom.length, "resource")} in ${counted(components.length, "component")}`;
   return [
     summary,
     `  ${leverage(lines, custom.length)}`,
-    ...resources.filter(({ parent }) => parent === undefined).flatMap((root) => subtree(root, resources, "  ")),
+    ...tree(resources),
     ...section("Secrets that must exist, and that this stack doesn't make", awaitedSecrets(resources)),
+    ...section("Not checked", uncheckedLines(unchecked, leftOpen)),
     "",
     `Policies: ${policies} checked`,
-    ...(verdicts.length === 0 ? ["  no violation"] : verdicts.map(({ message }) => `  ${message}`)),
+    ...(verdicts.length === 0 ? ["  no violation"] : [...violations, ...advice].map(lineOf)),
     "",
     "Outputs (docs/reuse.md lists the others)",
     ...Object.entries(outputs).flatMap(([name, value]) => (unreported.has(name) ? [] : outputLines(name, value))),
     "",
     // Repeated at the end, because the tree is longer than a screen.
-    `${summary}, ${counted(verdicts.length, "policy violation")}`,
+    [
+      summary,
+      counted(violations.length, "policy violation"),
+      ...(advice.length > 0 ? [counted(advice.length, "advisory finding")] : []),
+      ...(unchecked.length > 0 ? [`${counted(unchecked.length, "part")} not checked`] : []),
+    ].join(", "),
     `Next: ${assessCommand(stack)}`,
   ].join("\n");
 }
+
+export const isMandatory = ({ level }: Verdict): boolean => level !== "advisory";
+
+const lineOf = (verdict: Verdict): string => `  ${isMandatory(verdict) ? "" : "advisory: "}${verdict.message}`;
 
 const section = (title: string, lines: string[]): string[] =>
   lines.length === 0 ? [] : ["", title, ...lines.map((line) => `  ${line}`)];
@@ -73,10 +88,16 @@ export function counted(number: number, noun: string): string {
   return `${number} ${noun}${number === 1 ? "" : "s"}`;
 }
 
-function subtree(resource: PlannedResource, all: PlannedResource[], indent: string): string[] {
-  const children = all.filter(({ parent }) => parent === resource.urn);
-  return [
-    `${indent}${kindOf(resource.type)} ${resource.name}`,
-    ...children.flatMap((child) => subtree(child, all, `${indent}  `)),
-  ];
+function tree(resources: PlannedResource[]): string[] {
+  const children = new Map<string | undefined, PlannedResource[]>();
+  for (const resource of resources) {
+    if (!children.has(resource.parent)) children.set(resource.parent, []);
+    children.get(resource.parent)?.push(resource);
+  }
+  const below = (parent: string | undefined, indent: string): string[] =>
+    (children.get(parent) ?? []).flatMap(({ urn, type, name }) => [
+      `${indent}${kindOf(type)} ${name}`,
+      ...below(urn, `${indent}  `),
+    ]);
+  return below(undefined, "  ");
 }

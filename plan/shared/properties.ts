@@ -10,6 +10,8 @@ export interface CheckFailure {
   /** Property path, e.g. `spec.replicas`. */
   property: string;
   reason: string;
+  /** Whether it is only the tables that don't have the input. */
+  isUnlisted?: boolean;
 }
 
 export interface Difference {
@@ -22,7 +24,7 @@ export interface Difference {
 }
 
 // How the engine's protocol marks a secret: sdk/go/common/resource/properties.go in pulumi/pulumi.
-const signatureKey = "4dabf18193072939515e22adb298388d";
+export const signatureKey = "4dabf18193072939515e22adb298388d";
 const secretSignature = "1b47061264138c4ac30d75fd1eb44270";
 
 export { isRecord as isObject };
@@ -37,7 +39,7 @@ export function secret(value: unknown): Properties {
   return { [signatureKey]: secretSignature, value };
 }
 
-export function isSecret(value: unknown): value is Properties {
+export function isSecret(value: unknown): value is { value: unknown } {
   return isRecord(value) && value[signatureKey] === secretSignature;
 }
 

@@ -1,18 +1,28 @@
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
-import { type Properties, UNKNOWN, containsSecret, isObject, secret, withoutMarks } from "../shared/properties";
+import {
+  type CheckFailure,
+  isSecret,
+  mapFields,
+  type Properties,
+  containsSecret,
+  isObject,
+  secret,
+  withoutMarks,
+} from "../shared/properties";
 import { tables } from ".";
-import { autoname, callFunction, checkResource, outputsOf, typeOf } from "./resource";
+import { autoname, callFunction, checkResource, describes, outputsOf, typeOf, unlistedReason } from "./resource";
 import type { PackageTable } from "./table";
 
 const mockSettings: Properties = { region: "us-east-1" };
 
-const tableOf = (token: string): PackageTable | undefined =>
+export const tableOf = (token: string): PackageTable | undefined =>
   tables.find((table) => token.startsWith(`${table.package}:`));
 
 /** As server-side apply leaves it to the provider: a name made from the logical one. */
 export function namedObject(name: string, inputs: Properties): Properties {
-  const metadata = isObject(inputs.metadata) ? inputs.metadata : {};
+  const metadata = inputs.metadata ?? {};
+  if (isSecret(metadata) || !isObject(metadata)) return inputs;
   return { ...inputs, metadata: { name: autoname(name, Buffer.from(name)), ...metadata } };
 }
 
@@ -24,34 +34,37 @@ function mockObject(token: string, name: string, inputs: Properties): Properties
   return isBalanced ? { ...object, status: { loadBalancer: { ingress: [{ ip: "192.0.2.1" }] } } } : object;
 }
 
-/**
- * What a stand-in would make of a resource, without a process and the same every time; for `pulumi.runtime.setMocks`.
- *
- * @throws Error with every reason against the inputs
- */
-export function mockResource(
-  token: string,
-  name: string,
-  news: Properties,
-  settings = mockSettings,
-): { id: string; outputs: Properties } {
-  if (token === "pulumi:pulumi:StackReference")
-    return { id: name, outputs: { ...news, outputs: outputsOfStack(name) } };
+export interface Mocked {
+  id: string;
+  outputs: Properties;
+  /** Every reason against the inputs. */
+  failures: CheckFailure[];
+  /** False: nothing here knows the type. */
+  isListed: boolean;
+}
+
+/** What a stand-in would make of a resource, without a process and the same every time. */
+export function mockResource(token: string, name: string, news: Properties, settings = mockSettings): Mocked {
+  if (token === "pulumi:pulumi:StackReference") {
+    return { id: name, outputs: { ...news, outputs: outputsOfStack(name) }, failures: [], isListed: true };
+  }
   const table = tableOf(token);
-  if (!table) return { id: `${name}-id`, outputs: mockObject(token, name, news) };
+  const echo = { id: `${name}-id`, outputs: mockObject(token, name, news) };
+  if (!table) return { ...echo, failures: [], isListed: /^(kubernetes|pulumi):/.test(token) };
+  if (!Object.hasOwn(table.types, token)) {
+    const failure = { property: "", reason: unlistedReason(table, token), isUnlisted: true };
+    return { ...echo, failures: [failure], isListed: false };
+  }
   const request = {
     token,
     name,
     olds: undefined,
-    news: plainOf(news),
+    news: mapFields(news, withoutMarks),
     settings,
     randomSeed: Buffer.from(token + name),
   };
   const { inputs, failures } = checkResource(table, request);
-  if (failures.length > 0) {
-    const reasons = failures.map(({ property, reason }) => `${property}: ${reason}`);
-    throw new Error(`${token} ${name}: ${reasons.join("; ")}`);
-  }
+  if (!describes(table, token, inputs)) return { ...echo, failures, isListed: true };
   const type = typeOf(table, token);
   const hex = (length: number) =>
     createHash("sha256")
@@ -65,17 +78,7 @@ export function mockResource(
   const secrets = (type.secrets ?? []).map((property) => [property, secret(hex(lengthOf(property)))] as const);
   const given = Object.keys(news).filter((key) => key in outputs && containsSecret(news[key]));
   const marked = given.map((key) => [key, secret(outputs[key])] as const);
-  return { id, outputs: { ...outputs, ...Object.fromEntries([...marked, ...secrets]) } };
-}
-
-/** As the engine hands them to providers: the SDK marks for mocks what is secret, and what isn't known yet. */
-function plainOf(properties: Properties): Properties {
-  const plain = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(plain);
-    if (!isObject(value)) return value;
-    return value.__pulumiUnknown === true ? UNKNOWN : plainOf(value);
-  };
-  return Object.fromEntries(Object.entries(properties).map(([key, value]) => [key, plain(withoutMarks(value))]));
+  return { id, outputs: { ...outputs, ...Object.fromEntries([...marked, ...secrets]) }, failures, isListed: true };
 }
 
 /** A plan takes its own stack never to have been updated, and others to have a gateway and a cluster. */

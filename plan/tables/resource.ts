@@ -12,15 +12,37 @@ import {
 } from "../shared/properties";
 import type { Described, ExistingResources, PackageTable, ResourceType } from "./table";
 
+/** The platform's own tests set it, so that the tables stay complete. For everybody else what they don't have passes. */
+export const areTablesStrict = (): boolean => process.env.OMEGA_STRICT_TABLES === "true";
+
+/**
+ * The failures that stop a resource. The tables know the values that the platform uses. Only a provider can judge other inputs, and
+ * the resources of other programs.
+ */
+export function refusals(urn: string, failures: CheckFailure[]): CheckFailure[] {
+  if (areTablesStrict()) return failures;
+  return /(?:::|\$)omega:index:\w+\$/.test(urn) ? failures.filter(({ isUnlisted }) => !isUnlisted) : [];
+}
+
 const remedy = (table: PackageTable): string => `add it to plan/tables/${table.package}.ts`;
+
+export const unlistedReason = (table: PackageTable, token: string): string =>
+  `the rehearsal does not know ${token}: ${remedy(table)}`;
 
 function listed<Value>(table: PackageTable, list: Record<string, Value>, token: string): Value {
   const found = Object.hasOwn(list, token) ? list[token] : undefined;
-  if (found === undefined) throw new Error(`the rehearsal does not know ${token}: ${remedy(table)}`);
+  if (found === undefined) throw new Error(unlistedReason(table, token));
   return found;
 }
 
 export const typeOf = (table: PackageTable, token: string): ResourceType => listed(table, table.types, token);
+
+/** Whether the table can compute a resource's id and outputs: it has the type, and the inputs that it requires are there. */
+export function describes(table: PackageTable, token: string, inputs: Properties): boolean {
+  if (!Object.hasOwn(table.types, token)) return false;
+  const { required = [], autonamed } = typeOf(table, token);
+  return required.every((input) => inputs[input] !== undefined || input === autonamed?.property);
+}
 
 export function callFunction(
   table: PackageTable,
@@ -66,7 +88,8 @@ export function checkResource(
   }
   const failures: CheckFailure[] = [];
   for (const property of Object.keys(given).filter((property) => !Object.hasOwn(type.inputs, property))) {
-    failures.push({ property, reason: `the rehearsal does not know this input of ${token}: ${remedy(table)}` });
+    const reason = `the rehearsal does not know this input of ${token}: ${remedy(table)}`;
+    failures.push({ property, reason, isUnlisted: true });
   }
   for (const property of (type.required ?? []).filter((property) => inputs[property] === undefined)) {
     failures.push({ property, reason: "a required input is missing" });

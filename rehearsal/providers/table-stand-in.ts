@@ -5,8 +5,18 @@ import { differences } from "../../plan/shared/property-path";
 import { refusalOf } from "./refusals";
 import { type CheckFailure, type Properties, secret } from "../../plan/shared/properties";
 import type { ExistingResource, Operation, ResourceReference, StandIn } from "./stand-in";
-import { callFunction, checkResource, diffResource, outputsOf, typeOf } from "../../plan/tables/resource";
-import type { Described, ExistingResources, PackageTable } from "../../plan/tables/table";
+import {
+  areTablesStrict,
+  callFunction,
+  checkResource,
+  describes,
+  diffResource,
+  outputsOf,
+  refusals,
+  typeOf,
+} from "../../plan/tables/resource";
+import type { Described, ExistingResources, PackageTable, ResourceType } from "../../plan/tables/table";
+import { unlistedType } from "./unlisted-type";
 
 const randomHex = (length: number): string => randomBytes(length).toString("hex").slice(0, length);
 
@@ -25,6 +35,7 @@ export class TableStandIn implements StandIn {
   }
 
   async checkConfig(arguments_: Properties): Promise<CheckFailure[]> {
+    if (!areTablesStrict()) return [];
     // Every provider resource also carries where its plug-in comes from.
     const known = [...this.table.arguments, "version", "pluginDownloadURL"];
     const unknown = Object.keys(arguments_).filter((property) => !known.includes(property));
@@ -43,23 +54,41 @@ export class TableStandIn implements StandIn {
   }
 
   async check(
-    { type: token, name }: ResourceReference,
+    { urn, type: token, name }: ResourceReference,
     olds: Properties | undefined,
     news: Properties,
     randomSeed: Uint8Array,
     proposedName?: string,
   ) {
     const { settings } = this;
-    return checkResource(this.table, { token, name, olds, news, settings, randomSeed, proposedName });
+    const isStrict = areTablesStrict();
+    if (!isStrict && !Object.hasOwn(this.table.types, token)) return { inputs: news, failures: [] };
+    const { inputs, failures } = checkResource(this.table, {
+      token,
+      name,
+      olds,
+      news,
+      settings,
+      randomSeed,
+      proposedName,
+    });
+    return { inputs, failures: refusals(urn, failures) };
+  }
+
+  /** @param inputs empty at an import */
+  private typeOf(token: string, inputs: Properties): ResourceType {
+    const isImport = Object.keys(inputs).length === 0 && Object.hasOwn(this.table.types, token);
+    const isDescribed = areTablesStrict() || isImport || describes(this.table, token, inputs);
+    return isDescribed ? typeOf(this.table, token) : unlistedType(token);
   }
 
   async diff(resource: ExistingResource, news: Properties, ignoreChanges: string[]) {
-    return diffResource(typeOf(this.table, resource.type), resource.name, resource.inputs, news, ignoreChanges);
+    return diffResource(this.typeOf(resource.type, news), resource.name, resource.inputs, news, ignoreChanges);
   }
 
   private address(token: string, given: Properties, id: string): Address {
     // At an import nothing is given yet.
-    const inputs = { ...typeOf(this.table, token).defaults?.(this.settings), ...given };
+    const inputs = { ...this.table.types[token]?.defaults?.(this.settings), ...given };
     const place = this.table.place?.({ inputs, settings: this.settings }) ?? "";
     return { place, kind: kindOf(token), id };
   }
@@ -79,7 +108,7 @@ export class TableStandIn implements StandIn {
     secrets: readonly string[] = [],
     preview?: { olds?: Properties },
   ): Properties {
-    const outputs = outputsOf(typeOf(this.table, token), facts, this.existingFor(facts.inputs), preview);
+    const outputs = outputsOf(this.typeOf(token, facts.inputs), facts, this.existingFor(facts.inputs), preview);
     for (const [output, input] of Object.entries(this.table.repeats ?? {})) {
       if (secrets.includes(input) && outputs[output] !== undefined) outputs[output] = secret(outputs[output]);
     }
@@ -91,7 +120,7 @@ export class TableStandIn implements StandIn {
     inputs: Properties,
     { preview, secrets, timeoutSeconds }: Operation,
   ) {
-    const type = typeOf(this.table, token);
+    const type = this.typeOf(token, inputs);
     const facts = { inputs, settings: this.settings, createSeconds: timeoutSeconds };
     if (preview) return { id: "", outputs: this.outputs(token, { ...facts, id: "" }, secrets, {}) };
     const existing = this.existingFor(inputs);
@@ -129,7 +158,7 @@ export class TableStandIn implements StandIn {
   async delete({ type: token, inputs, id }: ExistingResource): Promise<void> {
     const address = this.address(token, inputs, id);
     if (this.cloud?.read(address) === undefined) return;
-    const left = typeOf(this.table, token).leaves?.({ inputs, settings: this.settings, id });
+    const left = this.typeOf(token, inputs).leaves?.({ inputs, settings: this.settings, id });
     if (left && !this.cloud.create(this.address(left.type, left.inputs, left.id), left.inputs)) {
       throw new Error(typeOf(this.table, left.type).taken?.(left.id) ?? `${left.id} already exists`);
     }
@@ -137,6 +166,10 @@ export class TableStandIn implements StandIn {
   }
 
   async invoke(token: string, arguments_: Properties): Promise<Properties> {
+    if (!areTablesStrict() && !Object.hasOwn(this.table.functions, token)) {
+      const facts = { inputs: arguments_, settings: this.settings, id: "simulated" };
+      return { id: facts.id, ...outputsOf(unlistedType(token), facts, () => []) };
+    }
     return callFunction(this.table, token, arguments_, this.settings, this.existingFor(arguments_));
   }
 }

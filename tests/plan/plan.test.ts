@@ -58,7 +58,7 @@ test("a report has a line for each item of an output, and leaves out what mocks 
     region: "default",
     gateway: "192.0.2.1",
   };
-  const report = planReport("dev", { resources: [], outputs }, { own: 3, inherited: 0 }, [], 1);
+  const report = planReport("dev", { resources: [], outputs, unchecked: [] }, { own: 3, inherited: 0 }, [], 1);
   expect(report).toContain(
     "  operators:\n    KEDA\n    Istio\n  services:\n    cart: cart.shop\n  region: default\n\ndev: 0 resources",
   );

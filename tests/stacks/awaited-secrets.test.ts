@@ -2,7 +2,18 @@ import { awaitedSecrets } from "../../plan/awaited-secrets";
 import { planned, plannedFile } from "./planned";
 
 const resource = (kind: string, name: string, spec = {}) => ({
-  ...{ urn: name, engineUrn: name, name, parent: undefined, formerUrns: [], isProtected: false, createTimeout: "" },
+  ...{
+    urn: name,
+    engineUrn: name,
+    name,
+    parent: undefined,
+    isComponent: false,
+    isRetained: false,
+    provider: "",
+    formerUrns: [],
+    isProtected: false,
+    createTimeout: "",
+  },
   secretProperties: [],
   type: `kubernetes:example/v1:${kind}`,
   props: { metadata: { namespace: "shop", name }, spec },

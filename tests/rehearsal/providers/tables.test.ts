@@ -78,7 +78,9 @@ describe("check", () => {
     );
     expect(() => check("constructor", {})).toThrow("does not know");
     const { failures } = check(vpc, { cidrBlock: "10.0.0.0/16", cidr: "x" });
-    expect(failures).toEqual([{ property: "cidr", reason: expect.stringContaining("does not know this input") }]);
+    expect(failures).toEqual([
+      { property: "cidr", reason: expect.stringContaining("does not know this input"), isUnlisted: true },
+    ]);
   });
 
   it("reports missing and invalid inputs together, and lets unknown ones pass", () => {
@@ -157,7 +159,9 @@ describe("mocks", () => {
     expect(make()).toEqual(make());
     expect(make().id).toMatch(/^vpc-[0-9a-f]{17}$/);
     expect(make().outputs.arn).toBe(`arn:aws:ec2:us-east-1:123456789012:vpc/${make().id}`);
-    expect(() => mockResource(vpc, "main", { cidrBlock: "10.0.0.0/8" })).toThrow("cidrBlock: the netmask must be");
+    expect(mockResource(vpc, "main", { cidrBlock: "10.0.0.0/8" }).failures).toEqual([
+      { property: "cidrBlock", reason: expect.stringContaining("the netmask must be") },
+    ]);
   });
 
   it("name Kubernetes objects and pass others through", () => {

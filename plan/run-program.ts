@@ -1,0 +1,62 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { PulumiFn } from "@pulumi/pulumi/automation";
+import { UserError } from "./shared/errors";
+
+const othersMilliseconds = 500;
+/** Stops listening for late failures of the last plan. */
+let endLast: () => void = () => undefined;
+
+/**
+ * Runs a program until all its resources are registered, and returns its known outputs.
+ *
+ * @throws UserError with every failure
+ */
+export async function runProgram(program: PulumiFn): Promise<Record<string, unknown>> {
+  const failures = new Set<unknown>();
+  let conclude: () => void = () => undefined;
+  // Resources that depend on a failed one wait forever. Other failures have this long to arrive.
+  const concluded = new Promise<void>((resolve) => (conclude = () => setTimeout(resolve, othersMilliseconds)));
+  const collect = (failure: unknown): void => {
+    failures.add(failure);
+    conclude();
+  };
+  // Failures inside an apply are only reported here.
+  endLast();
+  process.on("unhandledRejection", collect);
+  endLast = () => process.off("unhandledRejection", collect);
+  let outputs: Record<string, unknown> = {};
+  const ended = pulumi.runtime.runInPulumiStack(async () => {
+    try {
+      outputs = { ...(await program()) };
+      return outputs;
+    } catch (failure) {
+      // If it were thrown, each output that depends on the program's would repeat it.
+      collect(failure);
+      return {};
+    }
+  });
+  await Promise.race([ended.then(() => pulumi.runtime.disconnect()), concluded]);
+  // Node reports the last rejections a turn later.
+  await new Promise((next) => setImmediate(next));
+  // Without a listener, Node would end the process for a late rejection.
+  setTimeout(endLast, othersMilliseconds).unref();
+  if (failures.size === 0) return resolve(outputs);
+  const messages = [...failures].map((each) =>
+    pulumi.RunError.isInstance(each) || each instanceof UserError ? each.message : detailed(each),
+  );
+  throw new UserError(messages.join("\n"));
+}
+
+/** This is an error in the program, not in its configuration, so the stack trace helps. */
+function detailed(failure: unknown): string {
+  return failure instanceof Error ? (failure.stack ?? failure.message) : String(failure);
+}
+
+/** One by one, because an unknown value would make all of them unknown. */
+async function resolve(outputs: Record<string, unknown>): Promise<Record<string, unknown>> {
+  const known = Object.entries(outputs).map(async ([name, value]) => {
+    const output = pulumi.output(value) as unknown as { promise(): Promise<unknown> };
+    return [name, await output.promise()] as const;
+  });
+  return Object.fromEntries((await Promise.all(known)).filter(([, value]) => value !== undefined));
+}
