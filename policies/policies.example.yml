@@ -1,5 +1,5 @@
 # Untested. An example for a repository with a Pulumi program and this pack's archive in tools/: copy it to .github/workflows/.
-# It checks the changes of a pull request, and keeps one comment with the report up to date.
+# It checks a pull request, annotates the lines with violations, and keeps one comment with the report up to date.
 name: policies
 
 on:
@@ -42,6 +42,15 @@ jobs:
         with:
           pulumi-version: 3.250.0
       - run: pulumi preview --stack "$STACK" --json --show-sames > preview.json
-      - run: node_modules/.bin/omega-policies check preview.json --config policies.json --markdown > report.md
-      - if: always() && hashFiles('report.md') != ''
-        run: gh pr comment "${{ github.event.pull_request.number }}" --edit-last --create-if-none --body-file report.md
+      - name: Annotate the pull request
+        run: node_modules/.bin/omega-policies check preview.json --config policies.json --format github
+      - name: Comment with the report
+        if: ${{ !cancelled() && hashFiles('preview.json') != '' }}
+        # The step above has failed the job for a violation already.
+        run: |
+          node_modules/.bin/omega-policies check preview.json --config policies.json --format markdown > report.md || test -s report.md
+          gh pr comment "${{ github.event.pull_request.number }}" --edit-last --create-if-none --body-file report.md
+      - name: Check secret values, which preview.json doesn't show
+        run: |
+          node_modules/.bin/omega-policies config policies.json > expanded.json
+          pulumi preview --stack "$STACK" --policy-pack node_modules/omega-policies --policy-pack-config expanded.json

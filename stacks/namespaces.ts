@@ -62,6 +62,7 @@ export function buildNamespaces(
       name: config.namespace,
       labels,
       inMesh: hasMesh(config),
+      networkPolicy: config.networkPolicy,
       allowsExperiments: config.chaos?.enabled === true,
       ...registry,
     },

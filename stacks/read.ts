@@ -14,7 +14,7 @@ import { overrideServices } from "./configuration/overrides";
 import type { PlatformConfig, RelatedStacks } from "./configuration/platform-config";
 import { sampleWarnings } from "./configuration/sample-values";
 import { withSmallDefaults } from "./configuration/small-stack";
-import { unusedSettings, unusedWithoutMesh } from "./configuration/unused-settings";
+import { unusedSettings, unusedWithMesh, unusedWithoutMesh } from "./configuration/unused-settings";
 import { foreignServices } from "./teams/calls";
 import { noRelatedStacks } from "./teams/related-stacks";
 import { joinedDefaults, joinedSectionErrors, withoutForeignSections } from "./teams/sections";
@@ -60,6 +60,7 @@ export function readConfiguration(
   const engineWarnings = () => [
     ...unusedSettings(together, sections),
     ...unusedWithoutMesh(together, sections),
+    ...unusedWithMesh(sections),
     ...eventsWarnings(sections),
     ...poolWarnings(sections),
     ...dialectWarnings(sections, () => stackFiles(projectDirectory)),

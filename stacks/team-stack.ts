@@ -30,8 +30,13 @@ class FoundNamespace extends pulumi.ComponentResource implements ServicesNamespa
   readonly namespaceName: pulumi.Output<string>;
   readonly imagePullSecretName: pulumi.Output<string> | undefined;
 
-  constructor(name: string, hasImageRegistry: boolean, options: pulumi.ComponentResourceOptions) {
-    super("omega:index:FoundNamespace", name, {}, options);
+  constructor(
+    name: string,
+    { environment, hasImageRegistry }: JoinedRegion["platform"],
+    options: pulumi.ComponentResourceOptions,
+  ) {
+    // The policy pack doesn't see a namespace that is only read, so it gets the environment from here.
+    super("omega:index:FoundNamespace", name, { environment }, options);
     // One error if the cluster can't be reached or the namespace is gone: all else waits for it.
     const found = kubernetes.core.v1.Namespace.get(`${name}-namespace`, name, { parent: this });
     this.namespaceName = found.id.apply(() => name);
@@ -48,7 +53,7 @@ export function buildTeamStack(config: PlatformConfig, joined: JoinedRegion, out
     ...(kubeconfig === undefined ? {} : { kubeconfig }),
     ...(cluster.context === undefined ? {} : { context: cluster.context }),
   });
-  const shared = new FoundNamespace(namespace, platform.hasImageRegistry, { providers: [provider] });
+  const shared = new FoundNamespace(namespace, platform, { providers: [provider] });
   const options = { providers: [provider], dependsOn: [shared] };
   const { namespaceName } = shared;
   const namespaces: RegionNamespaces = {

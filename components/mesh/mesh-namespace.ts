@@ -13,10 +13,21 @@ export interface MeshNamespaceArgs {
    * true.
    */
   inMesh?: boolean;
+  /** Without a mesh: who may connect to its pods. Default: everybody. */
+  networkPolicy?: NamespaceNetworkPolicy;
   /** Whether Chaos Mesh may inject faults into its pods. Default no. */
   allowsExperiments?: boolean;
   /** Private registry of the namespace's images. */
   imageRegistry?: ImageRegistry;
+}
+
+export interface NamespaceNetworkPolicy {
+  /** Whether pods accept connections only from their own namespace and from what is listed here. Their own calls aren't limited. */
+  enabled: boolean;
+  /** Other namespaces whose pods may connect, e.g. those of an ingress controller and of Prometheus. Default none. */
+  allowedNamespaces?: string[];
+  /** Address ranges that may connect, e.g. the subnets of a load balancer. Default none. */
+  allowedCidrs?: string[];
 }
 
 export interface ImageRegistry {
@@ -90,6 +101,12 @@ export class MeshNamespace extends pulumi.ComponentResource {
         },
         { parent: this },
       );
+    } else if (args.networkPolicy?.enabled === true) {
+      new kubernetes.networking.v1.NetworkPolicy(
+        `${name}-network-ingress`,
+        { metadata: { name: "ingress", ...inNamespace }, spec: ingressSpec(args.networkPolicy) },
+        { parent: this },
+      );
     }
 
     if (args.imageRegistry !== undefined) {
@@ -107,6 +124,20 @@ export class MeshNamespace extends pulumi.ComponentResource {
     this.namespaceName = namespace.metadata.name;
     this.registerOutputs({ namespaceName: this.namespaceName, imagePullSecretName: this.imagePullSecretName });
   }
+}
+
+function ingressSpec({
+  allowedNamespaces = [],
+  allowedCidrs = [],
+}: NamespaceNetworkPolicy): kubernetes.types.input.networking.v1.NetworkPolicySpec {
+  const from = [
+    { podSelector: {} },
+    ...allowedNamespaces.map((name) => ({
+      namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": name } },
+    })),
+    ...allowedCidrs.map((cidr) => ({ ipBlock: { cidr } })),
+  ];
+  return { podSelector: {}, policyTypes: ["Ingress"], ingress: [{ from }] };
 }
 
 function dockerConfiguration({ server, username, password }: ImageRegistry): pulumi.Output<string> {

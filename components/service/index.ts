@@ -11,7 +11,12 @@ export type { CallPolicyArgs } from "../mesh/call-policy";
 export { ExternalHost, type ExternalHostArgs, ExternalProtocol } from "../mesh/external-host";
 export { ExternalStore, type ExternalStoreArgs } from "../mesh/external-store";
 export * from "../mesh/istio";
-export { type ImageRegistry, MeshNamespace, type MeshNamespaceArgs } from "../mesh/mesh-namespace";
+export {
+  type ImageRegistry,
+  MeshNamespace,
+  type MeshNamespaceArgs,
+  type NamespaceNetworkPolicy,
+} from "../mesh/mesh-namespace";
 export { PriorityClasses, type PriorityClassesArgs } from "../mesh/priority-classes";
 export type { Caller, RequestFault } from "../mesh/routing";
 export { ServiceMesh, type ServiceMeshArgs } from "../mesh/service-mesh";

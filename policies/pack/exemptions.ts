@@ -22,6 +22,6 @@ export function staleBaselineWarnings(config: PackConfig, stack: string): string
   if (stale.length === 0) return [];
   return [
     `The baseline has ${count(stale.length, "exemption")} without a fingerprint, which would also hide worse violations ` +
-      "at the same path. Fix: omega-policies renew stack.json --config policies.json > next.json",
+      "at the same path. Fix: run omega-policies renew",
   ];
 }

@@ -7,6 +7,7 @@ const ignoredTypes = [
   "random:*",
   "time:*",
   "tls:*",
+  "kubernetes:admissionregistration.k8s.io/*:ValidatingAdmissionPolicy*",
   "kubernetes:helm.sh/*:Chart",
   "kubernetes:core/*:Secret",
   "kubernetes:core/*:ServiceAccount",

@@ -47,6 +47,16 @@ export function unusedWithoutMesh(given: Record<string, unknown>, sections: Plat
   );
 }
 
+/** With a mesh only declared callers reach a service, whatever `networkPolicy` allows. */
+export function unusedWithMesh(sections: PlatformSections): string[] {
+  if (!hasMesh(sections)) return [];
+  return (["allowedNamespaces", "allowedCidrs"] as const)
+    .filter((key) => (sections.networkPolicy?.[key] ?? []).length > 0)
+    .map(
+      (key) => `networkPolicy.${key}: does nothing with a mesh, where only dependencies and a gateway reach a service`,
+    );
+}
+
 function isSet(given: unknown, path: string): boolean {
   const inside = (value: unknown, key: string): unknown =>
     typeof value === "object" && value !== null ? Reflect.get(value, key) : undefined;

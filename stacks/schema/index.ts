@@ -23,6 +23,8 @@ import { stackReference } from "../references";
 import { teamsSchema } from "./teams";
 import { tenancySchema, tenantsSchema } from "./tenants";
 
+const isCidr = (text: string): boolean => z.union([z.cidrv4(), z.cidrv6()]).safeParse(text).success;
+
 const regionSchema = z.strictObject({
   name: dnsLabel.describe("Name of the region, e.g. us-east"),
   aws: z
@@ -90,6 +92,15 @@ export const sections = {
     .default("shop")
     .describe("Kubernetes namespace of the services. Use a new name, because deleting the stack deletes the namespace")
     .register(servicesDefaults, { inServices: "the stack's name" }),
+  networkPolicy: argumentsOf("NamespaceNetworkPolicy", {
+    enabled: z.boolean(),
+    allowedNamespaces: z.array(dnsLabel).exactOptional(),
+    allowedCidrs: z.array(z.string().refine(isCidr, "must be a CIDR such as 10.0.0.0/16")).exactOptional(),
+  })
+    .optional()
+    .describe(
+      "Who may connect to the services of a stack without a mesh. With a mesh, only declared callers may. Default: everybody",
+    ),
   regions: z
     .array(regionSchema)
     .min(1)

@@ -8,6 +8,8 @@ config:
   omega:cluster: { source: eks, kubernetesVersion: "1.36" }
   omega:regions:
     - { name: us-east, aws: us-east-1, cidrBlock: 10.0.0.0/16 }
+  # Yours: tags for cost reports.
+  omega:cost: { owner: platform, costCenter: platform }
   omega:foundation:
     # Yours: who gets alarms by mail.
     alarmEmail: platform@example.com

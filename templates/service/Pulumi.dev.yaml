@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=./node_modules/omega-platform/stacks/stack-file.schema.json
 config:
+  # Only pods of this stack may connect. Add others with allowedNamespaces, e.g. that of your ingress controller.
+  omega:networkPolicy: { enabled: true }
   omega:services:
     - name: podinfo
       image: ghcr.io/stefanprodan/podinfo:6.7.1

@@ -5,6 +5,7 @@ import { readKubeconfig } from "../control-plane/kubeconfig";
 import { waitFor } from "../api/wait";
 import type { PlannedResource } from "../../../plan/plan";
 import type { RehearsalPaths } from "../../shared/paths";
+import { nodeAddress } from "./network";
 import { forwardService, isReachable, type NodeTools, realCluster, stopForwarding } from "./nodes";
 
 interface Service {
@@ -41,6 +42,7 @@ export async function addresses(
   const hasMesh = plan.some(({ type }) => /^kubernetes:[a-z]+\.istio\.io\//.test(type));
   if (hasMesh && balanced.length === 0)
     return "\nNothing outside the cluster reaches its services: the stack has no gateway.";
+  if (!hasMesh) await admitForwarding(api, plan, names);
   const lines: string[] = [];
   for (const { metadata, spec, status } of balanced.length > 0 ? balanced : services) {
     const { name, namespace } = metadata;
@@ -53,6 +55,26 @@ export async function addresses(
     lines.push(`  - ${name}: ${port === 443 ? requestThrough(own, plan) : `http://127.0.0.1:${own}`}`);
   }
   return ["", `Running here, until ${commandLine("down", { stack })} or ${commandLine("stop")}:`, ...lines].join("\n");
+}
+
+/** Forwarded connections come from the first node, which a stack's NetworkPolicy would keep from the pods of other nodes. */
+async function admitForwarding(
+  api: KubernetesApi,
+  plan: readonly PlannedResource[],
+  services: readonly Service["metadata"][],
+): Promise<void> {
+  const name = "rehearsal-forwarding";
+  const spec = { podSelector: {}, ingress: [{ from: [{ ipBlock: { cidr: `${nodeAddress(0)}/32` } }] }] };
+  const closed = ofKind(plan, "NetworkPolicy").flatMap(({ props }) => {
+    const { metadata } = props as unknown as Pick<Service, "metadata">;
+    return metadata.name === "ingress" ? [metadata.namespace] : [];
+  });
+  for (const namespace of new Set(services.map((service) => service.namespace))) {
+    const policies = `/apis/networking.k8s.io/v1/namespaces/${namespace}/networkpolicies`;
+    const policy = { apiVersion: "networking.k8s.io/v1", kind: "NetworkPolicy", metadata: { name }, spec };
+    if (closed.includes(namespace)) await api.createIfMissing(policies, policy);
+    else if (await api.find(`${policies}/${name}`)) await api.delete(`${policies}/${name}`);
+  }
 }
 
 /** No stack has this character in its name. */

@@ -51,7 +51,7 @@ function onNode(): void {
     expect(JSON.parse(await ask("/version"))).toHaveProperty("version");
   });
 
-  test("reads its files, and writes to its volume without being root", async () => {
+  test("reads its files, and writes to its volume without being root, behind a NetworkPolicy", async () => {
     const file = join(project.root, "Pulumi.hello.yaml");
     const { config } = parse(readFileSync(file, "utf8")) as { config: { "omega:services": object[] } };
     Object.assign(config["omega:services"][0] ?? {}, {
@@ -59,7 +59,7 @@ function onNode(): void {
       files: [{ path: `/data/${fileName}`, text: "of the stack file" }],
       volumes: [{ path: "/data", gibibytes: 1 }],
     });
-    writeFileSync(file, stringify({ config }));
+    writeFileSync(file, stringify({ config: { ...config, "omega:networkPolicy": { enabled: true } } }));
     await up();
     expect(await ask(`/store/${fileName}`)).toBe("of the stack file");
     ({ hash: stored } = JSON.parse(await ask("/store", { method: "POST", body: "kept" })) as { hash: string });
