@@ -58,7 +58,7 @@ export function check(stack: StackContent, config: PackConfig, options: CheckOpt
     if (since !== undefined && !isEnforced(since, pack)) notEnforced[since] = (notEnforced[since] ?? 0) + 1;
   }
   return {
-    passed: !verdicts.some(isMandatory) && !stopsForTypes,
+    passed: !verdicts.some(isMandatory) && !stopsForTypes && !(isCurrent && stack.hasFailed),
     resources: resources.length,
     stacks,
     violations: verdicts.map((verdict) => ({ ...verdict, location: project?.locate(verdict.urn, stack.origins) })),
@@ -66,6 +66,9 @@ export function check(stack: StackContent, config: PackConfig, options: CheckOpt
     unchecked,
     warnings: [
       ...stacks.flatMap(({ stack: name }) => staleBaselineWarnings(config, name)),
+      ...(stack.hasFailed
+        ? ["The preview ended with an error, so resources may be missing. Fix: correct that error first"]
+        : []),
       ...(stopsForTypes ? [`The check fails because ${uncheckedTypesName} is mandatory.`] : []),
     ],
   };

@@ -36,6 +36,8 @@ export interface StackContent {
   origins: Map<string, Origin>;
   /** Resources that a preview left out because they don't change. */
   unchangedResources: number;
+  /** Whether it is from a preview that ended with an error. */
+  hasFailed?: boolean;
   /** `omega:environment` in a preview's configuration. */
   environment?: string;
 }
@@ -58,7 +60,9 @@ export function stackIn(content: unknown): StackContent {
   }
   const unchanged = Number(fieldOf(fieldOf(content, "changeSummary"), "same") ?? 0);
   const shown = steps.filter((step) => fieldOf(step, "op") === "same").length;
+  const diagnostics = fieldOf(content, "diagnostics");
   return {
+    hasFailed: Array.isArray(diagnostics) && diagnostics.some((each) => fieldOf(each, "severity") === "error"),
     ...fromStates(steps.map(plannedState)),
     unchangedResources: Math.max(0, unchanged - shown),
     environment: textIn(fieldOf(content, "config"), "omega:environment"),

@@ -58,6 +58,15 @@ describe("what wasn't seen", () => {
     expect(textReport(report, false)).toContain("Not checked: 40 unchanged resources");
   });
 
+  test("includes the rest of a preview that failed", () => {
+    const stack = stackIn({ steps: [], diagnostics: [{ severity: "error", message: "the program threw" }] });
+    expect(check(stack, {})).toMatchObject({
+      passed: true,
+      warnings: [expect.stringContaining("ended with an error")],
+    });
+    expect(check(stack, current).passed).toBe(false);
+  });
+
   test("fails the check only if unread-types is mandatory", () => {
     const stack = [state("gcp:storage/bucket:Bucket", "files", {})];
     const configs: PackConfig[] = [
