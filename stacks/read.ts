@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { parse } from "yaml";
 import type { DataLayout } from "./configuration/previous";
@@ -183,14 +183,28 @@ function stackFiles(directory: string): Record<string, Record<string, unknown>> 
 }
 
 function sectionsOf(file: string): Record<string, unknown> {
-  const parsed: unknown = parse(readFileSync(file, "utf8"), { merge: true });
-  const { config } = stackFile(parsed);
+  const { config } = stackFile(parsedFile(file));
   return Object.fromEntries(
     Object.entries(config)
       // Another stack's secrets are encrypted with another key, so each stack sets its own.
       .filter(([key]) => key.startsWith(prefix) && !isSecretKey(key.slice(prefix.length)))
       .map(([key, value]) => [key.slice(prefix.length), value]),
   );
+}
+
+/** Far above real use. It stops aliases that multiply. */
+const maxAliasCount = 100_000;
+
+function parsedFile(file: string): unknown {
+  try {
+    const parsed: unknown = parse(readFileSync(file, "utf8"), { merge: true, maxAliasCount });
+    // Throws for an alias inside its own anchor.
+    JSON.stringify(parsed);
+    return parsed;
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new pulumi.RunError(`${basename(file)} is no valid YAML: ${reason}`);
+  }
 }
 
 function stackFile(parsed: unknown): { config: Record<string, unknown> } {

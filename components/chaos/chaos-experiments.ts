@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { scheduleProblems } from "../kubernetes/cron";
 import { Bulkhead } from "../mesh/bulkheads";
 import { AuthorizationPolicy } from "../mesh/istio";
 import { MeshNamespace } from "../mesh/mesh-namespace";
@@ -215,7 +216,7 @@ export function chaosProblems(args: ChaosExperimentsArgs): ArgumentProblem[] {
   if (!windowStart.test(window.cron)) {
     const reason = `"${window.cron}" must be five fields of cron with one minute and one hour, e.g. "0 10 * * 2-4"`;
     problems.push({ path: "window.cron", reason });
-  }
+  } else problems.push(...scheduleProblems("window.cron", window.cron));
   whole("window.minutes", window.minutes, ...windowBounds);
   if (experiments.length === 0 || new Set(experiments).size < experiments.length) {
     problems.push({ path: "experiments", reason: "must have at least one entry, and none twice" });

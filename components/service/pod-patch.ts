@@ -1,4 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import { fieldProblems } from "../kubernetes/field-problems";
+import { annotationProblems, labelProblems } from "../kubernetes/names";
 import type { ArgumentProblem } from "../shared/arguments";
 
 /** Fields that are merged into a pod, in Kubernetes' own format. */
@@ -21,7 +23,7 @@ const kept = ["serviceAccountName", "serviceAccount", "automountServiceAccountTo
 /** @param container name of the container that the platform creates */
 export function podPatchProblems(patch: PodPatch | undefined, container: string): ArgumentProblem[] {
   if (patch === undefined) return [];
-  const { labels = {}, spec = {} } = patch;
+  const { labels = {}, annotations = {}, spec = {} } = patch;
   const containers: unknown = spec.containers;
   const unnamed = Array.isArray(containers) && containers.some((each) => !isNamed(each));
   return [
@@ -39,8 +41,15 @@ export function podPatchProblems(patch: PodPatch | undefined, container: string)
           },
         ]
       : []),
+    ...labelProblems("pod.labels", labels),
+    ...annotationProblems("pod.annotations", annotations),
+    // The cluster may be newer than the types, so unknown fields pass.
+    ...fieldProblems("PodSpec", spec, "pod.spec").filter(({ path, unknown }) => !unknown && !isMergedEntry(path)),
   ];
 }
+
+/** The merge leaves out what is no map there, so the API server may never see it. */
+const isMergedEntry = (path: string): boolean => (/(\w+)\[\d+\]$/.exec(path)?.[1] ?? "") in mergeKeys;
 
 interface Template {
   metadata: object;

@@ -2,10 +2,10 @@ import { AsyncResource } from "node:async_hooks";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { applyDefaults, type ArgumentProblem, boundsProblems, assertNoProblems } from "../shared/arguments";
+import { scheduleProblems } from "../kubernetes/cron";
 import { Bulkhead, priorityClassName, Protocol } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
 import { configurationDigest, textDigest } from "./configuration-digest";
-import { cronSchedule } from "./cron";
 import { networkPolicySpec } from "./network-policy";
 import { proxyAnnotations, taskSpec, undisturbed } from "./pod";
 import { patched } from "./pod-patch";
@@ -202,9 +202,7 @@ export function jobProblems(
     ...(/^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$/.test(jobName)
       ? []
       : [{ path: "jobName", reason: `"${jobName}" must be a DNS label of 40 characters at most` }]),
-    ...(schedule === undefined || cronSchedule.test(schedule)
-      ? []
-      : [{ path: "schedule", reason: `"${schedule}" must have cron's five fields, such as "0 3 * * *"` }]),
+    ...scheduleProblems("schedule", schedule),
     ...boundsProblems("", args, jobBounds),
     ...workloadProblems(args, jobName),
   ];

@@ -1,5 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import { dataSizeProblems } from "../kubernetes/names";
 import { type ArgumentProblem, wholeNumberProblems } from "../shared/arguments";
 import { dataOptions, deletableAnnotations } from "../shared/protection";
 import type { SecretVariable, StoreConnection } from "../shared/store-connection";
@@ -202,11 +203,13 @@ export function workloadProblems(
   args: Omit<WorkloadArgs, "namespace"> & VolumeArgs,
   container: string,
 ): ArgumentProblem[] {
-  const { command, volumes = [] } = args;
+  const { command, configuration = {}, files = [], volumes = [] } = args;
   return [
     ...(command?.length === 0 ? [{ path: "command", reason: "must name a program" }] : []),
     ...resourceProblems(args.resources ?? {}),
     ...mountProblems(args),
+    ...dataSizeProblems("files", Object.values(fileTexts(files))),
+    ...dataSizeProblems("configuration", Object.values(configuration)),
     ...volumes.flatMap(({ gibibytes }, index) =>
       wholeNumberProblems(`volumes[${index}].gibibytes`, gibibytes, ...volumeBounds),
     ),

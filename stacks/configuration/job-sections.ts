@@ -19,6 +19,10 @@ export const isJob = (workload: Workload): workload is JobWorkload => workload.j
 
 export const isBeforeUpdate = ({ runs }: Pick<JobRun, "runs">): boolean => runs === "before-update";
 
+/** Undefined for a job that an update starts. */
+export const scheduleOf = ({ runs }: Pick<JobRun, "runs">): string | undefined =>
+  runs === "once" || isBeforeUpdate({ runs }) ? undefined : runs;
+
 /** Whether it answers requests, which jobs and workers don't. */
 export const isServing = ({ port }: Pick<Workload, "port">): boolean => port !== noPort;
 
@@ -52,8 +56,9 @@ function asService(job: JobSection, index: number, services: readonly Workload[]
 export function jobErrors({ jobs, services }: Pick<PlatformSections, "jobs" | "services">): ConfigurationError[] {
   return jobs.flatMap(({ like, image, ...job }, index) => {
     const at = `jobs[${index}]`;
-    const problems = jobProblems({ ...job, image: image ?? "", jobName: job.name });
-    const errors = placed({ "": at, jobName: `${at}.name` }, problems);
+    const schedule = scheduleOf(job);
+    const problems = jobProblems({ ...job, image: image ?? "", jobName: job.name, ...(schedule && { schedule }) });
+    const errors = placed({ "": at, jobName: `${at}.name`, schedule: `${at}.runs` }, problems);
     const other = services.find((service) => service.name === like && !isJob(service));
     if (like === undefined && image === undefined) {
       errors.push({

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { Bounds } from "../../components/shared/arguments";
+import { dataKey, dataKeyReason } from "../../components/kubernetes/names";
 import { portBounds } from "../../components/service/ports";
 
 export const whole = ([least, most]: Bounds) => z.int().min(least).max(most);
@@ -42,7 +43,8 @@ export const path = z.string().regex(/^\//, 'must start with "/"');
 export const percent = z.int().min(1).max(100);
 export const portNumber = whole(portBounds);
 
-const keyOfSecret = z.string().min(1).describe("Key in the Secret");
+export const keyInSecret = z.string().regex(dataKey, dataKeyReason);
+const keyOfSecret = keyInSecret.describe("Key in the Secret");
 /** A key of a Secret. Sections of stores use `name`, all others `secretName`. */
 export const secretKey = z.strictObject({ secretName: dnsLabel.describe("Name of the Secret"), key: keyOfSecret });
 export const storeSecretKey = z.strictObject({ name: dnsLabel.describe("Name of the Secret"), key: keyOfSecret });

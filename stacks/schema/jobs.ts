@@ -1,10 +1,7 @@
 import { z } from "zod";
-import { cronField } from "../../components/service/cron";
 import { jobBounds, jobDefaults } from "../../components/service/service-job";
 import { argumentsOf, dnsLabel, whole } from "./common";
 import { workloadKeys } from "./service";
-
-const schedule = Array(5).fill(cronField).join(" ");
 
 const jobSchema = argumentsOf("ServiceJobArgs", {
   name: dnsLabel.describe("Name of the job, at most 40 characters"),
@@ -17,11 +14,11 @@ const jobSchema = argumentsOf("ServiceJobArgs", {
   runs: z
     .string()
     .regex(
-      new RegExp(`^(before-update|once|${schedule})$`),
-      'must be before-update, once, or a schedule of cron such as "0 3 * * *"',
+      /^(before-update|once|@.+|\S+( \S+){4})$/,
+      'must be before-update, once, or a schedule of cron such as "0 3 * * *" or "@daily"',
     )
     .describe(
-      "When it runs. before-update: before services are updated, except those that it calls; again with each new image or command. once: after the first update of the services, again only with another command. Or a cron schedule in UTC, e.g. 0 3 * * *",
+      "When it runs. before-update: before services are updated, except those that it calls; again with each new image or command. once: after the first update of the services, again only with another command. Or a cron schedule in UTC, e.g. 0 3 * * * or @daily",
     ),
   ...workloadKeys,
   // If the job doesn't set a key, the one of the service in `like` holds.

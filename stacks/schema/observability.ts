@@ -3,7 +3,7 @@ import { AccessLogs, AlertReceiverKind, latencyBounds, Severity } from "../../co
 import { defaultAccessLogs, defaultSamplingPercent } from "../../components/mesh/telemetry";
 import { objectiveBounds, objectiveDefaults } from "../../components/observability/objectives";
 import { otlpPort } from "../../components/shared/collector-address";
-import { argumentsOf, dnsLabel, portNumber, secretKey, within } from "./common";
+import { argumentsOf, dnsLabel, keyInSecret, portNumber, secretKey, within } from "./common";
 
 export const objectiveSchema = argumentsOf("ServiceObjective", {
   availabilityPercent: within(objectiveBounds).default(objectiveDefaults.availabilityPercent),
@@ -30,7 +30,7 @@ export const observabilitySchema = argumentsOf("ObservabilityArgs", {
         kind: z.enum(AlertReceiverKind),
         severities: z.array(z.enum(Severity)).exactOptional(),
         secretName: dnsLabel,
-        key: z.string().min(1),
+        key: keyInSecret,
         channel: z.string().min(1).exactOptional(),
       }),
     )

@@ -22,6 +22,7 @@ import {
   argumentsOf,
   dnsLabel,
   eventType,
+  keyInSecret,
   path,
   portNumber,
   servicesDefaults,
@@ -118,7 +119,7 @@ export const workloadKeys = {
       argumentsOf("SecretVariable", {
         variable,
         secretName: dnsLabel,
-        key: z.string().min(1),
+        key: keyInSecret,
       }),
     )
     .exactOptional()
@@ -163,7 +164,7 @@ export const workloadKeys = {
         path: path,
         text: z.string().exactOptional(),
         secretName: dnsLabel.exactOptional(),
-        key: z.string().min(1).exactOptional(),
+        key: keyInSecret.exactOptional(),
       }),
     )
     .exactOptional(),

@@ -3,7 +3,7 @@ import { ServiceJob } from "../../components";
 import { calledServices } from "../../components/service/contract-graph";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { splitExternalHosts } from "../../components/service/outside";
-import { isBeforeUpdate, isJob } from "../configuration/job-sections";
+import { isJob, scheduleOf } from "../configuration/job-sections";
 import type { JobRun } from "../schema/jobs";
 import { type ServiceContext, workloadArgs } from "./workloads";
 
@@ -35,7 +35,7 @@ export function buildJobs(
         externalHosts: [...new Set(called.map(({ host }) => host))],
         stores: [...(args.stores ?? []), ...connections],
         runsOnce: runs === "once",
-        schedule: runs === "once" || isBeforeUpdate(job) ? undefined : runs,
+        schedule: scheduleOf(job),
       },
       pulumi.mergeOptions(options, { dependsOn: before }),
     );

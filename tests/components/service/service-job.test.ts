@@ -1,5 +1,4 @@
 import { ServiceJob, type ServiceJobArgs } from "../../../components";
-import { cronSchedule } from "../../../components/service/cron";
 import { failureMessage, jobProblems } from "../../../components/service/service-job";
 import { type Inputs, made } from "./made";
 
@@ -52,9 +51,9 @@ test("a failure is told by the job's name, and where its log is", () => {
 test.each([
   ["*/15 * * * *", true],
   ["0 3 1,15 * MON-FRI", true],
-  ["@daily", false],
+  ["@daily", true],
+  ["0 24 * * *", false],
   ["0 3 * *", false],
 ])("the schedule %s is one: %s", (schedule, isOne) => {
-  expect(cronSchedule.test(schedule)).toBe(isOne);
   expect(jobProblems({ ...args, schedule }).length).toBe(isOne ? 0 : 1);
 });

@@ -1,0 +1,58 @@
+/** The API server's rules for labels, annotations, and the data of ConfigMaps and Secrets. */
+
+import type { ArgumentProblem } from "../shared/arguments";
+
+const part = "[a-z0-9]([a-z0-9-]*[a-z0-9])?";
+const subdomain = new RegExp(`^${part}(\\.${part})*$`);
+const labelValue = /^[A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?$/;
+const labelForm = "at most 63 letters, digits, dashes, dots and underscores, with a letter or digit at both ends";
+
+export const isDnsSubdomain = (name: string): boolean => name.length <= 253 && subdomain.test(name);
+
+export const isDnsLabel = (name: string): boolean => name.length <= 63 && !name.includes(".") && subdomain.test(name);
+
+function isQualifiedName(key: string): boolean {
+  const [name = "", prefix, ...more] = key.split("/").reverse();
+  return more.length === 0 && labelValue.test(name) && (prefix === undefined || isDnsSubdomain(prefix));
+}
+
+const keyProblem = (path: string): ArgumentProblem => ({
+  path,
+  reason: `is no valid key. It must have ${labelForm}. A prefix such as example.com/ may come first`,
+});
+
+type Texts = Readonly<Record<string, unknown>>;
+
+/** Values that aren't known yet pass. */
+export const labelProblems = (path: string, labels: Texts): ArgumentProblem[] =>
+  Object.entries(labels).flatMap(([key, value]) => [
+    ...(isQualifiedName(key) ? [] : [keyProblem(`${path}.${key}`)]),
+    ...(typeof value !== "string" || value === "" || labelValue.test(value)
+      ? []
+      : [{ path: `${path}.${key}`, reason: `must have ${labelForm}. An annotation can hold any text` }]),
+  ]);
+
+/** For all annotations of an object together. */
+export const mostAnnotationBytes = 256 * 1024;
+
+export const annotationProblems = (path: string, annotations: Texts): ArgumentProblem[] => [
+  ...Object.keys(annotations)
+    .filter((key) => !isQualifiedName(key.toLowerCase()))
+    .map((key) => keyProblem(`${path}.${key}`)),
+  ...sizeProblems(path, Object.entries(annotations).flat(), mostAnnotationBytes, "Kubernetes allows"),
+];
+
+/** A key of a ConfigMap or a Secret. It can become the name of a file. */
+export const dataKey = /^(?!\.\.|\.$)[\w.-]{1,253}$/;
+export const dataKeyReason = "must be a key of letters, digits, dashes, dots and underscores";
+
+/** Checks that values fit into one ConfigMap or Secret. */
+export const dataSizeProblems = (path: string, values: readonly unknown[], kind = "ConfigMap"): ArgumentProblem[] =>
+  sizeProblems(path, values, 1024 * 1024, `a ${kind} holds`);
+
+function sizeProblems(path: string, values: readonly unknown[], most: number, limiter: string): ArgumentProblem[] {
+  const bytes = values.reduce<number>((sum, each) => sum + (typeof each === "string" ? Buffer.byteLength(each) : 0), 0);
+  if (bytes <= most) return [];
+  const size = `has ${Math.ceil(bytes / 1024)} KiB in all, and ${limiter} ${most / 1024} KiB at most`;
+  return [{ path, reason: `${size}: put large data into the image or a volume` }];
+}
