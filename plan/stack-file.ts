@@ -1,9 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { parse } from "yaml";
 import { option } from "./shared/command-line";
-import { messageOf, UserError } from "./shared/errors";
+import { UserError } from "./shared/errors";
 import { isRecord } from "./shared/records";
+import { parsePulumiYaml, readYamlText } from "./yaml";
 
 export interface StackFile {
   /** Everything except secrets, as it stands in the file. Keys have their prefix, e.g. `omega:services`. */
@@ -19,17 +19,12 @@ export function readStackFile(directory: string, stack: string): StackFile {
       `there is no stack "${stack}"; stacks here: ${stackNames(directory).join(", ")} (${option("stack")})`,
     );
   }
-  return parseStackFile(stack, readFileSync(file, "utf8"));
+  return parseStackFile(stack, readYamlText(file));
 }
 
 /** @throws UserError if the file has a part that nothing reads */
 export function parseStackFile(stack: string, text: string): StackFile {
-  let parsed: unknown;
-  try {
-    parsed = parse(text, { merge: true });
-  } catch (error) {
-    throw new UserError(`Pulumi.${stack}.yaml is no valid YAML: ${messageOf(error)}`);
-  }
+  const parsed = parsePulumiYaml(`Pulumi.${stack}.yaml`, text).value;
   const config = isRecord(parsed) && isRecord(parsed.config) ? parsed.config : {};
   const misplaced = [
     ...Object.keys(isRecord(parsed) ? parsed : {})
@@ -85,7 +80,7 @@ export function configurationLines(directory: string, stack: string): { own: num
 }
 
 const linesOf = (directory: string, stack: string): number =>
-  readFileSync(join(directory, `Pulumi.${stack}.yaml`), "utf8")
+  readYamlText(join(directory, `Pulumi.${stack}.yaml`))
     .split("\n")
     .filter((line) => line.startsWith(" ") && !/^\s*(#|$)/.test(line)).length;
 

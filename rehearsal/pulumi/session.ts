@@ -13,6 +13,7 @@ import { runWithInput } from "./command";
 import { connectBeforePrograms } from "./connection";
 import { loadProgram } from "../../plan/program";
 import { readStackFile } from "../../plan/stack-file";
+import { yamlText } from "../../plan/yaml";
 import { storedState } from "../../plan/stored-state";
 
 export interface EngineTools {
@@ -80,7 +81,7 @@ export async function openSession(paths: RehearsalPaths, tools: EngineTools, sta
     secrets.flatMap((key) => (previous?.config?.[key] ? [[key, previous.config[key]]] : [])),
   );
   const rehearsed = { ...previous, config: { ...config, ...kept } };
-  writeFileSync(file, stringify(rehearsed), { mode: 0o600 });
+  writeFileSync(file, yamlText(rehearsed), { mode: 0o600 });
   // Without `main`, because the engine doesn't start the program, which is in another folder.
   const project = parse(readFileSync(join(projectRoot, "Pulumi.yaml"), "utf8")) as Record<string, unknown>;
   delete project.main;
