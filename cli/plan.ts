@@ -1,7 +1,9 @@
 import { manifestsOf } from "../plan/manifests";
 import { writeManifests } from "../plan/manifest-folder";
+import { assertObjects } from "../plan/object-checks";
 import { planStack } from "../plan/plan";
 import { counted, planReport } from "../plan/report";
+import { checkStackFiles } from "../plan/stack-checks";
 import { configurationLines } from "../plan/stack-file";
 import { projectRoot } from "../plan/shared/paths";
 import { loadPureRules } from "../plan/policy-pack";
@@ -12,7 +14,10 @@ import { loadPureRules } from "../plan/policy-pack";
  * @param folder gets the Kubernetes objects as files
  */
 export async function plan(stack: string, [folder]: string[] = []): Promise<void> {
+  const { warnings, workloads } = checkStackFiles(projectRoot, stack);
+  for (const warning of warnings) console.warn(`warning: ${warning}`);
   const planned = await planStack(projectRoot, stack);
+  for (const warning of assertObjects(planned.resources, workloads, projectRoot)) console.warn(`warning: ${warning}`);
   const { evaluate, policies } = await loadPureRules();
   const verdicts = evaluate(planned.resources);
   console.log(planReport(stack, planned, configurationLines(projectRoot, stack), verdicts, policies.length));
@@ -22,8 +27,7 @@ export async function plan(stack: string, [folder]: string[] = []): Promise<void
 
 async function saveManifests(stack: string, folder: string): Promise<void> {
   const { resources } = await planStack(projectRoot, stack, false);
-  const { files, leftOut } = manifestsOf(resources);
-  writeManifests(folder, files);
-  const without = leftOut.length === 0 ? [] : ["Without a file:", ...leftOut.map((line) => `  ${line}`)];
-  console.log([`\n${counted(files.size, "file")} in ${folder}`, ...without].join("\n"));
+  const manifests = manifestsOf(resources);
+  const notes = writeManifests(folder, manifests);
+  console.log([`\n${counted(manifests.files.size, "file")} in ${folder}`, ...notes].join("\n"));
 }

@@ -1,16 +1,30 @@
 import { isAbsolute, join } from "node:path";
-import { stringify } from "yaml";
+import { mostAnnotationBytes } from "../components/kubernetes/names";
+import { UserError } from "./shared/errors";
 import { readManifests } from "./shared/manifest-files";
 import { namedObject } from "./tables/mocks";
 import { isObject } from "./shared/properties";
 import type { PlannedResource } from "./plan";
 import { kindOf } from "./shared/urn";
+import { yamlText } from "./yaml";
 
 export interface Manifests {
   /** Text of each file, by its path in the folder. */
   files: Map<string, string>;
   /** Objects without a file, each with the reason. */
   leftOut: string[];
+  /** The Jobs among the files. The API server refuses to change their pods. */
+  jobs: JobFile[];
+  /** Objects that only a server-side apply takes. */
+  large: string[];
+}
+
+export interface JobFile {
+  file: string;
+  /** E.g. `Job shop/seed-0123456789`. */
+  title: string;
+  /** Whether its name changes whenever it must run again, as with all Jobs of the platform. */
+  isNamedByWork: boolean;
 }
 
 interface KubernetesObject extends Record<string, unknown> {
@@ -28,16 +42,64 @@ export const applicationsFolder = "argo-cd";
  * @param resources of a plan without made-up answers
  */
 export function manifestsOf(resources: PlannedResource[]): Manifests {
+  const components = new Set(resources.filter(({ type }) => type.startsWith("omega:")).map(({ urn }) => urn));
+  const planned = resources
+    .filter(({ type }) => type.startsWith("kubernetes:"))
+    .flatMap((resource) => objectsOf(resource).map((object) => ({ resource, object })));
+  const holders = new Set(planned.flatMap(({ resource, object }) => (resource.isProtected ? holdersOf(object) : [])));
   const files = new Map<string, string>();
-  const leftOut: string[] = [];
-  for (const resource of resources.filter(({ type }) => type.startsWith("kubernetes:"))) {
-    const reason = reasonAgainst(resource);
-    for (const object of objectsOf(resource)) {
-      if (reason === undefined) files.set(fileOf(object), text(object));
-      else leftOut.push(`${titleOf(object)}: ${reason}`);
+  const [leftOut, large, jobs]: [string[], string[], JobFile[]] = [[], [], []];
+  for (const { resource, object } of planned) {
+    const [file, title, reason] = [fileOf(object), titleOf(object), reasonAgainst(resource)];
+    if (reason !== undefined) {
+      leftOut.push(`${title}: ${reason}`);
+      continue;
+    }
+    // A client-side apply copies the object into an annotation.
+    const isLarge = Buffer.byteLength(JSON.stringify(object)) > mostAnnotationBytes - marginBytes;
+    const options = [
+      ...(resource.isProtected || holders.has(holderName(object)) ? ["Prune=false", "Delete=false"] : []),
+      ...(isLarge ? ["ServerSideApply=true"] : []),
+    ];
+    const text = yamlText(withSyncOptions(object, options));
+    if ((files.get(file) ?? text) !== text) {
+      throw new UserError(`--manifests: the stack has two different ${title}, and a folder is for one cluster`);
+    }
+    files.set(file, text);
+    if (isLarge) large.push(title);
+    if (object.kind === "Job" && object.apiVersion === "batch/v1") {
+      jobs.push({ file, title, isNamedByWork: components.has(resource.parent ?? "") });
     }
   }
-  return { files: new Map([...files].sort(byName)), leftOut: leftOut.sort() };
+  return { files: new Map([...files].sort(byName)), leftOut: leftOut.sort(), jobs, large: large.sort() };
+}
+
+/** For what Argo CD and kubectl add to an object. */
+const marginBytes = 16 * 1024;
+
+/** What takes an object with it when it is deleted: its namespace, and the definition of its kind. */
+const holdersOf = ({ apiVersion, kind, metadata: { namespace } }: KubernetesObject): string[] => [
+  `${apiVersion.split("/")[0]}/${kind}`,
+  ...(typeof namespace === "string" ? [namespace] : []),
+];
+
+/** As `holdersOf` names it. Empty for other kinds. */
+function holderName({ kind, metadata, spec }: KubernetesObject): string {
+  if (kind === "Namespace") return metadata.name;
+  const isDefinition = kind === "CustomResourceDefinition" && isObject(spec);
+  return isDefinition && isObject(spec.names) ? `${String(spec.group)}/${String(spec.names.kind)}` : "";
+}
+
+const syncOptions = "argocd.argoproj.io/sync-options";
+
+/** Options that the object has itself stay as they are. */
+function withSyncOptions(object: KubernetesObject, options: string[]): KubernetesObject {
+  if (options.length === 0) return object;
+  const { annotations = {} } = object.metadata;
+  const own = annotations[syncOptions]?.split(",").map((option) => option.trim()) ?? [];
+  const added = options.filter((option) => !own.some((each) => each.split("=")[0] === option.split("=")[0]));
+  const all = { ...annotations, [syncOptions]: [...own, ...added].join(",") };
+  return { ...object, metadata: { ...object.metadata, annotations: all } };
 }
 
 const byName = ([one]: [string, string], [other]: [string, string]): number => (one < other ? -1 : 1);
@@ -126,7 +188,3 @@ function fileOf({ apiVersion, kind, metadata: { name, namespace } }: KubernetesO
 
 const titleOf = ({ kind, metadata: { name, namespace } }: KubernetesObject): string =>
   `${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`;
-
-/** Kubernetes reads YAML 1.1, in which `on` is a boolean unless it is quoted. */
-const text = (object: KubernetesObject): string =>
-  stringify(object, { version: "1.1", lineWidth: 0, aliasDuplicateObjects: false });

@@ -8,7 +8,7 @@ const allowed: Record<string, string[]> = {
   components: ["components"],
   stacks: ["stacks", "components"],
   policies: ["policies"],
-  plan: ["plan"],
+  plan: ["plan", "components"],
   rehearsal: ["rehearsal", "plan"],
   assess: ["assess", "plan"],
   cli: ["cli", "assess", "rehearsal", "plan", "components"],

@@ -5,6 +5,7 @@ import * as aws from "@pulumi/aws";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { parse } from "yaml";
+import { ServiceJob } from "../../components";
 import { writeManifests } from "../../plan/manifest-folder";
 import { type Manifests, manifestsOf } from "../../plan/manifests";
 import { planProgram } from "../../plan/plan";
@@ -30,7 +31,8 @@ test("each object has a file, whose name depends on no other", async () => {
   });
   expect([...files.keys()]).toEqual(["1_shop.namespace.yaml", "2_shop_settings.configmap.yaml"]);
   const text = files.get("2_shop_settings.configmap.yaml") ?? "";
-  // As Kubernetes reads it.
+  // Go's parser takes it for a number, unlike YAML 1.1.
+  expect(text).toContain('port: "0o17"');
   expect(parse(text, { version: "1.1" })).toEqual({
     apiVersion: "v1",
     kind: "ConfigMap",
@@ -86,17 +88,111 @@ test("a Helm release becomes an Application of Argo CD", async () => {
   ]);
 });
 
+const filesNamed = (...names: string[]): Manifests => ({
+  files: new Map(names.map((name) => [name, "a: 1\n"])),
+  ...{ leftOut: [], jobs: [], large: [] },
+});
+
 test("files of an earlier run are replaced, and others never", () => {
   const path = join(folder, "deploy");
-  writeManifests(path, new Map(["1_a.yaml", "argo-cd/b.yaml"].map((name) => [name, "a: 1\n"])));
-  writeManifests(path, new Map([["1_c.yaml", "c: 1\n"]]));
+  writeManifests(path, filesNamed("1_a.yaml", "argo-cd/b.yaml"));
+  writeManifests(path, filesNamed("1_c.yaml"));
   expect(readdirSync(path).sort()).toEqual(["1_c.yaml", "argo-cd"]);
   expect(readdirSync(join(path, "argo-cd"))).toEqual([]);
 
   writeFileSync(join(path, "notes.md"), "mine");
-  const again = () => writeManifests(path, new Map([["1_d.yaml", "d: 1\n"]]));
+  const again = () => writeManifests(path, filesNamed("1_d.yaml"));
   expect(again).toThrow(/contains notes.md, which this command didn't write. Name a new folder/);
   expect(existsSync(join(path, "1_d.yaml"))).toBe(false);
   expect(readFileSync(join(path, "notes.md"), "utf8")).toBe("mine");
-  expect(() => writeManifests(join(path, "notes.md"), new Map())).toThrow(/is no folder/);
+  expect(() => writeManifests(join(path, "notes.md"), filesNamed())).toThrow(/is no folder/);
+});
+
+test("its own files stay its own with CRLF and a byte-order mark", () => {
+  const path = join(folder, "windows");
+  writeManifests(path, filesNamed("1_a.yaml", "1_b.yaml"));
+  for (const name of readdirSync(path)) {
+    writeFileSync(join(path, name), `\uFEFF${readFileSync(join(path, name), "utf8").replaceAll("\n", "\r\n")}`);
+  }
+  writeManifests(path, filesNamed("1_a.yaml"));
+  expect(readdirSync(path)).toEqual(["1_a.yaml"]);
+});
+
+const syncOptionsOf = ({ files }: Manifests) =>
+  Object.fromEntries(
+    [...files].map(([name, text]) => [name, parse(text).metadata.annotations?.["argocd.argoproj.io/sync-options"]]),
+  );
+
+test("Argo CD deletes nothing that is protected, nor its namespace or its definition", async () => {
+  const manifests = await written(() => {
+    for (const name of ["data", "web", "keys"]) new kubernetes.core.v1.Namespace(name, { metadata: { name } });
+    const annotations = { "argocd.argoproj.io/sync-options": "Validate=false,Prune=confirm" };
+    const topic = {
+      apiVersion: "example.com/v1",
+      kind: "Topic",
+      metadata: { name: "a", namespace: "data", annotations },
+    };
+    new kubernetes.apiextensions.CustomResource("topic", topic, { protect: true });
+    new kubernetes.apiextensions.v1.CustomResourceDefinition("topics", {
+      metadata: { name: "topics.example.com" },
+      spec: { group: "example.com", names: { kind: "Topic", plural: "topics" }, scope: "Namespaced", versions: [] },
+    });
+    new kubernetes.core.v1.ConfigMap("page", { metadata: { name: "page", namespace: "web" } });
+    // It has no file, but would go with its namespace.
+    new kubernetes.core.v1.Secret("key", { metadata: { name: "key", namespace: "keys" } }, { protect: true });
+  });
+  expect(syncOptionsOf(manifests)).toEqual({
+    "1_data.namespace.yaml": "Prune=false,Delete=false",
+    "1_keys.namespace.yaml": "Prune=false,Delete=false",
+    "1_topics.example.com.customresourcedefinition.apiextensions.k8s.io.yaml": "Prune=false,Delete=false",
+    "1_web.namespace.yaml": undefined,
+    "2_data_a.topic.example.com.yaml": "Validate=false,Prune=confirm,Delete=false",
+    "2_web_page.configmap.yaml": undefined,
+  });
+});
+
+test("a large object is applied by the server", async () => {
+  const manifests = await written(() => {
+    new kubernetes.core.v1.ConfigMap("big", { metadata: { name: "big" }, data: { text: "x".repeat(300_000) } });
+  });
+  expect(syncOptionsOf(manifests)).toEqual({ "2_big.configmap.yaml": "ServerSideApply=true" });
+  expect(writeManifests(join(folder, "large"), manifests)).toEqual([
+    "Too large for a client-side apply. Use kubectl apply --server-side:\n  ConfigMap big",
+  ]);
+});
+
+test("two clusters' objects of one name don't overwrite each other", async () => {
+  const program = () => {
+    for (const name of ["east", "west"]) {
+      const provider = new kubernetes.Provider(name, { context: name });
+      new kubernetes.core.v1.ConfigMap(name, { metadata: { name: "region" }, data: { name } }, { provider });
+    }
+  };
+  await expect(written(program)).rejects.toThrow("the stack has two different ConfigMap region");
+});
+
+test("after a new image, a job that runs once keeps its pods, and a Job of the user's own is named", async () => {
+  const path = join(folder, "jobs");
+  const write = async (image: string) => {
+    const manifests = await written(() => {
+      new ServiceJob("seed", { namespace: "shop", jobName: "seed", image, runsOnce: true, inMesh: false });
+      new ServiceJob("migrate", { namespace: "shop", jobName: "migrate", image, inMesh: false });
+      const template = { spec: { restartPolicy: "Never", containers: [{ name: "own", image }] } };
+      new kubernetes.batch.v1.Job("own", { metadata: { name: "own", namespace: "shop" }, spec: { template } });
+    });
+    return writeManifests(path, manifests);
+  };
+  expect(await write("api:1")).toEqual([expect.stringContaining("Keep the folder")]);
+  expect(await write("api:2")).toEqual([
+    expect.stringMatching(/^Left as they were.*\n  Job shop\/seed-\w+$/),
+    expect.stringMatching(/^Changed.*\n  Job shop\/own$/),
+  ]);
+  const images = readdirSync(path)
+    .filter((name) => name.endsWith(".job.batch.yaml"))
+    .map((name) => parse(readFileSync(join(path, name), "utf8")).spec.template.spec.containers[0]);
+  expect(images.map(({ name, image }) => `${name} ${image}`).sort()).toEqual([
+    "migrate api:2",
+    "own api:2",
+    "seed api:1",
+  ]);
 });

@@ -1,0 +1,105 @@
+import * as kubernetes from "@pulumi/kubernetes";
+import { assertObjects, objectProblems } from "../../plan/object-checks";
+import { planProgram } from "../../plan/plan";
+import { projectRoot } from "../../plan/shared/paths";
+import { validate } from "../../stacks/validation";
+import { plannedFile } from "../stacks/planned";
+import { objectCases } from "./object-cases";
+
+test.each(objectCases.map(([title, object, refused]) => ({ title, object, refused })))(
+  "$title: refuses $refused",
+  ({ object, refused }) => {
+    expect(objectProblems(object).map(({ path }) => path)).toEqual(refused === undefined ? [] : [refused]);
+  },
+);
+
+test("values that only an update knows pass", () => {
+  const unknown = { __pulumiUnknown: true };
+  const container = { name: "a", image: unknown, env: unknown, volumeMounts: [{ name: "a", mountPath: "/a" }] };
+  const spec = { containers: [container], volumes: unknown };
+  expect(objectProblems({ apiVersion: "v1", kind: "Pod", metadata: { name: unknown }, spec })).toEqual([]);
+});
+
+const image = "registry.example.com/app:1.0.0";
+
+async function checked(services: Record<string, unknown>[]): Promise<string[]> {
+  const { resources } = await plannedFile("shop", { config: { "omega:services": services }, secrets: [] });
+  const workloads = services.map((settings, index) => ({
+    path: `services[${index}]`,
+    file: "Pulumi.shop.yaml",
+    settings,
+  }));
+  return assertObjects(resources, workloads, projectRoot);
+}
+
+test("all errors come at once, each with its path in the stack file", async () => {
+  const withVolume = (name: string, path: string) => ({ name, image, replicas: 1, volumes: [{ path, gibibytes: 1 }] });
+  const spec = { nodeSelecter: {}, containers: [{ name: "web", readinessProbe: { httpGet: { port: 80 } } }] };
+  const services = [
+    withVolume("app", "/db/data"),
+    withVolume("app-db", "/data"),
+    { name: "web", image, pod: { spec } },
+  ];
+  await expect(checked(services)).rejects.toThrow(
+    [
+      "The stack has objects that Kubernetes refuses:",
+      "services[1].volumes of Pulumi.shop.yaml: makes PersistentVolumeClaim shop/app-db-data, and so does services[0].volumes of Pulumi.shop.yaml: rename one of them",
+      "services[2].pod.spec of Pulumi.shop.yaml: in Deployment shop/web, spec.template.spec.containers[0].readinessProbe: has httpGet and tcpSocket, and may have only one: set the other to null",
+      "services[2].pod.spec of Pulumi.shop.yaml: in Deployment shop/web, spec.template.spec.nodeSelecter: is no field of Kubernetes' PodSpec: did you mean nodeSelector?",
+    ].join("\n  "),
+  );
+});
+
+test("what only a newer Kubernetes knows is a warning", async () => {
+  const tolerations = [{ key: "sla", operator: "Gt", value: "950" }];
+  expect(await checked([{ name: "web", image, pod: { spec: { tolerations } } }])).toEqual([
+    expect.stringMatching(/^services\[0\]\.pod\.spec .*operator: Gt needs a Kubernetes newer than 1\.\d+$/),
+  ]);
+});
+
+test("one name may be in two clusters, and an object may be patched", async () => {
+  const metadata = { name: "region", namespace: "shop" };
+  const errorsOf = async (providers: string[]) => {
+    const program = async () => {
+      const made = new Map([...new Set(providers)].map((name) => [name, new kubernetes.Provider(name, {})]));
+      providers.forEach((name, index) => {
+        const options = { provider: made.get(name) };
+        new kubernetes.core.v1.ConfigMap(`map-${index}`, { metadata }, options);
+        new kubernetes.core.v1.ConfigMapPatch(`patch-${index}`, { metadata }, options);
+      });
+    };
+    const { resources } = await planProgram(program, "test", { config: {}, secrets: [] });
+    return assertObjects(resources, [], projectRoot);
+  };
+  expect(await errorsOf(["east", "west"])).toEqual([]);
+  await expect(errorsOf(["east", "east"])).rejects.toThrow(
+    "the resource map-1: makes ConfigMap shop/region, and so does the resource map-0",
+  );
+});
+
+test("the stack's own validation refuses what no cluster takes, so pulumi up does too", () => {
+  const pod = {
+    labels: { team: "Web shop" },
+    annotations: { "my note": "a" },
+    spec: { ofNewerKubernetes: 1, containers: [{ name: "api", env: [{ name: "PORT", value: 8080 }] }] },
+  };
+  const files = [{ path: "/etc/data", text: "x".repeat(2 ** 20 + 1) }, { text: "without a path" }];
+  const secrets = [{ variable: "KEY", secretName: "psp", key: "api key" }];
+  const jobs = ["0 3 * * 7", "@daily", "0 22-6 * * *", "@reboot"].map((runs, index) => ({
+    name: `job-${index}`,
+    image,
+    runs,
+  }));
+  const { errors } = validate({ services: [{ name: "api", image, pod, files, secrets }], jobs }, []);
+  expect(Object.fromEntries(errors.map(({ path, reason }) => [path, reason]))).toMatchObject({
+    "services[0].secrets[0].key": "must be a key of letters, digits, dashes, dots and underscores",
+    "services[0].files": expect.stringContaining("has 1025 KiB in all, and a ConfigMap holds 1024 KiB at most"),
+    "services[0].pod.labels.team": expect.stringContaining("must have at most 63"),
+    "services[0].pod.annotations.my note": expect.stringContaining("is no valid key"),
+    "services[0].pod.spec.containers[0].env[0].value": "must be a text: put it in quotes",
+    "jobs[0].runs": 'in "0 3 * * 7", the day of the week 7 must be from 0 to 6, or from sun to sat',
+    "jobs[2].runs": 'in "0 22-6 * * *", the range 22-6 must ascend: write 22-23,0-6',
+    "jobs[3].runs": expect.stringContaining("must have cron's five fields"),
+  });
+  expect(errors.filter(({ path }) => /^jobs\[1\]|ofNewer/.test(path))).toEqual([]);
+});
