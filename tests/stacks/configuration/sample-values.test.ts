@@ -16,7 +16,10 @@ test("the sample's zone, hosts and certificates are named, and nothing that may 
     "notificationEmail",
     "clientCertificate",
   ];
-  const paths = keys.map((key) => `edge.${key}`).join(", ");
+  const paths = keys
+    .sort()
+    .map((key) => `edge.${key}`)
+    .join(", ");
   expect(sampleWarnings({ edge, cache, flags, cluster }, {})).toEqual([`still the sample's values: ${paths}`]);
   expect(sampleWarnings({ gateway: prod.gateway }, {})[0]).toContain("gateway.clientAuthority");
 });
