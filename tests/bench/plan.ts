@@ -9,6 +9,7 @@ import { formatStacksWithMessages } from "../../plan/stack-traces";
 import { readConfiguration } from "../../stacks/read";
 import { buildPlatform } from "../../stacks/platform";
 import { emptyLayout } from "../../stacks/configuration/previous";
+import { compareWithPeer, median } from "./plan-peer";
 import { type Dimension, platformOf } from "./plan-platform";
 
 /** `make bench-plan`: what a plan and its rules cost as the platform grows, each size in processes of its own. */
@@ -54,7 +55,7 @@ async function measure(dimension: Dimension, count: number): Promise<Measure> {
   };
   const { resources } = await planProgram(program, "dev", { config, secrets: [] });
   const plan = since();
-  const violations = evaluate(resources);
+  const violations = evaluate(resources).filter(({ level }) => level === "mandatory");
   if (violations.length > 0) throw new Error(violations.map(({ message }) => message).join("\n"));
   const rules = since();
   const wall = Math.round(performance.now() - started);
@@ -68,10 +69,9 @@ function inProcess(dimension: Dimension, count: number): Measure {
   return JSON.parse(execFileSync(process.execPath, argv, { cwd: projectRoot, encoding: "utf8" })) as Measure;
 }
 
-const median = (values: readonly number[]): number =>
-  [...values].sort((one, other) => one - other)[Math.floor(values.length / 2)] ?? NaN;
-
 function compareSizes(): void {
+  const peer = compareWithPeer();
+  console.table(peer);
   const raw = sizes.map(([dimension, count]) => ({ dimension, count, runs: [] as Measure[] }));
   for (let round = 0; round < rounds; round++) {
     for (const { dimension, count, runs } of raw) {
@@ -92,11 +92,15 @@ function compareSizes(): void {
   });
   console.table(rows);
   const machine = { cpus: cpus().length, model: cpus()[0]?.model, node: process.version, loadAverage: loadavg()[0] };
-  writeFileSync(join(projectRoot, "docs/bench-plan.json"), `${JSON.stringify({ machine, rows, raw }, undefined, 2)}\n`);
+  writeFileSync(
+    join(projectRoot, "docs/bench-plan.json"),
+    `${JSON.stringify({ machine, peer, rows, raw }, undefined, 2)}\n`,
+  );
 }
 
 async function main(): Promise<void> {
   const [dimension, count] = process.argv.slice(2);
+  if (dimension === "peer") return console.table(compareWithPeer());
   if (dimension !== "services" && dimension !== "tenants") return compareSizes();
   console.log(JSON.stringify(await measure(dimension, Number(count))));
 }
