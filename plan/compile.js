@@ -1,6 +1,7 @@
 // In JavaScript, because it compiles the rest.
 const { mkdirSync, readFileSync, renameSync, statSync, utimesSync, writeFileSync } = require("node:fs");
 const { dirname } = require("node:path");
+const { pathToFileURL } = require("node:url");
 
 /**
  * Milliseconds since 1970. A file that is gone counts as changed, and so does one that was restored with its old time of modification.
@@ -18,14 +19,21 @@ function isUpToDate(file, script, list) {
   }
 }
 
-/** Without this, each module would see the script's folder as its own. */
-const ownFolders = {
-  name: "own-folders",
+/** Without this, each module would see the script's place as its own. */
+const ownPlaces = {
+  name: "own-places",
   setup: ({ onLoad }) =>
-    onLoad({ filter: /\.ts$/ }, ({ path }) => {
+    onLoad({ filter: /\.[cm]?[jt]s$/ }, ({ path }) => {
       const text = readFileSync(path, "utf8");
-      const own = text.includes("__dirname") ? `const __dirname = ${JSON.stringify(dirname(path))};` : "";
-      return { contents: own + text, loader: "ts" };
+      const meta = { dirname: dirname(path), filename: path, url: pathToFileURL(path).href };
+      const places = { __dirname: meta.dirname, __filename: path, "import.meta": meta };
+      const own = Object.entries(places)
+        .filter(([name]) => text.includes(name) && !new RegExp(`(const|let|var) ${name}\\b`).test(text))
+        .map(([name, value]) => `const ${name.replace(".", "_")} = ${JSON.stringify(value)};`);
+      return {
+        contents: own.join("") + text.replace(/^\uFEFF?(#!.*)?/, ""),
+        loader: path.endsWith("ts") ? "ts" : "js",
+      };
     }),
 };
 
@@ -35,8 +43,15 @@ exports.compile = async (file, script) => {
   const started = new Date();
   const { outputFiles, metafile } = await require("esbuild").build({
     ...{ entryPoints: [file], outfile: script, write: false, metafile: true, absWorkingDir: "/" },
-    ...{ bundle: true, packages: "external", format: "cjs", platform: "node", target: "node20" },
-    ...{ sourcemap: "inline", sourcesContent: false, logLevel: "silent", plugins: [ownFolders] },
+    ...{
+      bundle: true,
+      packages: "external",
+      format: script.endsWith(".mjs") ? "esm" : "cjs",
+      platform: "node",
+      target: "node20",
+    },
+    ...{ sourcemap: "inline", sourcesContent: false, logLevel: "silent", plugins: [ownPlaces] },
+    define: { "import.meta": "import_meta" },
   });
   mkdirSync(dirname(script), { recursive: true });
   // Another command may be loading the old ones.

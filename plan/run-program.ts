@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { PulumiFn } from "@pulumi/pulumi/automation";
 import { UserError } from "./shared/errors";
+import { isRecord } from "./shared/records";
 
 const othersMilliseconds = 500;
 /** Stops listening for late failures of the last plan. */
@@ -27,7 +28,8 @@ export async function runProgram(program: PulumiFn): Promise<Record<string, unkn
   let outputs: Record<string, unknown> = {};
   const ended = pulumi.runtime.runInPulumiStack(async () => {
     try {
-      outputs = { ...(await program()) };
+      const exported = await program();
+      outputs = pulumi.Output.isInstance(exported) ? { ...((await valueOf(exported)) as object) } : { ...exported };
       return outputs;
     } catch (failure) {
       // If it were thrown, each output that depends on the program's would repeat it.
@@ -35,7 +37,7 @@ export async function runProgram(program: PulumiFn): Promise<Record<string, unkn
       return {};
     }
   });
-  await Promise.race([ended.then(() => pulumi.runtime.disconnect()), concluded]);
+  await Promise.race([ended.then(() => pulumi.runtime.disconnect(), collect), concluded]);
   // Node reports the last rejections a turn later.
   await new Promise((next) => setImmediate(next));
   // Without a listener, Node would end the process for a late rejection.
@@ -52,11 +54,15 @@ function detailed(failure: unknown): string {
   return failure instanceof Error ? (failure.stack ?? failure.message) : String(failure);
 }
 
+const valueOf = (input: unknown): Promise<unknown> =>
+  (pulumi.output(input) as unknown as { promise(): Promise<unknown> }).promise();
+
 /** One by one, because an unknown value would make all of them unknown. */
 async function resolve(outputs: Record<string, unknown>): Promise<Record<string, unknown>> {
-  const known = Object.entries(outputs).map(async ([name, value]) => {
-    const output = pulumi.output(value) as unknown as { promise(): Promise<unknown> };
-    return [name, await output.promise()] as const;
+  const known = Object.entries(outputs).map(async ([name, given]): Promise<[string, unknown]> => {
+    const value = await given;
+    const isPlain = isRecord(value) && Object.getPrototypeOf(value) === Object.prototype && given instanceof Promise;
+    return [name, isPlain ? await resolve(value) : await valueOf(value)];
   });
   return Object.fromEntries((await Promise.all(known)).filter(([, value]) => value !== undefined));
 }
