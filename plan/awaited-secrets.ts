@@ -17,26 +17,26 @@ const referenceFields = [
 /** Fields with several: of pods' registries, and of a gateway's listeners. */
 const referenceLists = ["imagePullSecrets", "certificateRefs"];
 
+interface Reference {
+  name: string;
+  key?: string;
+}
+
 /** Secrets that an object needs before it works. */
-function* references(value: unknown): Generator<{ name: string; key?: string }> {
-  if (Array.isArray(value)) for (const item of value) yield* references(item);
-  if (!isObject(value)) return;
-  for (const field of referenceFields) {
-    const reference = value[field];
-    const name = textAt(reference, "name") ?? textAt(reference, "secretName");
-    const key = textAt(reference, "key");
-    if (name !== undefined && valueAtPath(reference, "optional") !== true)
-      yield { name, ...(key !== undefined && { key }) };
-  }
-  for (const field of referenceLists) {
-    const secrets = value[field];
-    if (!Array.isArray(secrets)) continue;
-    for (const secret of secrets) {
-      const name = textAt(secret, "name");
-      if (name !== undefined) yield { name };
+function references(value: unknown, found: Reference[] = []): Reference[] {
+  if (typeof value !== "object" || value === null) return found;
+  for (const [field, child] of Object.entries(value)) {
+    if (referenceFields.includes(field) && isObject(child) && child.optional !== true) {
+      const { name = child.secretName, key } = child;
+      if (typeof name === "string") found.push({ name, ...(typeof key === "string" && { key }) });
     }
+    if (referenceLists.includes(field) && Array.isArray(child)) {
+      for (const secret of child)
+        if (isObject(secret) && typeof secret.name === "string") found.push({ name: secret.name });
+    }
+    references(child, found);
   }
-  for (const child of Object.values(value)) yield* references(child);
+  return found;
 }
 
 /**
