@@ -1,6 +1,9 @@
+import { leftOpen, uncheckedLines } from "../plan/answers";
+import { warnAbout } from "../plan/shared/errors";
+import { checkStackFiles } from "../plan/stack-checks";
 import { chosenRegions } from "../plan/regions";
 import { type Plan, planStack } from "../plan/plan";
-import { configurationLines, readStackFile, type StackFile } from "../plan/stack-file";
+import { configurationLines, readStackFile, withInherited } from "../plan/stack-file";
 import { projectRoot } from "../plan/shared/paths";
 import { type Design, designOf, merge } from "./design";
 import { listAt, type Properties, textAt } from "./values";
@@ -25,7 +28,7 @@ export interface PlannedDesign {
  * @throws UserError if there is no such stack, or its configuration is invalid
  */
 export async function planDesign(stack: string): Promise<PlannedDesign> {
-  const config = inheritedConfig(stack);
+  const config = withInherited(projectRoot, readStackFile(projectRoot, stack).config);
   const stacks = [stack, ...chosenRegions(stack).map((region) => region.stack)];
   const designs: Design[] = [];
   // One by one, because a process can only have one program's mocks.
@@ -46,15 +49,16 @@ export async function planDesign(stack: string): Promise<PlannedDesign> {
   };
 }
 
-function inheritedConfig(stack: string): StackFile["config"] {
-  const { config } = readStackFile(projectRoot, stack);
-  const from = config["omega:inherits"];
-  return typeof from === "string" ? { ...readStackFile(projectRoot, from).config, ...config } : config;
-}
-
 async function planOne(stack: string): Promise<Design> {
   const { own, inherited } = configurationLines(projectRoot, stack);
-  return designOfPlan(stack, await planStack(projectRoot, stack), own + inherited);
+  warnAbout(checkStackFiles(projectRoot, stack).warnings);
+  const plan = await planStack(projectRoot, stack);
+  // Resources of unknown types are in the report, with or without a price.
+  const missing = uncheckedLines(plan.unchecked, (part) =>
+    part.kind === "children" || part.kind === "function" ? leftOpen(part) : undefined,
+  );
+  warnAbout(missing.length === 0 ? [] : [["not assessed:", ...missing].join("\n  ")]);
+  return designOfPlan(stack, plan, own + inherited);
 }
 
 export function designOfPlan(stack: string, { resources, outputs }: Plan, configurationLines?: number): Design {

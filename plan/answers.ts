@@ -1,7 +1,7 @@
 import { fromHere } from "./project";
 import { declaredOutputs } from "./sdk-declarations";
 import { messageOf } from "./shared/errors";
-import { type Properties, UNKNOWN } from "./shared/properties";
+import { mapFields, type Properties, UNKNOWN } from "./shared/properties";
 import { mockCall, mockResource, namedObject, tableOf } from "./tables/mocks";
 import { areTablesStrict, refusals } from "./tables/resource";
 
@@ -73,7 +73,8 @@ export class Answers {
       return { outputs };
     }
     try {
-      return mockCall(token, given);
+      const results = mockCall(token, given);
+      return this.options.areAnswersMadeUp ? results : { ...mapFields(results, () => UNKNOWN), ...given };
     } catch (error) {
       if (areTablesStrict() && tableOf(token)) throw Object.assign(new Error(), { details: messageOf(error) });
     }

@@ -1,5 +1,5 @@
 import { existsSync, statSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import { readProject } from "./project";
 import { messageOf, UserError } from "./shared/errors";
 import { readFileIfExists } from "./shared/files";
@@ -19,7 +19,8 @@ export interface EntryPoint {
  * @throws UserError if there is none, or the project isn't one for Node
  */
 export function entryPointOf(directory: string): EntryPoint {
-  const { main, runtime, file: projectFile } = readProject(directory);
+  const { main, runtime, file: path } = readProject(directory);
+  const projectFile = basename(path);
   if (runtime !== undefined && runtime !== "nodejs") {
     throw new UserError(
       `${projectFile}: runtime: is ${runtime}, and only programs for nodejs can be planned. For others, give assess --state an exported state`,

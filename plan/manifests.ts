@@ -43,12 +43,16 @@ export const applicationsFolder = "argo-cd";
  */
 export function manifestsOf(resources: PlannedResource[]): Manifests {
   const components = new Set(resources.filter(({ type }) => type.startsWith("omega:")).map(({ urn }) => urn));
-  const planned = resources
-    .filter(({ type }) => type.startsWith("kubernetes:"))
+  const ofKubernetes = resources.filter(({ type }) => type.startsWith("kubernetes:"));
+  const planned = ofKubernetes
+    .filter(hasFile)
     .flatMap((resource) => objectsOf(resource).map((object) => ({ resource, object })));
   const holders = new Set(planned.flatMap(({ resource, object }) => (resource.isProtected ? holdersOf(object) : [])));
   const files = new Map<string, string>();
   const [leftOut, large, jobs]: [string[], string[], JobFile[]] = [[], [], []];
+  for (const { type, name } of ofKubernetes.filter((resource) => !hasFile(resource))) {
+    leftOut.push(`${kindOf(type)} ${name}: only Pulumi's provider can turn it into whole objects`);
+  }
   for (const { resource, object } of planned) {
     const [file, title, reason] = [fileOf(object), titleOf(object), reasonAgainst(resource)];
     if (reason !== undefined) {
@@ -102,6 +106,12 @@ function withSyncOptions(object: KubernetesObject, options: string[]): Kubernete
   return { ...object, metadata: { ...object.metadata, annotations: all } };
 }
 
+/** Not a patch, a list, or a component such as `Chart` and `ConfigFile`. */
+const hasFile = ({ type, props, isComponent }: PlannedResource): boolean =>
+  !isComponent && (type === helmRelease || (kindOf(type) === props.kind && !Array.isArray(props.items)));
+
+const helmRelease = "kubernetes:helm.sh/v3:Release";
+
 const byName = ([one]: [string, string], [other]: [string, string]): number => (one < other ? -1 : 1);
 
 function reasonAgainst({ type, props, secretProperties }: PlannedResource): string | undefined {
@@ -121,7 +131,7 @@ function* unknownPaths(value: unknown, path = ""): Generator<string> {
 }
 
 function objectsOf({ type, name, props }: PlannedResource): KubernetesObject[] {
-  if (type !== "kubernetes:helm.sh/v3:Release") return [objectOf(name, props)];
+  if (type !== helmRelease) return [objectOf(name, props)];
   const chart = String(props.chart);
   // Argo CD can't reach a chart of the program's own. Ours has only definitions.
   return isAbsolute(chart)

@@ -7,9 +7,10 @@ import { loadProgram } from "./program";
 import { readProject } from "./project";
 import { withQuickMocks } from "./quick-mocks";
 import { runProgram } from "./run-program";
+import { madeUpSecret, withMadeUpSecrets } from "./secrets";
 import { messageOf, UserError } from "./shared/errors";
-import { backendIn, rehearsalFolder } from "./shared/paths";
-import { readStackFile, type StackFile } from "./stack-file";
+import { backendIn, projectRoot, rehearsalFolder } from "./shared/paths";
+import { readStackFile, type StackFile, withInherited } from "./stack-file";
 import { storedOutputs } from "./stored-state";
 
 export type { PlannedResource };
@@ -47,9 +48,9 @@ export async function planProgram(
   outputsOf: (stack: string) => Record<string, unknown> | undefined = () => undefined,
   areAnswersMadeUp = true,
 ): Promise<Plan> {
-  const values = Object.entries(config).map(([key, value]) => [key, encode(value)] as const);
-  const rehearsed = secrets.map((key) => [key, "rehearsed"] as const);
-  pulumi.runtime.setAllConfig(Object.fromEntries([...values, ...rehearsed]), secrets);
+  const madeUp = (path: string) => madeUpSecret(path, withInherited(projectRoot, config), () => "1".repeat(32));
+  const values = Object.entries(withMadeUpSecrets(config, madeUp)).map(([key, value]) => [key, encode(value)]);
+  pulumi.runtime.setAllConfig(Object.fromEntries(values) as Record<string, string>, secrets);
 
   const answers = new Answers({ isPreview, areAnswersMadeUp, outputsOf });
   const monitor = new Monitor(answers, disabledDefaults(config));
@@ -59,11 +60,15 @@ export async function planProgram(
   Object.assign(pulumi.runtime.getMonitor() ?? {}, monitor.methods());
   const { resources, problems } = monitor;
   const { unchecked } = answers;
+  const folder = process.cwd();
   const outputs = await withQuickMocks(() => runProgram(program))
     .catch((error: unknown) => {
       throw new UserError([...problems.sort(), messageOf(error), ...possibleCauses(unchecked)].join("\n"));
     })
-    .finally(() => monitor.close());
+    .finally(() => {
+      monitor.close();
+      process.chdir(folder);
+    });
   if (problems.length > 0) throw new UserError(problems.sort().join("\n"));
   return { resources, outputs, unchecked, fingerprint: () => fingerprintOf(monitor, outputs) };
 }

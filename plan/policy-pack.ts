@@ -8,6 +8,7 @@ export const policyPack = join(packageRoot, "policies");
 export interface PureRules {
   policies: object[];
   evaluate(resources: object[]): { message: string; level: string }[];
+  notChecked(resources: object[]): string[];
 }
 
 /** The pack's rules without the engine. They are loaded at run time, so that the rehearsal doesn't depend on the pack. */

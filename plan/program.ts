@@ -8,11 +8,12 @@ import { isRecord } from "./shared/records";
 
 /**
  * A folder's Pulumi program, which runs in this process. Its modules are evaluated again for each run, like in a new process of
- * the language host: a second run must not see the first one's resources.
+ * the language host: a second run must not see the first one's resources. It changes to the program's folder.
  */
 export function loadProgram(directory: string): PulumiFn {
   const entryPoint = entryPointOf(directory);
   return async () => {
+    process.chdir(entryPoint.folder);
     const before = pendingWork();
     const exported = exportOf(entryPoint, await loadAnew(entryPoint.file, entryPoint.isModule));
     if (typeof exported === "function") return (exported as PulumiFn)();

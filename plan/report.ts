@@ -2,6 +2,7 @@ import { commandLine } from "./shared/command-line";
 import { leftOpen, uncheckedLines } from "./answers";
 import { awaitedSecrets } from "./awaited-secrets";
 import type { Plan, PlannedResource } from "./plan";
+import { isRecord } from "./shared/records";
 import { kindOf } from "./shared/urn";
 
 /** A violation of a policy. */
@@ -9,6 +10,15 @@ export interface Verdict {
   message: string;
   /** Only a mandatory one fails a plan, as in an update. */
   level: string;
+}
+
+/** What the policy pack says of a plan. */
+export interface Judgement {
+  verdicts: Verdict[];
+  /** How many there are. */
+  policies: number;
+  /** What they couldn't see, one line for each reason. */
+  unseen: string[];
 }
 
 /** Lines of the stack's file, and of the one that it inherits from. */
@@ -29,8 +39,7 @@ export function planReport(
   stack: string,
   { resources: all, outputs, unchecked }: Pick<Plan, "resources" | "outputs" | "unchecked">,
   lines: Lines,
-  verdicts: Verdict[],
-  policies: number,
+  { verdicts, policies, unseen }: Judgement,
 ): string {
   // Providers and references to stacks create nothing.
   const resources = all.filter(({ type }) => !type.startsWith("pulumi:"));
@@ -41,16 +50,19 @@ export function planReport(
   const summary = `${stack}: ${counted(custom.length, "resource")} in ${counted(components.length, "component")}`;
   return [
     summary,
-    `  ${leverage(lines, custom.length)}`,
+    ...(lines.own + lines.inherited === 0 ? [] : [`  ${leverage(lines, custom.length)}`]),
     ...tree(resources),
     ...section("Secrets that must exist, and that this stack doesn't make", awaitedSecrets(resources)),
     ...section("Not checked", uncheckedLines(unchecked, leftOpen)),
     "",
     `Policies: ${policies} checked`,
     ...(verdicts.length === 0 ? ["  no violation"] : [...violations, ...advice].map(lineOf)),
+    ...unseen.map((line) => `  ${line}`),
     "",
     "Outputs (docs/reuse.md lists the others)",
-    ...Object.entries(outputs).flatMap(([name, value]) => (unreported.has(name) ? [] : outputLines(name, value))),
+    ...Object.entries(outputs)
+      .flatMap(ofPlatform)
+      .flatMap(([name, value]) => (unreported.has(name) ? [] : outputLines(name, value))),
     "",
     // Repeated at the end, because the tree is longer than a screen.
     [
@@ -70,10 +82,18 @@ const lineOf = (verdict: Verdict): string => `  ${isMandatory(verdict) ? "" : "a
 const section = (title: string, lines: string[]): string[] =>
   lines.length === 0 ? [] : ["", title, ...lines.map((line) => `  ${line}`)];
 
+/** A program may export all outputs of the platform under one name. */
+const ofPlatform = ([name, value]: [string, unknown]): [string, unknown][] =>
+  isRecord(value) && "outputsVersion" in value ? Object.entries(value) : [[name, value]];
+
+const textOf = (value: unknown): string => (typeof value === "object" ? JSON.stringify(value) : String(value));
+
 /** Lists and maps have a line for each item. */
 function outputLines(name: string, value: unknown): string[] {
   if (typeof value !== "object" || value === null) return [`  ${name}: ${String(value)}`];
-  const items = Object.entries(value).map(([key, item]) => (Array.isArray(value) ? item : `${key}: ${item}`));
+  const items = Object.entries(value).map(([key, item]) =>
+    Array.isArray(value) ? textOf(item) : `${key}: ${textOf(item)}`,
+  );
   return [`  ${name}:`, ...items.map((item) => `    ${item}`)];
 }
 

@@ -1,5 +1,9 @@
-import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { findProject, type Project, stackFilePath } from "./project";
+import { declarationErrors } from "./project-config";
+import { packageRoot } from "./shared/paths";
+import { readStackFile } from "./stack-file";
 import { UserError } from "./shared/errors";
 import { isRecord } from "./shared/records";
 import { parsePulumiYaml, readYamlText } from "./yaml";
@@ -31,14 +35,21 @@ export interface CheckedFiles {
  * @throws UserError past a limit, and for YAML that Pulumi refuses
  */
 export function checkStackFiles(directory: string, stack: string): CheckedFiles {
-  const read = (file: string) => {
-    const path = join(directory, file);
+  const read = (path: string) => {
+    const file = basename(path);
     const { value, warnings } = parsePulumiYaml(file, existsSync(path) ? readYamlText(path) : "");
-    return { file, warnings, config: isRecord(value) && isRecord(value.config) ? value.config : {} };
+    const { config, environment } = isRecord(value) ? value : {};
+    return { file, warnings, config: isRecord(config) ? config : {}, environments: environmentsIn(environment) };
   };
-  const own = read(`Pulumi.${stack}.yaml`);
-  const { "omega:inherits": inherits } = own.config;
-  const files = [own, read("Pulumi.yaml"), ...(typeof inherits === "string" ? [read(`Pulumi.${inherits}.yaml`)] : [])];
+  const project = findProject(directory);
+  const { config } = readStackFile(directory, stack);
+  const own = read(stackFilePath(directory, stack));
+  const refused = project === undefined ? [] : declarationErrors(project, config, own.environments.length > 0);
+  if (refused.length > 0)
+    throw new UserError([`Pulumi would refuse the configuration of ${stack}:`, ...refused].join("\n  "));
+  const { "omega:inherits": inherits } = config;
+  const others = [project?.file, typeof inherits === "string" ? stackFilePath(directory, inherits) : undefined];
+  const files = [own, ...others.flatMap((path) => (path === undefined ? [] : read(path)))];
   const workloads = ["services", "jobs"].flatMap((section) => {
     const { file = "", config = {} } = files.find((each) => `omega:${section}` in each.config) ?? {};
     const written = config[`omega:${section}`];
@@ -59,7 +70,37 @@ export function checkStackFiles(directory: string, stack: string): CheckedFiles 
       .map((line) => line.replace(/^config\.(omega:)?/, ""));
     return lines.length === 0 ? [] : [[`${file} has values that YAML changes:`, ...lines].join("\n  ")];
   });
-  return { warnings: [...changed, ...sizeWarnings(own.file, own.config)], workloads };
+  return {
+    warnings: [
+      ...changed,
+      ...sizeWarnings(own.file, own.config),
+      ...own.environments.map(
+        (name) =>
+          `${own.file}: environment: the Pulumi ESC environment ${name} isn't read here, so its values are missing. \`pulumi preview\` has them`,
+      ),
+      ...withoutPrefix(own.config, project).map(
+        (key) => `${own.file}: config.${key}: is a key of the project. The platform reads only omega:${key}`,
+      ),
+    ],
+    workloads,
+  };
+}
+
+/** A list of names, or a definition with imports and values. */
+function environmentsIn(environment: unknown): string[] {
+  const imports = isRecord(environment) ? environment.imports : environment;
+  const names = (Array.isArray(imports) ? imports : []).flatMap((each) =>
+    isRecord(each) ? Object.keys(each) : String(each),
+  );
+  return [...names, ...(isRecord(environment) && "values" in environment ? ["of the file itself"] : [])];
+}
+
+/** Keys that are named like sections of the platform, and that the project doesn't declare as its own. */
+function withoutPrefix(config: Record<string, unknown>, project: Project | undefined): string[] {
+  const keys = Object.keys(config).filter((key) => !key.includes(":") && project?.config[key] === undefined);
+  if (keys.length === 0 || project?.name === "omega") return [];
+  const schema = readFileSync(join(packageRoot, "stacks/stack-file.schema.json"), "utf8");
+  return keys.filter((key) => schema.includes(`"omega:${key}":`));
 }
 
 function sizeWarnings(file: string, config: Record<string, unknown>): string[] {

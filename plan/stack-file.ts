@@ -1,52 +1,62 @@
 import { existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, extname } from "node:path";
+import { findProject, stackFilePath } from "./project";
+import { fullKey, projectValues } from "./project-config";
+import { hasEncrypted } from "./secrets";
 import { option } from "./shared/command-line";
 import { UserError } from "./shared/errors";
 import { isRecord } from "./shared/records";
 import { parsePulumiYaml, readYamlText } from "./yaml";
 
 export interface StackFile {
-  /** Everything except secrets, as it stands in the file. Keys have their prefix, e.g. `omega:services`. */
+  /** The stack's values, and those that it has from the project's file. Keys have their prefix, e.g. `omega:services`. */
   config: Record<string, unknown>;
-  /** Keys, or paths below a key, with encrypted values, e.g. `omega:imageRegistryPassword`. */
+  /** Keys that have an encrypted value, at any depth. */
   secrets: string[];
 }
 
 export function readStackFile(directory: string, stack: string): StackFile {
-  const file = join(directory, `Pulumi.${stack}.yaml`);
+  const file = stackFilePath(directory, stack);
   if (!existsSync(file)) {
     throw new UserError(
       `there is no stack "${stack}"; stacks here: ${stackNames(directory).join(", ")} (${option("stack")})`,
     );
   }
-  return parseStackFile(stack, readYamlText(file));
+  return parseStackFile(stack, readYamlText(file), directory);
 }
 
-/** @throws UserError if the file has a part that nothing reads */
-export function parseStackFile(stack: string, text: string): StackFile {
+/**
+ * @param directory of its project. Default: none
+ * @throws UserError if the file has a part that nothing reads
+ */
+export function parseStackFile(stack: string, text: string, directory?: string): StackFile {
   const parsed = parsePulumiYaml(`Pulumi.${stack}.yaml`, text).value;
-  const config = isRecord(parsed) && isRecord(parsed.config) ? parsed.config : {};
-  const misplaced = [
-    ...Object.keys(isRecord(parsed) ? parsed : {})
-      .filter((key) => key.includes(":"))
-      .map((key) => `  ${key}: must stand under "config:"`),
-    ...Object.keys(config)
-      .filter((key) => !key.includes(":"))
-      .map((key) => `  config.${key}: needs a prefix, e.g. omega:${key}`),
-  ];
+  const misplaced = Object.keys(isRecord(parsed) ? parsed : {})
+    .filter((key) => key.includes(":"))
+    .map((key) => `  ${key}: must stand under "config:"`);
   if (misplaced.length > 0) {
     throw new UserError([`Pulumi.${stack}.yaml has keys that nothing reads:`, ...misplaced].join("\n"));
   }
-  const secrets: string[] = [];
-  const plain = Object.entries(config).flatMap(([key, value]) => {
-    const rest = withoutSecrets(value, key, secrets);
-    return rest === undefined ? [] : [[key, rest] as const];
-  });
-  return { config: Object.fromEntries(plain), secrets };
+  const project = directory === undefined ? undefined : findProject(directory);
+  const own = Object.entries(isRecord(parsed) && isRecord(parsed.config) ? parsed.config : {});
+  const config = {
+    ...(project && projectValues(project)),
+    ...Object.fromEntries(own.map(([key, value]) => [project ? fullKey(key, project) : key, value])),
+  };
+  return { config, secrets: Object.keys(config).filter((key) => hasEncrypted(config[key])) };
+}
+
+/** A stack's configuration with what it inherits. */
+export function withInherited(directory: string, config: StackFile["config"]): StackFile["config"] {
+  const from = config["omega:inherits"];
+  const exists = typeof from === "string" && existsSync(stackFilePath(directory, from));
+  return exists ? { ...readStackFile(directory, from).config, ...config } : config;
 }
 
 export function stackNames(directory: string): string[] {
-  return readdirSync(directory).flatMap((file) => /^Pulumi\.(.+)\.yaml$/.exec(file)?.[1] ?? []);
+  const any = stackFilePath(directory, "any");
+  const files = existsSync(dirname(any)) ? readdirSync(dirname(any)) : [];
+  return files.flatMap((file) => (extname(file) === extname(any) && /^Pulumi\.(.+)\.\w+$/.exec(file)?.[1]) || []);
 }
 
 /** A region's stack, which inherits missing settings from the shared stack's file. */
@@ -80,7 +90,7 @@ export function configurationLines(directory: string, stack: string): { own: num
 }
 
 const linesOf = (directory: string, stack: string): number =>
-  readYamlText(join(directory, `Pulumi.${stack}.yaml`))
+  readYamlText(stackFilePath(directory, stack))
     .split("\n")
     .filter((line) => line.startsWith(" ") && !/^\s*(#|$)/.test(line)).length;
 
@@ -88,18 +98,4 @@ const linesOf = (directory: string, stack: string): number =>
 export function regionsOf(config: StackFile["config"]): Record<string, unknown>[] {
   const { "omega:regions": regions = [{ name: "default" }] } = config;
   return Array.isArray(regions) ? regions.filter(isRecord) : [];
-}
-
-function withoutSecrets(value: unknown, path: string, secrets: string[]): unknown {
-  if (Array.isArray(value)) return value.map((item, index) => withoutSecrets(item, `${path}[${index}]`, secrets));
-  if (!isRecord(value)) return value;
-  if (typeof value.secure === "string" && Object.keys(value).length === 1) {
-    secrets.push(path);
-    return undefined;
-  }
-  return Object.fromEntries(
-    Object.entries(value)
-      .map(([key, item]) => [key, withoutSecrets(item, `${path}.${key}`, secrets)] as const)
-      .filter(([, item]) => item !== undefined),
-  );
 }

@@ -40,6 +40,19 @@ export function readYamlText(file: string): string {
  * @throws UserError if Pulumi would refuse it
  */
 export function parsePulumiYaml(name: string, text: string): PulumiYaml {
+  if (lastRead.get(name)?.text !== text) lastRead.set(name, { text, yaml: parse(name, text) });
+  return copyOf(lastRead.get(name)?.yaml) as PulumiYaml;
+}
+
+function copyOf(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(copyOf);
+  return isRecord(value) ? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, copyOf(item)])) : value;
+}
+
+/** By the files' names: a command asks for each file several times. */
+const lastRead = new Map<string, { text: string; yaml: PulumiYaml }>();
+
+function parse(name: string, text: string): PulumiYaml {
   const document = parseDocument(text, { schema: "failsafe" });
   const [error] = document.errors;
   if (error !== undefined) throw new UserError(`${name} is no valid YAML: ${error.message}`);

@@ -4,6 +4,7 @@ import { assertLevels, levelOf, packSettingsIn, settingsOf } from "./pack/levels
 import { isEnforced } from "./pack/pack-settings";
 import { type Policy, type ResourceUnderTest, type Violation, withoutDuplicates } from "./pack/policy";
 import { inProduction, productionsOf } from "./pack/production";
+import { describeUnchecked, describeUnreadTypes, uncheckedIn } from "./pack/unchecked";
 import * as all from "./policies";
 import { isChecked } from "./resources/kubernetes";
 
@@ -88,4 +89,10 @@ export function unreadTypes(resources: readonly ResourceUnderTest[]): string[] {
     .filter((sample) => !isChecked(sample))
     .map(({ type }) => type)
     .sort();
+}
+
+/** What `evaluate` can't see of these resources: one line for each reason. */
+export function notChecked(resources: readonly ResourceUnderTest[]): string[] {
+  const unchecked = uncheckedIn(resources, unreadTypes(resources));
+  return [...describeUnchecked(unchecked, String), ...describeUnreadTypes(unchecked, String)];
 }

@@ -1,13 +1,11 @@
 import { isRecord } from "../plan/shared/records";
-import { readStackFile, regionsOf } from "../plan/stack-file";
+import { readStackFile, regionsOf, withInherited } from "../plan/stack-file";
 import { readKubeconfig } from "./cluster/control-plane/kubeconfig";
 import { rehearsalPlaces, stackKubeconfig } from "./shared/paths";
 
 /** Clusters of a stack's regions in the rehearsal. A context has the name of the AWS region in which EKS creates the cluster. */
 export function rehearsedClusters(directory: string, stack: string): string[] {
-  const { config } = readStackFile(directory, stack);
-  const inherits = config["omega:inherits"];
-  const merged = typeof inherits === "string" ? { ...readStackFile(directory, inherits).config, ...config } : config;
+  const merged = withInherited(directory, readStackFile(directory, stack).config);
   if (merged["omega:scope"] === "global") return [];
   const platform = merged["omega:platform"];
   if (typeof platform === "string") {

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { relative } from "node:path";
+import { stackFilePath } from "../../plan/project";
 import { option } from "../../plan/shared/command-line";
 import { UserError } from "../../plan/shared/errors";
 import { type Plan, planProgram } from "../../plan/plan";
@@ -53,8 +54,8 @@ export async function improve({
   const own = readStackFile(directory, stack);
   const source = sourceOf(stack, own);
   const services = listAt(readStackFile(directory, source).config, "omega:services");
-  const file = `Pulumi.${source}.yaml`;
-  const text = readFileSync(join(directory, file), "utf8");
+  const file = relative(directory, stackFilePath(directory, source));
+  const text = readFileSync(stackFilePath(directory, source), "utf8");
   const [region] = regionalStacks(directory, stack);
   if (region !== undefined) {
     throw new UserError(
@@ -62,7 +63,7 @@ export async function improve({
     );
   }
   const planOf = (changed: string): Promise<Plan> => {
-    const { config } = parseStackFile(source, changed);
+    const { config } = parseStackFile(source, changed, directory);
     return plan(stack, source === stack ? { ...own, config } : withInherited(own, config));
   };
 

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename } from "node:path";
+import { stackFilePath } from "../../plan/project";
 import { commandLine, option } from "../../plan/shared/command-line";
 import { again, drained, readmitted } from "./drained";
 import { readStackFile } from "../../plan/stack-file";
@@ -36,8 +37,8 @@ async function change(
 ): Promise<void> {
   const { config } = readStackFile(projectRoot, stack);
   if (region === undefined) throw new UserError(`which one? ${option("region")}`);
-  const name = `Pulumi.${stack}.yaml`;
-  const file = join(projectRoot, name);
+  const file = stackFilePath(projectRoot, stack);
+  const name = basename(file);
   // A stack without the scope `global` is a region itself, or has only one.
   if (config["omega:scope"] !== "global")
     throw new UserError(`${name} is no stack that regions share (${option("stack")})`);

@@ -1,5 +1,9 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { uncheckedLines } from "../../plan/answers";
+import { warnAbout } from "../../plan/shared/errors";
+import { checkStackFiles } from "../../plan/stack-checks";
+import { inRehearsal } from "../../rehearsal/providers/unlisted-type";
 import { commandLine } from "../../plan/shared/command-line";
 import * as engine from "../../rehearsal/pulumi/operations";
 import { type Plan, planStack } from "../../plan/plan";
@@ -149,8 +153,10 @@ async function prepare(stack: string, times = new PhaseTimes()): Promise<Prepare
 export async function checkConfiguration(stack: string, times: PhaseTimes): Promise<Plan> {
   step(`Configuration of ${stack}`);
   const check = async (): Promise<Plan> => {
+    warnAbout(checkStackFiles(projectRoot, stack).warnings);
     const plan = await planStack(projectRoot, stack);
     screen.log("valid");
+    for (const line of uncheckedLines(plan.unchecked, inRehearsal)) screen.log(line);
     return plan;
   };
   return times.measure("configuration", () => screen.during(() => "planning it", check));

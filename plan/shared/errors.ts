@@ -10,3 +10,7 @@ export function fail(error: unknown): void {
   console.error(process.env.OMEGA_DEBUG === undefined ? messageOf(error) : error);
   process.exitCode = 1;
 }
+
+export function warnAbout(warnings: readonly string[]): void {
+  for (const warning of warnings) console.warn(`warning: ${warning}`);
+}

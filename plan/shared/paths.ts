@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 
 /** This repository, or the installed package. Compiled commands are in another folder of it than their sources. */
-export const packageRoot = folderWith("bin/omega-platform.js", __dirname) ?? resolve(__dirname, "../..");
+export const packageRoot = folderWith(["bin/omega-platform.js"], __dirname) ?? resolve(__dirname, "../..");
 
 /** What starts the command line. */
 export const commandFile = join(packageRoot, "bin/omega-platform.js");
@@ -10,16 +10,23 @@ export const commandFile = join(packageRoot, "bin/omega-platform.js");
 /** A clone compiles its sources when they have changed. The package has them compiled, and never writes to its own folder. */
 export const isClone = existsSync(join(packageRoot, "cli/main.ts"));
 
-/** Folder of the Pulumi project and its stack files: the current folder or the next one above with a `Pulumi.yaml`. */
-export const projectRoot = folderWith("Pulumi.yaml", process.cwd()) ?? process.cwd();
+/** A program runs in its own folder, which may be another. */
+const startFolder = process.cwd();
 
-function folderWith(file: string, folder: string): string | undefined {
-  if (existsSync(join(folder, file))) return folder;
-  return dirname(folder) === folder ? undefined : folderWith(file, dirname(folder));
+/** Names of a project's file, in the order in which Pulumi looks for them. */
+export const projectFiles = ["Pulumi.json", "Pulumi.yaml", "Pulumi.yml"];
+
+/** Folder of the Pulumi project: the current folder, or the next one above with a project's file. */
+export const projectRoot = folderWith(projectFiles, startFolder) ?? startFolder;
+
+function folderWith(files: string[], folder: string): string | undefined {
+  if (files.some((file) => existsSync(join(folder, file)))) return folder;
+  return dirname(folder) === folder ? undefined : folderWith(files, dirname(folder));
 }
 
 /** Default: `.rehearsal` in the project. OMEGA_REHEARSAL_DIR sets another one, for tests that run side by side. */
-export const rehearsalFolder = (): string => process.env.OMEGA_REHEARSAL_DIR ?? join(projectRoot, ".rehearsal");
+export const rehearsalFolder = (): string =>
+  resolve(startFolder, process.env.OMEGA_REHEARSAL_DIR ?? join(projectRoot, ".rehearsal"));
 
 /** Pulumi's file backend in a rehearsal's folder. */
 export const backendIn = (root: string): string => join(root, "state");

@@ -1,3 +1,5 @@
+import type { Unchecked } from "../../plan/answers";
+import { tableOf } from "../../plan/tables/mocks";
 import { declaredOutputs } from "../../plan/sdk-declarations";
 import type { Described, ResourceType } from "../../plan/tables/table";
 
@@ -17,4 +19,23 @@ export function unlistedType(token: string): ResourceType {
     else if (type.endsWith("[]")) outputs[field] = () => [];
   }
   return { inputs: {}, id: (_, hex) => `simulated-${hex(8)}`, outputs };
+}
+
+/** What a rehearsal does with a part that its plan couldn't check. Undefined: nothing to tell. */
+export function inRehearsal({ kind, token, inputs = [] }: Unchecked): string | undefined {
+  if (token.startsWith("kubernetes:")) {
+    return kind === "children"
+      ? "the simulated provider can't create its children, so the preview will fail"
+      : undefined;
+  }
+  if (tableOf(token) === undefined) {
+    return "not simulated: Pulumi runs its real provider, which can change a real account if this shell has credentials";
+  }
+  return {
+    type: "simulated without its provider's rules, with made-up outputs",
+    inputs: `simulated, without checking ${inputs.join(", ")}`,
+    children: "simulated without its children",
+    existing: "is looked up in the simulated cloud, which has only what rehearsals made",
+    function: "answered with made-up values",
+  }[kind];
 }

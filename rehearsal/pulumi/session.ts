@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } 
 import { join } from "node:path";
 import { LocalWorkspace, PulumiCommand, Stack } from "@pulumi/pulumi/automation";
 import { version } from "@pulumi/pulumi/version";
-import { parse, stringify } from "yaml";
 import { createOnce, replaceLink, writePrivateFile } from "../../plan/shared/files";
 import { projectRoot } from "../../plan/shared/paths";
 import { type RehearsalPaths, workFolder } from "../shared/paths";
@@ -12,7 +11,8 @@ import { compiledPolicyPack, installPlugins } from "../providers/install";
 import { runWithInput } from "./command";
 import { connectBeforePrograms } from "./connection";
 import { loadProgram } from "../../plan/program";
-import { readStackFile } from "../../plan/stack-file";
+import { readProject } from "../../plan/project";
+import { writeStackFile } from "./stack-file";
 import { yamlText } from "../../plan/yaml";
 import { storedState } from "../../plan/stored-state";
 
@@ -74,18 +74,11 @@ export async function openSession(paths: RehearsalPaths, tools: EngineTools, sta
   installPlugins(paths.pulumiHome);
 
   const workDirectory = workFolder(paths, stackName);
-  const { config, secrets } = readStackFile(projectRoot, stackName);
   const file = join(workDirectory, `Pulumi.${stackName}.yaml`);
-  const previous = existsSync(file) ? (parse(readFileSync(file, "utf8")) as RehearsedFile) : undefined;
-  const kept = Object.fromEntries(
-    secrets.flatMap((key) => (previous?.config?.[key] ? [[key, previous.config[key]]] : [])),
-  );
-  const rehearsed = { ...previous, config: { ...config, ...kept } };
-  writeFileSync(file, yamlText(rehearsed), { mode: 0o600 });
-  // Without `main`, because the engine doesn't start the program, which is in another folder.
-  const project = parse(readFileSync(join(projectRoot, "Pulumi.yaml"), "utf8")) as Record<string, unknown>;
-  delete project.main;
-  writeFileSync(join(workDirectory, "Pulumi.yaml"), stringify(project));
+  const secrets = writeStackFile(file, stackName, readFileSync(paths.passphraseFile, "utf8"));
+  // The engine doesn't start the program, which is in another folder, and the stack file is here.
+  const project = { ...readProject().content, main: undefined, stackConfigDir: undefined };
+  writeFileSync(join(workDirectory, "Pulumi.yaml"), yamlText(JSON.parse(JSON.stringify(project))));
 
   // In the project's folder the CLI would use the stack file there: it would change it, and fail to decrypt its secrets.
   const environment = { ...engineEnvironment(paths, tools), PULUMI_OPTION_CONFIG_FILE: file };
@@ -103,10 +96,10 @@ export async function openSession(paths: RehearsalPaths, tools: EngineTools, sta
   const stack = await (isNew ? Stack.create(stackName, workspace) : Stack.select(stackName, workspace));
   stack.outputs = async () => ({});
   stack.info = async () => undefined;
-  for (const key of secrets.filter((secret) => !(secret in kept))) {
+  for (const [path, value] of secrets) {
     // By standard input, because arguments are in the process list.
-    const argv = ["config", "set", "--secret", "--path", "--stack", stackName, key];
-    await runWithInput(tools.pulumi, argv, workDirectory, environment, randomBytes(24).toString("base64url"));
+    const argv = ["config", "set", "--secret", "--path", "--stack", stackName, path];
+    await runWithInput(tools.pulumi, argv, workDirectory, environment, value);
   }
   return { stack, workDirectory, environment, pulumi: tools.pulumi, policyPack };
 }
@@ -114,10 +107,6 @@ export async function openSession(paths: RehearsalPaths, tools: EngineTools, sta
 /** The SDK's own way starts the CLI to ask for its version, which the toolchain has checked. It is at least the SDK's. */
 const commandAt = (command: string): PulumiCommand =>
   Object.assign(Object.create(PulumiCommand.prototype) as PulumiCommand, { command, version });
-
-interface RehearsedFile {
-  config?: Record<string, unknown>;
-}
 
 /** Commands that the engine and its plug-ins find first in the PATH. */
 export function installCommands(paths: RehearsalPaths, pulumi: string): void {

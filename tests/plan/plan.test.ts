@@ -58,7 +58,12 @@ test("a report has a line for each item of an output, and leaves out what mocks 
     region: "default",
     gateway: "192.0.2.1",
   };
-  const report = planReport("dev", { resources: [], outputs, unchecked: [] }, { own: 3, inherited: 0 }, [], 1);
+  const report = planReport(
+    "dev",
+    { resources: [], outputs, unchecked: [] },
+    { own: 3, inherited: 0 },
+    { verdicts: [], policies: 1, unseen: [] },
+  );
   expect(report).toContain(
     "  operators:\n    KEDA\n    Istio\n  services:\n    cart: cart.shop\n  region: default\n\ndev: 0 resources",
   );
@@ -66,7 +71,7 @@ test("a report has a line for each item of an output, and leaves out what mocks 
 
 test("a report's tree has no providers", async () => {
   const planned = await plan(() => ({ provider: new aws.Provider("own", { region: "eu-west-1" }) }));
-  const report = planReport("dev", planned, { own: 3, inherited: 0 }, [], 1);
+  const report = planReport("dev", planned, { own: 3, inherited: 0 }, { verdicts: [], policies: 1, unseen: [] });
   expect(report).toContain("  Bucket logs\n");
   expect(report).not.toContain("aws own");
 });

@@ -14,9 +14,7 @@ function read(text: string): unknown {
 test("keys that nothing would read are errors, all at once", () => {
   const text = "omega:services: []\nconfig:\n  services: []\n  omega:scope: services\n";
   expect(() => read(text)).toThrow(
-    "Pulumi.small.yaml has keys that nothing reads:\n" +
-      '  omega:services: must stand under "config:"\n' +
-      "  config.services: needs a prefix, e.g. omega:services",
+    "Pulumi.small.yaml has keys that nothing reads:\n" + '  omega:services: must stand under "config:"',
   );
 });
 

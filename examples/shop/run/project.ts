@@ -7,7 +7,7 @@ import { newSigningKey, TokenIssuer } from "./tokens";
 import { writePrivateFile } from "../../../plan/shared/files";
 import { ownRegistry } from "../../../rehearsal/cluster/nodes/registries";
 import { packageRoot, projectRoot } from "../../../plan/shared/paths";
-import { readProject } from "../../../plan/project";
+import { entryPointOf } from "../../../plan/entry-point";
 import { isRecord } from "../../../plan/shared/records";
 
 /** Where the services are, and what they need of the stack. */
@@ -43,7 +43,7 @@ const small = { resources: { cpu: "100m" }, consumerLag: null };
 export function writeProject(folder: string, stack: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const project = parse(readFileSync(join(projectRoot, "Pulumi.yaml"), "utf8")) as object;
-  const main = relative(folder, readProject().main);
+  const main = relative(folder, entryPointOf(projectRoot).file);
   writePrivateFile(join(folder, "Pulumi.yaml"), stringify({ ...project, main }));
 
   const keyFile = join(folder, signingKeyFile);
