@@ -139,9 +139,10 @@ export function createRollout(service: ServiceObjects, deployment: kubernetes.ap
   const ownerReferences = [{ apiVersion: "apps/v1", kind: "Deployment", name: contract.name, uid }];
   const spec = rolloutSpec({ name: contract.name, namespace, replicas, rolloutSeconds, release });
   const ignoreChanges = isAutoscaled ? ["spec.replicas"] : [];
+  const annotations = isAutoscaled ? { "omega-policies/initial-replicas": "Pulumi ignores its changes" } : undefined;
   new Rollout(
     `${name}-rollout`,
-    { metadata: { ...metadata, ownerReferences }, spec },
+    { metadata: { ...metadata, annotations, ownerReferences }, spec },
     { ...child, dependsOn: [deployment], retainOnDelete: true, ignoreChanges },
   );
 }

@@ -361,8 +361,8 @@ config:
               resources: { requests: { cpu: 100m, memory: 250Mi }, limits: { memory: 250Mi } }
               securityContext: *restricted
               startupProbe: { tcpSocket: { port: 4000 }, periodSeconds: 5, failureThreshold: 30 }
-              readinessProbe: &answers { tcpSocket: { port: 4000 }, periodSeconds: 5 }
-              livenessProbe: *answers
+              readinessProbe: { tcpSocket: { port: 4000 }, periodSeconds: 5 }
+              livenessProbe: { tcpSocket: { port: 4000 }, periodSeconds: 5, failureThreshold: 6 }
 
     - name: kafka
       image: ghcr.io/open-telemetry/demo:3.0.0-kafka

@@ -60,7 +60,7 @@ export class EventOperator extends pulumi.ComponentResource {
     const policy = new kubernetes.networking.v1.NetworkPolicy(
       `${name}-network-policy`,
       {
-        metadata,
+        metadata: { ...metadata, annotations: { "omega-policies/external": "people start its pods" } },
         spec: {
           podSelector: { matchLabels: labels },
           policyTypes: ["Ingress", "Egress"],
