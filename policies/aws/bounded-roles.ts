@@ -9,8 +9,9 @@ import {
   statementsOf,
 } from "../resources/aws";
 import { ofKind } from "../resources/kubernetes";
+import { checkBinding, checkRole } from "../resources/rbac";
 import { valuesAt } from "../resources/requirements";
-import { at, isMissing, isRecord, list, matchesPattern, textOf, unknown, type Value } from "../resources/values";
+import { at, isMissing, isRecord, matchesPattern, textOf, unknown, type Value } from "../resources/values";
 
 interface RolesConfig {
   forbiddenPolicies: string[];
@@ -22,7 +23,7 @@ export const boundedRoles = definePolicy<RolesConfig>({
   principle: "Ω3",
   severity: "critical",
   description:
-    "No IAM policy or Kubernetes role allows all actions, or all of one service, on all resources, and no role trusts everybody.",
+    "No IAM policy or Kubernetes role allows all actions, or all of one service, on all resources. No role trusts everybody, and no pod is cluster-admin.",
   protects: "an attacker who controls the whole account through one pod or one leaked key",
   fix: "list the needed actions and resources, attach no administrator policy to a role, a user or a group, and list the principals in trust policies",
   url: "https://docs.aws.amazon.com/IAM/latest/UserGuide/best-practices.html#grant-least-privilege",
@@ -43,10 +44,12 @@ export const boundedRoles = definePolicy<RolesConfig>({
         checkStatements(role, path, statementsOf(value)),
       ),
     ),
-    ...ofKind([resource], "rbac.authorization.k8s.io:ClusterRole", "rbac.authorization.k8s.io:Role").flatMap(
-      checkRules,
-    ),
-    ...ofKind([resource], "rbac.authorization.k8s.io:ClusterRoleBinding").flatMap(checkBinding),
+    ...ofKind([resource], "rbac.authorization.k8s.io:ClusterRole", "rbac.authorization.k8s.io:Role").flatMap(checkRole),
+    ...ofKind(
+      [resource],
+      "rbac.authorization.k8s.io:ClusterRoleBinding",
+      "rbac.authorization.k8s.io:RoleBinding",
+    ).flatMap(checkBinding),
     ...ofKind([resource], aws.iamRole).flatMap(checkTrust),
     ...checkAttachedPolicies(resource, forbiddenPolicies),
   ],
@@ -84,38 +87,6 @@ function isBounded(condition: Value): boolean {
       (operator) => isRecord(operator) && Object.keys(operator).some((key) => !callerConditions.includes(key)),
     )
   );
-}
-
-/** Reports Kubernetes roles that allow everything in the cluster, its secrets included. */
-function checkRules(resource: Resource): Finding[] {
-  return list(at(resource.props, "rules")).flatMap((rule, index): Finding[] => {
-    const isAllOf = (field: string): boolean => list(at(rule, field)).includes("*");
-    return isAllOf("verbs") && isAllOf("resources") && isAllOf("apiGroups")
-      ? [
-          {
-            resource,
-            path: `rules[${index}]`,
-            reason: "allows all verbs on all resources",
-            fix: `list only the needed apiGroups, resources and verbs in rules[${index}]`,
-          },
-        ]
-      : [];
-  });
-}
-
-function checkBinding(resource: Resource): Finding[] {
-  const isAdministrator = at(resource.props, "roleRef", "name") === "cluster-admin";
-  return list(at(resource.props, "subjects")).flatMap((subject, index): Finding[] => {
-    const name = at(subject, "name");
-    const path = `subjects[${index}]`;
-    if (name === "system:anonymous" || name === "system:unauthenticated") {
-      const fix = `name a user, a group or a ServiceAccount in ${path}`;
-      return [{ resource, path, reason: `is ${name}, which is everybody who can reach the API server`, fix }];
-    }
-    const isPods = at(subject, "kind") === "ServiceAccount" || name === "system:authenticated";
-    const fix = "set roleRef to a ClusterRole that allows only what these pods need";
-    return isAdministrator && isPods ? [{ resource, path, reason: "gives pods full control of the cluster", fix }] : [];
-  });
 }
 
 /** Whether it allows all actions, or all actions of one service. */

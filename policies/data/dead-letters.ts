@@ -1,4 +1,4 @@
-import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { aws } from "../resources/aws";
 import { stores } from "../resources/data-stores";
 import {
@@ -11,8 +11,20 @@ import {
   type Topic,
   topicsOf,
 } from "../resources/kafka";
-import { ofKind } from "../resources/kubernetes";
-import { at, isMissing, parsedJson, some, textOf, unknown, type Value } from "../resources/values";
+import { kindOf, ofKind } from "../resources/kubernetes";
+import { mskSubscriptionsOf } from "../resources/msk";
+import { checkRequirements, isSetTo } from "../resources/requirements";
+import {
+  type Answer,
+  at,
+  isMissing,
+  isRecord,
+  parsedJson,
+  some,
+  textOf,
+  unknown,
+  type Value,
+} from "../resources/values";
 
 export const deadLetters = definePolicy<object>({
   name: "dead-letters",
@@ -20,31 +32,97 @@ export const deadLetters = definePolicy<object>({
   principle: "Ω6",
   severity: "high",
   description:
-    "Every subscription has its own dead-letter topic, to which its consumer may write, and every SQS queue has a dead-letter queue.",
+    "Every subscription in Strimzi or MSK has its own dead-letter topic, to which its consumer may write. SQS queues, SNS subscriptions, EventBridge targets and Lambda functions that read streams have a dead-letter queue.",
   protects: "a message that can't be processed and is lost, or that blocks all messages behind it",
   fix: "create the topic {topic}.{consumer}.dead-letter, and let the consumer write to it",
   url: "https://www.enterpriseintegrationpatterns.com/patterns/messaging/DeadLetterChannel.html",
   settings: {},
+  resource: (resource) => addedIn("0.2.0", checkDelivery(resource)),
   stack: (resources) => {
     const topics = topicsOf(resources);
+    const inStrimzi = subscriptionsOf(resources, topics).flatMap(({ user, ...subscription }) =>
+      checkSubscription(topics, {
+        ...subscription,
+        resource: user,
+        cluster: clusterOf(user),
+        mayWrite: (name) => some(accessRulesOf(user).map((rule) => allowsOperation(rule, "Write", "topic", name))),
+        grant: "add an ACL that allows Write for",
+      }),
+    );
+    const inMsk = mskSubscriptionsOf(resources)
+      .filter(({ topic, clusterArn }) => hasTopic(topics, topic, clusterArn) === true)
+      .flatMap(({ policy, clusterArn, ...subscription }) =>
+        checkSubscription(topics, {
+          ...subscription,
+          resource: policy,
+          path: "policy",
+          cluster: clusterArn,
+          grant: "allow kafka-cluster:WriteData for",
+        }),
+      );
     return [
       ...topics.flatMap((topic) => checkRetries(topic, topics)),
       ...checkQueues(resources),
-      ...subscriptionsOf(resources, topics).flatMap(({ user, path, consumer, topic }): Finding[] => {
-        const name = `${topic}.${consumer}.dead-letter`;
-        const exists = hasTopic(topics, name, clusterOf(user));
-        if (exists === false) {
-          const reason = `${consumer} reads ${topic}, and there is no topic ${name} for messages that it can't process`;
-          return [{ resource: user, path, reason, fix: `create the topic ${name}, and let ${consumer} write to it` }];
-        }
-        const mayWrite = some(accessRulesOf(user).map((rule) => allowsOperation(rule, "Write", "topic", name)));
-        const reason = `${consumer} may not write to ${name}, where it must put messages that it can't process`;
-        const fix = `add an ACL that allows Write for the topic ${name}`;
-        return exists === true && mayWrite === false ? [{ resource: user, path, reason, fix }] : [];
-      }),
+      ...inStrimzi,
+      ...addedIn("0.2.0", inMsk),
     ];
   },
 });
+
+/** A subscription on any engine. */
+interface Subscriber {
+  resource: Resource;
+  path: string;
+  consumer: string;
+  topic: string;
+  cluster: Value;
+  mayWrite: (topic: string) => Answer;
+  /** How to let the consumer write to a topic. */
+  grant: string;
+}
+
+function checkSubscription(topics: readonly Topic[], subscriber: Subscriber): Finding[] {
+  const { resource, path, consumer, topic, cluster, mayWrite, grant } = subscriber;
+  const name = `${topic}.${consumer}.dead-letter`;
+  const exists = hasTopic(topics, name, cluster);
+  if (exists === false) {
+    const reason = `${consumer} reads ${topic}, and there is no topic ${name} for messages that it can't process`;
+    return [{ resource, path, reason, fix: `create the topic ${name}, and let ${consumer} write to it` }];
+  }
+  const reason = `${consumer} may not write to ${name}, where it must put messages that it can't process`;
+  return exists === true && mayWrite(name) === false
+    ? [{ resource, path, reason, fix: `${grant} the topic ${name}` }]
+    : [];
+}
+
+const isQueueArn = isSetTo("the ARN of a dead-letter queue");
+
+/** Checks deliveries to programs. Those that notify people or write logs need no dead letters. */
+function checkDelivery(resource: Resource): Finding[] {
+  const text = (property: string): string => textOf(at(resource.props, property));
+  const isToProgram: Record<string, () => boolean> = {
+    [aws.snsSubscription]: () => /^(sqs|lambda|https?|firehose)$/.test(text("protocol")),
+    [aws.eventTarget]: () => /^arn:[^:]+:(?!sns:|logs:)/.test(text("arn")),
+    // A queue has its own dead letters.
+    [aws.eventSourceMapping]: () =>
+      /^arn:[^:]+:(kinesis|dynamodb|kafka):/.test(text("eventSourceArn")) ||
+      isRecord(at(resource.props, "selfManagedEventSource")),
+  };
+  const [checked] = ofKind([resource], ...Object.keys(isToProgram));
+  if (checked === undefined || isToProgram[kindOf(checked)]?.() !== true) return [];
+  const lost = "so a message that can't be delivered is dropped";
+  return checkRequirements(resource, {
+    [aws.snsSubscription]: [["redrivePolicy", isSetTo("JSON with the ARN of a dead-letter queue"), lost]],
+    [aws.eventTarget]: [["deadLetterConfig.arn", isQueueArn, lost]],
+    [aws.eventSourceMapping]: [
+      [
+        "destinationConfig.onFailure.destinationArn",
+        isQueueArn,
+        "so a record that can't be processed blocks its shard, and is then dropped",
+      ],
+    ],
+  });
+}
 
 /** Without a dead-letter queue, SQS deletes unprocessed messages when their retention ends. */
 function checkQueues(resources: readonly Resource[]): Finding[] {

@@ -2,7 +2,7 @@ import { definePolicy, type Finding } from "../pack/policy";
 import { cloudflare } from "../resources/cloudflare";
 import { checkEnvironmentVariables } from "../resources/environment-variables";
 import { ofKind } from "../resources/kubernetes";
-import { findSecret, isSecretName, secretNames } from "../resources/secrets";
+import { findSecret, isNamedSecret, secretNames } from "../resources/secrets";
 import { at, list, parsedJson, type Value } from "../resources/values";
 
 interface BindingConfig {
@@ -34,7 +34,7 @@ export const sealedBindings = definePolicy<BindingConfig>({
         const field = readableFields.get(at(binding, "type"));
         if (field === undefined) return [];
         const name = at(binding, "name");
-        const isNamed = typeof name === "string" && isSecretName(name, secretNames);
+        const isNamed = typeof name === "string" && isNamedSecret(name, at(binding, field), secretNames);
         const value = field === "json" ? parsedJson(at(binding, field)) : at(binding, field);
         const inside = findSecret(value, secretNames);
         const path = `bindings[${index}]`;

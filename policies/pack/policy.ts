@@ -11,6 +11,7 @@ import {
   type Settings,
 } from "./config";
 import { fingerprintOf } from "./fingerprint";
+import { markingNewTypes } from "./new-types";
 
 export type { Finding, Resource };
 
@@ -104,7 +105,9 @@ export function definePolicy<C>({ settings: own, resource, stack, ...metadata }:
         const config = parse(given);
         return toViolations(
           metadata,
-          isSupported(subject) ? resource(toResource(subject), config) : [],
+          isSupported(subject)
+            ? markingNewTypes([toResource(subject)], (one) => one.flatMap((each) => resource(each, config)))
+            : [],
           config.exemptions,
           today,
         );
@@ -113,7 +116,8 @@ export function definePolicy<C>({ settings: own, resource, stack, ...metadata }:
     ...(stack && {
       stack: (subjects, given, today) => {
         const config = parse(given);
-        return toViolations(metadata, stack(toResources(subjects), config), config.exemptions, today);
+        const findings = markingNewTypes(toResources(subjects), (all) => stack(all, config));
+        return toViolations(metadata, findings, config.exemptions, today);
       },
     }),
   };

@@ -1,10 +1,11 @@
 import { aws } from "./aws";
-import { entryForKind, kindOf } from "./kubernetes";
+import { entryForKind, kindOf, namespaceOf } from "./kubernetes";
+import { byName } from "./lookup";
 import { containersOf, podOf } from "./pods";
 import { pathStep } from "./requirements";
 import type { Finding, Resource } from "./resource";
 import { findSecretInVariable, isSecretName } from "./secrets";
-import { at, isRecord, list, parsedJson, type Value } from "./values";
+import { at, isRecord, list, parsedJson, unknown, type Value } from "./values";
 
 interface Variable {
   variable: Value;
@@ -77,4 +78,45 @@ function variablesInJson(text: Value, path: string): Variable[] {
   const parsed = parsedJson(text);
   const containers: Value[] = Array.isArray(parsed) ? parsed : [parsed];
   return containers.flatMap((container) => list(at(container, "environment")).map((variable) => ({ variable, path })));
+}
+
+/** A variable of a pod, with a value or a reference to a Secret. */
+export interface PodVariable {
+  name: string;
+  value: Value;
+  secret: Value;
+  path: string;
+}
+
+/** The variables of a pod's containers, with those from the stack's ConfigMaps. */
+export function variablesOf(workload: Resource, resources: readonly Resource[]): PodVariable[] {
+  const pod = podOf(workload);
+  const dataOf = (reference: Value): Value => {
+    const configMap = byName(resources, "core:ConfigMap")(namespaceOf(workload), at(reference, "name"));
+    return configMap === undefined || configMap === unknown ? unknown : at(configMap.props, "data");
+  };
+  return (pod === undefined ? [] : containersOf(pod)).flatMap(({ container, path }) => {
+    const imported = list(at(container, "envFrom")).flatMap((source, index) => {
+      const data = dataOf(at(source, "configMapRef"));
+      const prefix = at(source, "prefix") ?? "";
+      if (!isRecord(data) || typeof prefix !== "string") return [];
+      const place = `${path}.envFrom[${index}]`;
+      return Object.entries(data).map(([key, value]): PodVariable => ({
+        name: prefix + key,
+        value,
+        secret: undefined,
+        path: place,
+      }));
+    });
+    const own = list(at(container, "env")).flatMap((variable, index): PodVariable[] => {
+      const name = at(variable, "name");
+      const reference = at(variable, "valueFrom", "configMapKeyRef");
+      const key = at(reference, "key");
+      const value = typeof key === "string" ? at(dataOf(reference), key) : at(variable, "value");
+      const secret = at(variable, "valueFrom", "secretKeyRef") ?? undefined;
+      return typeof name === "string" ? [{ name, value, secret, path: `${path}.env[${index}]` }] : [];
+    });
+    // The last one of a name counts.
+    return [...new Map([...imported, ...own].map((variable) => [variable.name, variable])).values()];
+  });
 }

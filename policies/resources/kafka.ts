@@ -4,6 +4,7 @@ import { pathStep, withAlternative } from "./requirements";
 import type { Finding, Resource } from "./resource";
 import {
   type Answer,
+  append,
   at,
   equal,
   every,
@@ -185,14 +186,25 @@ export function subscriptionsOf(resources: readonly Resource[], topics: readonly
       const isGroup = joins && at(acl, "resource", "type") === "group";
       if (!isGroup || typeof group !== "string") return [];
       const [, consumer, topic] = /^([^.]+)\.(.+)$/.exec(group) ?? [];
-      const isTopic = topics.some((each) => each.name === topic && equal(each.cluster, clusterOf(user)) !== false);
+      const isTopic = topicsNamed(topics, topic).some((each) => equal(each.cluster, clusterOf(user)) !== false);
       if (consumer === undefined || topic === undefined || !isTopic) return [];
       return [{ user, path: `${path}.resource.name`, group, consumer, topic }];
     }),
   );
 }
 
+/** A cache for each list of topics, which saves comparing all with all. */
+const topicsByName = new WeakMap<readonly Topic[], Map<Value, Topic[]>>();
+
+function topicsNamed(topics: readonly Topic[], name: Value): readonly Topic[] {
+  const index = topicsByName.get(topics) ?? new Map<Value, Topic[]>();
+  if (!topicsByName.has(topics)) for (const topic of topics) append(index, topic.name, topic);
+  topicsByName.set(topics, index);
+  return index.get(name) ?? [];
+}
+
 /** Whether the cluster has a topic with this name. */
 export function hasTopic(topics: readonly Topic[], name: string, cluster: Value): Answer {
-  return some(topics.map((topic) => every([equal(topic.name, name), equal(topic.cluster, cluster)])));
+  const candidates = [...topicsNamed(topics, name), ...topicsNamed(topics, unknown)];
+  return some(candidates.map((topic) => every([equal(topic.name, name), equal(topic.cluster, cluster)])));
 }

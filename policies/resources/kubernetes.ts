@@ -64,10 +64,28 @@ export function ofKind(resources: readonly Resource[], ...kinds: string[]): read
 
 const none: readonly Resource[] = [];
 
-/** Workloads with a number of replicas. A DaemonSet has none of its own. */
-export function replicatedWorkloads(resources: readonly Resource[]): readonly Resource[] {
-  return ofKind(resources, "apps:Deployment", "extensions:Deployment", "apps:StatefulSet");
+/** Computes something once for each list of resources, which no rule changes. */
+export function perList<T>(compute: (resources: readonly Resource[]) => T): (resources: readonly Resource[]) => T {
+  const known = new WeakMap<readonly Resource[], T>();
+  return (resources) => {
+    const result = known.get(resources) ?? compute(resources);
+    if (resources.length > 1) known.set(resources, result);
+    return result;
+  };
 }
+
+export const rollout = "argoproj.io:Rollout";
+
+/** Whether it is a Rollout without a template. Its pods are checked in the Deployment that it refers to. */
+export const borrowsPods = (resource: Resource): boolean =>
+  kindOf(resource) === rollout && !isMissing(at(resource.props, "spec", "workloadRef"));
+
+/** Workloads with a template and a number of replicas. A DaemonSet has no number of its own. */
+export const replicatedWorkloads = perList((resources): readonly Resource[] =>
+  ofKind(resources, "apps:Deployment", "extensions:Deployment", "apps:StatefulSet", rollout).filter(
+    (workload) => !borrowsPods(workload),
+  ),
+);
 
 export function autoscalers(resources: readonly Resource[]): readonly Resource[] {
   return ofKind(resources, "autoscaling:HorizontalPodAutoscaler", "keda.sh:ScaledObject");
@@ -98,47 +116,6 @@ export function minReplicasOf(autoscaler: Resource): { path: string; minimum: Va
   const [field, standard] =
     kindOf(autoscaler) === "keda.sh:ScaledObject" ? (["minReplicaCount", 0] as const) : (["minReplicas", 1] as const);
   return { path: `spec.${field}`, minimum: at(autoscaler.props, "spec", field) ?? standard };
-}
-
-/** A cache for each list of resources: autoscalers by their target's name, which may be unknown. */
-const byTarget = new WeakMap<readonly Resource[], Map<Value, Resource[]>>();
-
-/** Autoscalers that may target a workload, which saves comparing all with all. */
-export function possibleScalersOf(workload: Resource, resources: readonly Resource[]): readonly Resource[] {
-  const name = objectName(workload);
-  if (name === unknown) return autoscalers(resources);
-  const targets = byTarget.get(resources) ?? new Map<Value, Resource[]>();
-  if (!byTarget.has(resources)) {
-    for (const scaler of autoscalers(resources)) {
-      append(targets, at(scaler.props, "spec", "scaleTargetRef", "name"), scaler);
-    }
-    byTarget.set(resources, targets);
-  }
-  return [...(targets.get(name) ?? []), ...(targets.get(unknown) ?? [])];
-}
-
-/** An Argo Rollout that has the name of a Deployment runs its pods. */
-export function scales(autoscaler: Resource, workload: Resource): Answer {
-  const target = at(autoscaler.props, "spec", "scaleTargetRef");
-  const kind = at(target, "kind") ?? "Deployment";
-  return every([
-    equal(namespaceOf(autoscaler), namespaceOf(workload)),
-    equal(kind === "Rollout" ? "Deployment" : kind, kindOf(workload).split(":")[1]),
-    equal(at(target, "name"), objectName(workload)),
-  ]);
-}
-
-/** The smallest number of pods that a workload has. */
-export function replicasOf(workload: Resource, resources: readonly Resource[]): Value {
-  const candidates = possibleScalersOf(workload, resources).map((autoscaler) => ({
-    autoscaler,
-    answer: scales(autoscaler, workload),
-  }));
-  const sure = candidates.find(({ answer }) => answer === true);
-  if (sure) {
-    return minReplicasOf(sure.autoscaler).minimum;
-  }
-  return candidates.some(({ answer }) => answer === unknown) ? unknown : (at(workload.props, "spec", "replicas") ?? 1);
 }
 
 /** Whether a label selector (`matchLabels` and `matchExpressions`) matches these labels. */

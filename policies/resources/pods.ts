@@ -1,4 +1,4 @@
-import { kindOf, markAsChecked, namespaceOf, selects } from "./kubernetes";
+import { borrowsPods, kindOf, markAsChecked, namespaceOf, perList, rollout, selects } from "./kubernetes";
 import type { Resource } from "./resource";
 import { type Answer, at, equal, every, list, present, some, unknown, type Value } from "./values";
 
@@ -19,6 +19,7 @@ const templatePaths: Record<string, string> = {
   "apps:ReplicaSet": "spec.template",
   "extensions:ReplicaSet": "spec.template",
   "core:ReplicationController": "spec.template",
+  [rollout]: "spec.template",
   "batch:Job": "spec.template",
   "batch:CronJob": "spec.jobTemplate.spec.template",
 };
@@ -28,6 +29,7 @@ export function podOf(resource: Resource): Pod | undefined {
   const path = templatePaths[kind];
   if (path === undefined && kind !== "core:Pod") return undefined;
   markAsChecked(kind);
+  if (borrowsPods(resource)) return undefined;
   const template = path === undefined ? resource.props : at(resource.props, ...path.split("."));
   return {
     metadata: at(template, "metadata"),
@@ -60,20 +62,25 @@ export function containersOf(pod: Pod): Container[] {
   );
 }
 
-/** A cache for each list of resources, because every Service needs the gateways' pods. */
-const gatewayPodsByList = new WeakMap<readonly Resource[], (readonly [Resource, Pod])[]>();
+/** The pod's spec and its containers, for fields that both have. */
+export const podAndContainers = (pod: Pod): Pick<Container, "container" | "path">[] => [
+  { container: pod.spec, path: pod.path },
+  ...containersOf(pod),
+];
 
-function gatewayPods(resources: readonly Resource[]): (readonly [Resource, Pod])[] {
-  const before = gatewayPodsByList.get(resources);
-  if (before !== undefined) return before;
-  const found = resources.flatMap((resource) => {
+/** A container's ports. An unknown list becomes one unknown port. */
+export function portsOf(container: Value): Value[] {
+  const ports = at(container, "ports");
+  return ports === unknown ? [unknown] : list(ports);
+}
+
+const gatewayPods = perList((resources) =>
+  resources.flatMap((resource) => {
     const pod = podOf(resource);
     const isAny = pod !== undefined && present(at(pod.metadata, "annotations", templatesAnnotation)) !== false;
     return isAny ? [[resource, pod] as const] : [];
-  });
-  gatewayPodsByList.set(resources, found);
-  return found;
-}
+  }),
+);
 
 /** Whether a Service's pods are gateways. Their callers are outside the mesh, where no rule applies. */
 export function leadsToGateway(service: Resource, resources: readonly Resource[]): Answer {

@@ -35,7 +35,7 @@ export function checkRequirements(resource: Resource, requirements: Requirements
 export const withAlternative = (fix: string, alternative?: string): string =>
   alternative === undefined ? fix : `${fix}; ${alternative}`;
 
-interface Located {
+export interface Located {
   path: string;
   value: Value;
 }
@@ -124,3 +124,7 @@ export const isMissingOr = (fits: Expectation): Expectation =>
 
 /** Your own key, instead of AWS's default key. */
 export const isKmsKey = isSetTo("the ARN of a KMS key");
+
+/** Whether a quantity of Kubernetes is zero, e.g. `0`, `0m` or `0Gi`. */
+export const isZeroQuantity = (value: Value): boolean =>
+  value === 0 || (typeof value === "string" && /^0+(\.0*)?[a-z]{0,2}$/i.test(value));

@@ -42,7 +42,9 @@ export function findSecret(value: Value, names: readonly string[]): string | und
   }
   return firstDefined(
     Object.entries(value).map(([key, item]) =>
-      typeof item === "string" && item !== "" && isSecretName(key, names) ? `its ${key}` : findSecret(item, names),
+      typeof item === "string" && item !== "" && isNamedSecret(key, item, names)
+        ? `its ${key}`
+        : findSecret(item, names),
     ),
   );
 }
@@ -55,8 +57,38 @@ export function isSecretName(name: string, names: readonly string[]): boolean {
   return names.some((each) => matchesPattern(each, constantCase(name)));
 }
 
-/** Endings of names whose value is about a secret, and isn't the secret. */
-const aboutSecret = /_(ARN|DIR|ENABLED|FILE|HEADER|ID|KEY_NAME|LENGTH|NAME|PATH|REF|TTL|URI|URL|VERSION)$/;
+/**
+ * Whether the name says that the value is a secret. `DB_PASSWORD` does. `PASSWORD_HASH_ALGORITHM` is about a secret. If the name
+ * leaves it open, as `SECRET_STRIPE` does, the value must look generated.
+ */
+export function isNamedSecret(name: string, value: Value, names: readonly string[]): boolean {
+  if (!isSecretName(name, names)) return false;
+  const words = constantCase(name.replace(fileExtension, "")).replaceAll(".", "_");
+  if (aboutSecret.test(words) || (typeof value === "string" && noSecret.test(value.trim()))) return false;
+  const isUsersChoice = isSecretName(
+    name,
+    names.filter((pattern) => !secretNames.includes(pattern)),
+  );
+  return isUsersChoice || endsInSecret.test(words) || (typeof value === "string" && looksGenerated(value));
+}
+
+const fileExtension = /\.(cfg|conf|env|ini|json|pem|properties|toml|txt|xml|ya?ml)$/;
+
+/** Names whose value is about a secret, and isn't the secret. */
+const aboutSecret =
+  /(_(ALGORITHM|ARN|BACKEND|BUCKET|CLASS|DIR|DRIVER|ENABLED|ENCODER|ENDPOINT|FILE|HASH|HASHERS?|HEADER|HOST|ID|LENGTH|LOCATION|NAME|NAMESPACE|PATH|PATTERN|POLICY|PREFIX|PROJECT|PROVIDER|REF|REGEX|REGION|STORE|TTL|TYPE|URI|URL|VERSION)|(^|_)(EXISTING|PULL|TLS)_SECRETS?)$/;
+
+/** Names that end in a word for a secret, perhaps with a word for which one or in which form. */
+const endsInSecret =
+  /(SECRET|PASSWORD|PASSPHRASE|CREDENTIAL|KEY|TOKEN)S?(_?(\d+|ADMIN|B64|BASE|BASE64|CURRENT|DATA|DB|DEV|HEX|JSON|NEW|OLD|PREVIOUS|PROD|PRODUCTION|ROOT|STAGING|STRING|TEST|VALUE))*$/;
+
+/** Switches, names of files, and references to a secret store. */
+const noSecret =
+  /^(true|false|yes|no|on|off|none|null|auto|enabled|disabled|required|optional|always|never|include|omit|same-origin|[01]|[\w./~-]+\.(json|pem|key|txt|ya?ml)|(\.{1,2}|~)\/\S+|(arn|file|op|secretsmanager|ssm|vault):\S+|projects\/[^/]+\/secrets\/\S+|\{\{.*\}\})$/i;
+
+/** Whether a value has a run of characters that no word, version or region has: eight or more, with a digit before a letter. */
+const looksGenerated = (value: string): boolean =>
+  !/\s/.test(value.trim()) && value.split(/[-_.:/,]/).some((run) => run.length >= 8 && /\d[^\d]/.test(run));
 
 /** Describes the secret in an environment variable. `$(…)` and `${…}` are references, not values. */
 export function findSecretInVariable(variable: Value, names: readonly string[]): string | undefined {
@@ -65,6 +97,6 @@ export function findSecretInVariable(variable: Value, names: readonly string[]):
   if (typeof name !== "string" || typeof value !== "string") return undefined;
   const written = value.replace(/\$[({][^)}]*[)}]/g, "");
   const isPlain = written !== "" && !/^(true|false|\d+|\/.*|arn:.*)$/.test(written);
-  const isNamed = isPlain && !aboutSecret.test(constantCase(name)) && isSecretName(name, names);
+  const isNamed = isPlain && isNamedSecret(name, written, names);
   return isNamed ? `the value of ${name}` : findSecret(written, []);
 }

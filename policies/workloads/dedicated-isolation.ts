@@ -1,4 +1,4 @@
-import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { actionOf, matchesHost, type MeshConfig, meshSettings } from "../resources/istio";
 import {
   displayName,
@@ -9,11 +9,13 @@ import {
   replicatedWorkloads,
   selects,
 } from "../resources/kubernetes";
+import { checkClaimedNodes, checkTolerations } from "../resources/dedicated-nodes";
 import { pathStep } from "../resources/requirements";
 import { at, equal, every, isMissing, isRecord, list, present, some, textOf, type Value } from "../resources/values";
 
 interface IsolationConfig extends Pick<MeshConfig, "clusterDomain"> {
   isolationLabel: string;
+  nodeLabel: string;
 }
 
 const settings = {
@@ -21,6 +23,11 @@ const settings = {
     type: "string",
     description: "Label whose value dedicated marks the isolated pods.",
     default: "omega-platform/isolation",
+  },
+  nodeLabel: {
+    type: "string",
+    description: "Label and taint of dedicated nodes, by which they are recognised in a stack without NodePools.",
+    default: "omega-platform/dedicated-to",
   },
   clusterDomain: meshSettings.clusterDomain,
 } as const;
@@ -32,25 +39,28 @@ export const dedicatedIsolation = definePolicy<IsolationConfig>({
   principle: "Ω7",
   severity: "critical",
   description:
-    "Pods with dedicated isolation have their own namespace and nodes. No gateway routes to them, and no chaos experiment hits them.",
+    "Pods with dedicated isolation have their own namespace, and nodes whose taint no other pods tolerate. No gateway routes to them, and no chaos experiment hits them.",
   protects:
     "one compromised service or node that gives access to card data, and brings the whole platform into the scope of PCI DSS",
   fix: "give them their own namespace and a tainted NodePool, allow only declared services to call them, and leave them out of experiments",
   url: "https://docs.aws.amazon.com/whitepapers/latest/architecting-amazon-eks-for-pci-dss-compliance/architecting-amazon-eks-for-pci-dss-compliance.html",
   settings,
-  stack: (resources, { isolationLabel, clusterDomain }) => {
+  stack: (resources, { isolationLabel, nodeLabel, clusterDomain }) => {
     const isDedicated = (resource: Resource): boolean =>
       at(resource.props, ...templatePath, "metadata", "labels", isolationLabel) === "dedicated";
-    return replicatedWorkloads(resources)
-      .filter(isDedicated)
-      .flatMap((workload) => [
-        ...checkNamespace(workload, resources, isolationLabel),
-        ...checkNodes(workload, resources),
-        ...checkRoutes(workload, resources),
-        ...checkGateways(workload, resources),
-        ...checkExperiments(workload, resources),
-        ...checkFaults(workload, resources, clusterDomain),
-      ]);
+    return [
+      ...replicatedWorkloads(resources)
+        .filter(isDedicated)
+        .flatMap((workload) => [
+          ...checkNamespace(workload, resources, isolationLabel),
+          ...checkNodes(workload, resources),
+          ...checkRoutes(workload, resources),
+          ...checkGateways(workload, resources),
+          ...checkExperiments(workload, resources),
+          ...checkFaults(workload, resources, clusterDomain),
+        ]),
+      ...addedIn("0.2.0", checkClaimedNodes(resources, nodeLabel, isolationLabel)),
+    ];
   },
 });
 
@@ -102,13 +112,13 @@ function checkNodes(workload: Resource, resources: readonly Resource[]): Finding
   if (chosen.length === 0) {
     return [{ resource: workload, path, reason: "selects no NodePool, so its pods share nodes with others" }];
   }
-  return chosen
-    .filter((pool) => Array.isArray(at(pool.props, ...templatePath, "spec", "taints")) === false)
-    .map((resource) => ({
-      resource,
-      path: "spec.template.spec.taints",
-      reason: `is not set, so other pods can run on the nodes of ${displayName(objectName(workload))}`,
-    }));
+  return chosen.flatMap((pool) => {
+    if (Array.isArray(at(pool.props, ...templatePath, "spec", "taints"))) {
+      return addedIn("0.2.0", checkTolerations(pool, workload, resources));
+    }
+    const reason = `is not set, so other pods can run on the nodes of ${displayName(objectName(workload))}`;
+    return [{ resource: pool, path: "spec.template.spec.taints", reason }];
+  });
 }
 
 function checkRoutes(workload: Resource, resources: readonly Resource[]): Finding[] {

@@ -1,25 +1,8 @@
-import { definePolicy, type Finding, type Resource } from "../pack/policy";
-import {
-  isSingleReplica,
-  namespaceOf,
-  ofKind,
-  replicasOf,
-  replicatedWorkloads,
-  selects,
-} from "../resources/kubernetes";
-import {
-  type Answer,
-  append,
-  at,
-  count,
-  equal,
-  every,
-  isMissing,
-  isRecord,
-  textOf,
-  unknown,
-  type Value,
-} from "../resources/values";
+import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
+import { isSingleReplica, namespaceOf, ofKind, replicatedWorkloads } from "../resources/kubernetes";
+import { byLabels, podLabels } from "../resources/lookup";
+import { replicasOf } from "../resources/replicas";
+import { type Answer, append, at, count, isMissing, isRecord, textOf, unknown, type Value } from "../resources/values";
 
 export const disruptionBudget = definePolicy<object>({
   name: "disruption-budget",
@@ -27,24 +10,31 @@ export const disruptionBudget = definePolicy<object>({
   principle: "Ω6",
   severity: "high",
   description:
-    "Every Deployment and StatefulSet has exactly one PodDisruptionBudget, which protects it and still allows nodes to be drained.",
+    "Every Deployment, StatefulSet and Rollout has exactly one PodDisruptionBudget, which protects it and still allows nodes to be drained.",
   protects: "a node upgrade that evicts all replicas at once, or one that hangs because it may evict none",
   fix: "give the pods one PodDisruptionBudget, with maxUnavailable: 1",
   url: "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
   settings: {},
   stack: (resources) => {
     const workloads = replicatedWorkloads(resources);
-    const candidatesOf = byLabels(workloads);
+    const select = byLabels(workloads, podLabels);
     const budgetsByWorkload = new Map<Resource, Budget[]>();
     const budgets = ofKind(resources, "policy:PodDisruptionBudget").map((resource): Budget => {
-      const answers = candidatesOf(resource).map((workload) => [workload, covers(resource, workload)] as const);
-      return { resource, covers: new Map(answers.filter(([, answer]) => answer !== false)) };
+      const selector = at(resource.props, "spec", "selector");
+      return {
+        resource,
+        covers: selectsNothing(resource, selector) ? new Map() : select(namespaceOf(resource), selector),
+      };
     });
     for (const budget of budgets)
       for (const workload of budget.covers.keys()) append(budgetsByWorkload, workload, budget);
     return [
       ...workloads.flatMap((workload) => checkCoverage(workload, budgetsByWorkload.get(workload) ?? [], resources)),
       ...budgets.flatMap((budget) => checkBudget(budget, resources)),
+      ...addedIn(
+        "0.2.0",
+        budgets.flatMap((budget) => [...checkSinglePod(budget, resources), ...checkUnhealthyPods(budget.resource)]),
+      ),
     ];
   },
 });
@@ -53,35 +43,6 @@ interface Budget {
   resource: Resource;
   /** Workloads whose pods the budget selects, or may select. */
   covers: Map<Resource, Answer>;
-}
-
-/** An index of the workloads that a budget may select, which saves comparing all with all. */
-function byLabels(workloads: readonly Resource[]): (budget: Resource) => readonly Resource[] {
-  const labelled = new Map<string, Resource[]>();
-  const uncertain: Resource[] = [];
-  for (const workload of workloads) {
-    const labels = at(workload.props, "spec", "template", "metadata", "labels");
-    const pairs = isRecord(labels) ? Object.entries(labels) : [];
-    if (labels === unknown || pairs.some(([, value]) => value === unknown)) uncertain.push(workload);
-    else for (const [key, value] of pairs) append(labelled, `${key}=${textOf(value)}`, workload);
-  }
-  return (budget) => {
-    const wanted = at(budget.props, "spec", "selector", "matchLabels");
-    const found = Object.entries(isRecord(wanted) ? wanted : {})
-      .filter(([, value]) => value !== unknown)
-      .map(([key, value]) => labelled.get(`${key}=${textOf(value)}`) ?? []);
-    const [fewest] = found.sort((one, other) => one.length - other.length);
-    return fewest === undefined ? workloads : [...fewest, ...uncertain];
-  };
-}
-
-function covers(budget: Resource, workload: Resource): Answer {
-  const selector = at(budget.props, "spec", "selector");
-  return every([
-    equal(namespaceOf(budget), namespaceOf(workload)),
-    !selectsNothing(budget, selector),
-    selects(selector, at(workload.props, "spec", "template", "metadata", "labels")),
-  ]);
 }
 
 /** A missing selector selects no pod. An empty one selects all of the namespace, but none in v1beta1. */
@@ -112,7 +73,8 @@ function checkCoverage(workload: Resource, budgets: readonly Budget[], resources
 }
 
 function checkBudget({ resource, covers }: Budget, resources: readonly Resource[]): Finding[] {
-  const total = podsOf(covers, resources);
+  const pods = podsOf(covers, resources);
+  const total = pods >= 2 ? pods : unknown;
   const unavailable = at(resource.props, "spec", "maxUnavailable");
   const available = at(resource.props, "spec", "minAvailable");
   const blocks = "so it blocks every drain";
@@ -133,13 +95,27 @@ function checkBudget({ resource, covers }: Budget, resources: readonly Resource[
   ];
 }
 
-/** Number of pods that the budget selects. It is unknown if a workload or its count is, or if there is only one pod. */
-function podsOf(covers: Budget["covers"], resources: readonly Resource[]): Value {
-  const counts = [...covers]
-    .filter(([, answer]) => answer !== false)
-    .map(([workload, answer]) => (answer === true ? replicasOf(workload, resources) : unknown));
-  const total = counts.reduce<number>((sum, count) => sum + (typeof count === "number" ? count : Number.NaN), 0);
-  return total >= 2 ? total : unknown;
+/** A budget can't protect a single pod, but it can keep it on its node forever. */
+function checkSinglePod({ resource, covers }: Budget, resources: readonly Resource[]): Finding[] {
+  const available = at(resource.props, "spec", "minAvailable");
+  const isReported = shareOf(available, unknown) === "all";
+  if (podsOf(covers, resources) !== 1 || shareOf(available, 1) !== "all" || isReported) return [];
+  const reason = `is ${textOf(available)} of 1 pod, so it blocks every drain`;
+  return [{ resource, path: "spec.minAvailable", reason, fix: "use maxUnavailable: 1 in place of minAvailable" }];
+}
+
+/** Whoever sets IfHealthyBudget has chosen it, for example for a quorum. The version v1beta1 has no such field. */
+function checkUnhealthyPods(resource: Resource): Finding[] {
+  const path = "spec.unhealthyPodEvictionPolicy";
+  if (resource.type.includes("/v1beta1:") || !isMissing(at(resource.props, ...path.split(".")))) return [];
+  const reason = "is not set, so pods that keep crashing block the drain of their nodes";
+  return [{ resource, path, reason, fix: `set ${path}: AlwaysAllow` }];
+}
+
+/** Number of pods that the budget selects. It is NaN if a workload or its count is unknown. */
+function podsOf(covers: Budget["covers"], resources: readonly Resource[]): number {
+  const counts = [...covers].map(([workload, answer]) => (answer === true ? replicasOf(workload, resources) : unknown));
+  return counts.reduce<number>((sum, count) => sum + (typeof count === "number" ? count : Number.NaN), 0);
 }
 
 /** Whether a number or a percentage means none, some or all of the pods. Kubernetes rounds percentages up for both fields. */

@@ -1,5 +1,6 @@
-import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { hasReason } from "../resources/kubernetes";
+import { checkConfinement } from "../resources/confinement";
 import { type Container, containersOf, type Pod, podOf } from "../resources/pods";
 import { withAlternative } from "../resources/requirements";
 import { at, isMissing, list, textOf, unknown, type Value } from "../resources/values";
@@ -10,22 +11,31 @@ export const hardenedContainers = definePolicy<object>({
   principle: "Ω6",
   severity: "high",
   description:
-    "No container runs as root or can become root. Each has no capabilities, a read-only root file system and the runtime's seccomp profile.",
+    "No container runs as root or can become root. Each has no capabilities, a read-only root file system and the runtime's seccomp profile. No pod turns off AppArmor, SELinux or the masks of /proc, or has unsafe sysctls or volumes.",
   protects: "an attacker who gets from one container to its node, and from there to all pods on it",
   fix: "set the missing fields of securityContext; for a pod that must run as root, say why in its annotation omega-policies/runs-as-root",
   url: "https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted",
   settings: {},
   resource: (resource) => {
     const pod = podOf(resource);
-    const system = at(pod?.spec, "os", "name");
-    // Windows has none of these fields.
-    if (pod === undefined || system === unknown || system === "windows") return [];
+    if (pod === undefined) return [];
     // A pod may have to run as root, e.g. to read files of its node. The other requirements still apply.
     const isPlain = hasReason(at(pod.metadata, "annotations"), "runs-as-root") === false;
     const applicable = requirements.filter(({ isAboutRoot }) => isPlain || !isAboutRoot);
-    return containersOf(pod).flatMap((container) =>
-      applicable.flatMap((requirement) => checkField(resource, pod, container, requirement)),
-    );
+    const check = (fields: readonly FieldRequirement[]): Finding[] =>
+      containersOf(pod).flatMap((container) => fields.flatMap((field) => checkField(resource, pod, container, field)));
+    const confinement = addedIn("0.2.0", checkConfinement(resource, pod));
+    const system = at(pod.spec, "os", "name");
+    if (system === unknown) return confinement;
+    // Windows has none of the other fields.
+    if (system === "windows") {
+      return [...addedIn("0.2.0", check(applicable.filter(({ field }) => field === "runAsNonRoot"))), ...confinement];
+    }
+    const found = check(applicable);
+    const overridden = applicable
+      .flatMap((requirement) => checkPodField(resource, pod, requirement))
+      .filter(({ path }) => !found.some((finding) => finding.path === path));
+    return [...found, ...addedIn("0.2.0", overridden), ...confinement];
   },
 });
 
@@ -107,6 +117,12 @@ const requirements: readonly FieldRequirement[] = [
 ];
 
 const rootExplanation = "for a pod that must run as root, say why in its annotation omega-policies/runs-as-root";
+
+/** The pod's own value must fit even if all containers override it, because injected containers inherit it. */
+function checkPodField(resource: Resource, pod: Pod, requirement: FieldRequirement): Finding[] {
+  if (!requirement.isInherited || isMissing(at(pod.spec, "securityContext", requirement.field))) return [];
+  return checkField(resource, pod, { container: {}, path: pod.path, runsOn: true, isInjected: false }, requirement);
+}
 
 function checkField(
   resource: Resource,

@@ -1,7 +1,19 @@
-import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { hasReason, kindOf } from "../resources/kubernetes";
-import { type Container, containersOf, podOf } from "../resources/pods";
-import { type Answer, at, isMissing, isRecord, type Value } from "../resources/values";
+import { type Container, containersOf, podOf, portsOf } from "../resources/pods";
+import {
+  type Answer,
+  at,
+  equal,
+  isMissing,
+  isRecord,
+  list,
+  numberOf,
+  some,
+  textOf,
+  unknown,
+  type Value,
+} from "../resources/values";
 
 interface ProbesConfig {
   probes: string[];
@@ -12,7 +24,8 @@ export const healthProbes = definePolicy<ProbesConfig>({
   family: "workloads",
   principle: "Ω3",
   severity: "high",
-  description: "Every long-running container has a startup, a readiness and a liveness probe.",
+  description:
+    "Every long-running container has a startup, a readiness and a liveness probe. They use ports of the pod, and readiness fails before liveness.",
   protects: "traffic to pods that can't serve it, and hung pods that are never restarted",
   fix: "give the container a startupProbe, a readinessProbe and a livenessProbe; for a worker that can't be probed, say why in its annotation omega-policies/unprobed",
   url: "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/",
@@ -25,7 +38,10 @@ export const healthProbes = definePolicy<ProbesConfig>({
       description: "Probes that every long-running container must have.",
     },
   },
-  resource: (resource, { probes }) => (hasUnprobedReason(resource) === false ? checkProbes(resource, probes) : []),
+  resource: (resource, { probes }) => [
+    ...(hasUnprobedReason(resource) === false ? checkProbes(resource, probes) : []),
+    ...addedIn("0.2.0", [...checkPorts(resource), ...checkEqualProbes(resource)]),
+  ],
 });
 
 /** What happens without a probe. */
@@ -54,6 +70,66 @@ function problemOfProbe(probe: Value): string | undefined {
   }
   const checks = !isRecord(probe) || probeHandlers.some((handler) => !isMissing(probe[handler]));
   return checks ? undefined : `has none of ${probeHandlers.join(", ")}`;
+}
+
+/**
+ * A named port must be the container's own. A number works without being declared, so it is only reported if the pod declares
+ * other ports.
+ */
+function checkPorts(resource: Resource): Finding[] {
+  const containers = longRunningContainers(resource);
+  const ofPod = containers.flatMap(({ container }) => portsOf(container));
+  return containers
+    .filter(({ isInjected }) => isInjected === false)
+    .flatMap(({ container, path }) =>
+      portFields.flatMap((field): Finding[] => {
+        const port = at(container, ...field.split("."));
+        const number = numberOf(port);
+        if (isMissing(port) || port === unknown || (number !== undefined && ofPod.length === 0)) return [];
+        const exists =
+          number === undefined
+            ? some(portsOf(container).map((each) => equal(at(each, "name"), port)))
+            : some(ofPod.map((each) => equal(at(each, "containerPort"), number)));
+        const reason = `is ${textOf(port)}, which is not one of the container's ports`;
+        const fix = `use one of ${path}.ports, or add this port there`;
+        return exists === false ? [{ resource, path: `${path}.${field}`, reason, fix }] : [];
+      }),
+    );
+}
+
+const portFields = Object.keys(consequences).flatMap((probe) =>
+  ["httpGet", "tcpSocket", "grpc"].map((handler) => `${probe}.${handler}.port`),
+);
+
+/** Kubernetes' manual accepts one endpoint for both, if the liveness probe has more patience. */
+function checkEqualProbes(resource: Resource): Finding[] {
+  return longRunningContainers(resource).flatMap(({ container, path }): Finding[] => {
+    const readiness = at(container, "readinessProbe");
+    const liveness = at(container, "livenessProbe");
+    const check = checkOf(liveness);
+    const isSame = check !== undefined && check === checkOf(readiness);
+    if (!isSame || !(secondsToFail(liveness) <= secondsToFail(readiness))) return [];
+    const reason =
+      "checks the same as the readiness probe and fails as early, so an overloaded pod is restarted before it can recover";
+    const fix = `check only the process itself in ${path}.livenessProbe, or give it a higher failureThreshold`;
+    return [{ resource, path: `${path}.livenessProbe`, reason, fix }];
+  });
+}
+
+/** What a probe checks, as a text to compare. */
+function checkOf(probe: Value): string | undefined {
+  const handler = probeHandlers.find((each) => isRecord(at(probe, each)));
+  if (handler === undefined) return undefined;
+  const [command, ...fields] = ["command", "port", "path", "service"].map((field) => at(probe, handler, field));
+  const parts = [handler, ...fields, ...(Array.isArray(command) ? list(command) : [command])];
+  return parts.includes(unknown) ? undefined : JSON.stringify(parts);
+}
+
+/** NaN if it is unknown. */
+function secondsToFail(probe: Value): number {
+  const period = at(probe, "periodSeconds") ?? 10;
+  const failures = at(probe, "failureThreshold") ?? 3;
+  return typeof period === "number" && typeof failures === "number" ? period * failures : Number.NaN;
 }
 
 const taskKinds = new Set(["batch:Job", "batch:CronJob"]);

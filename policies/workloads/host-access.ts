@@ -1,7 +1,8 @@
-import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { aws } from "../resources/aws";
-import { hasReason, kindOf, ofKind } from "../resources/kubernetes";
-import { containersOf, podOf } from "../resources/pods";
+import { agentExplanation, isNodeAgent } from "../resources/confinement";
+import { kindOf, ofKind } from "../resources/kubernetes";
+import { containersOf, type Pod, podOf } from "../resources/pods";
 import {
   checkRequirements,
   type Expectation,
@@ -40,9 +41,6 @@ const isUnsetUnless = (fits: (value: Value) => boolean): Expectation => expectat
 
 const isNotHostNamespace = isUnsetUnless((value) => value !== "host");
 
-const agentExplanation =
-  "for an agent that runs on each node, say why in its pod's annotation omega-policies/host-access";
-
 const isCsiVolume = expectation(
   (value) => !isSet(value),
   (path) => `set spec.csi in place of ${path}`,
@@ -67,10 +65,12 @@ const isNodeDirectory = (path: Value): boolean =>
     path,
   );
 
+const isAboveNodeDirectory = (path: Value): boolean => typeof path === "string" && /^\/var(\/lib)?\/?$/.test(path);
+
 /** A DaemonSet may use its own directory on the node, and read logs. */
 function checkPod(resource: Resource): Finding[] {
   const pod = podOf(resource);
-  if (pod === undefined || hasReason(at(pod.metadata, "annotations"), "host-access") !== false) return [];
+  if (pod === undefined || isNodeAgent(pod) !== false) return [];
   const isAgent = kindOf(resource).endsWith(":DaemonSet");
   const shared = ["hostNetwork", "hostPID", "hostIPC"]
     .filter((field) => !isNotTrue(at(pod.spec, field)))
@@ -82,9 +82,12 @@ function checkPod(resource: Resource): Finding[] {
       fix: withAlternative(isAbsent.fix(path), agentExplanation),
     }));
   const volumes = valuesAt(pod.spec, "volumes[].hostPath.path")
-    .filter(({ value }) => isNodeDirectory(value) || (typeof value === "string" && !isAgent))
-    .map(({ path, value }) => ({
+    .filter(
+      ({ value }) => isNodeDirectory(value) || isAboveNodeDirectory(value) || (typeof value === "string" && !isAgent),
+    )
+    .map(({ path, value }): Finding => ({
       resource,
+      since: isAgent && !isNodeDirectory(value) ? "0.2.0" : undefined,
       path: `${pod.path}.${path}`,
       reason: `is ${textOf(value)}, ${nodeReason}`,
       fix: withAlternative("use emptyDir or persistentVolumeClaim in place of hostPath", agentExplanation),
@@ -101,7 +104,28 @@ function checkPod(resource: Resource): Finding[] {
             fix: "leave hostPort out, and give the pods a Service",
           })),
       );
-  return [...shared, ...volumes, ...ports];
+  return [...shared, ...volumes, ...ports, ...addedIn("0.2.0", checkProbeHosts(resource, pod))];
+}
+
+const hostFields = [
+  "startupProbe",
+  "readinessProbe",
+  "livenessProbe",
+  "lifecycle.postStart",
+  "lifecycle.preStop",
+].flatMap((handler) => [`${handler}.httpGet.host`, `${handler}.tcpSocket.host`]);
+
+/** The kubelet sends probes and hooks from the node's network, where no NetworkPolicy applies. */
+function checkProbeHosts(resource: Resource, pod: Pod): Finding[] {
+  return containersOf(pod).flatMap(({ container, path }) =>
+    hostFields.flatMap((field): Finding[] => {
+      const host = at(container, ...field.split("."));
+      if (typeof host !== "string" || host === "") return [];
+      const reason = `is ${host}, so the node sends requests there on the pod's behalf`;
+      const fix = withAlternative(isAbsent.fix(`${path}.${field}`), agentExplanation);
+      return [{ resource, path: `${path}.${field}`, reason, fix }];
+    }),
+  );
 }
 
 function checkTasks(resource: Resource): Finding[] {

@@ -1,6 +1,7 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
 import { namespaceOf, ofKind } from "../resources/kubernetes";
-import { containersOf, podOf } from "../resources/pods";
+import { containersOf, podAndContainers, podOf } from "../resources/pods";
+import { isZeroQuantity } from "../resources/requirements";
 import { at, list, present, unknown } from "../resources/values";
 
 export const limitedMemory = definePolicy<object>({
@@ -22,11 +23,27 @@ export const limitedMemory = definePolicy<object>({
         )
         .map(namespaceOf),
     );
-    return limited.has(unknown)
-      ? []
-      : resources.filter((resource) => !limited.has(namespaceOf(resource))).flatMap(checkMemory);
+    const unlimited = limited.has(unknown) ? [] : resources.filter((resource) => !limited.has(namespaceOf(resource)));
+    return unlimited.flatMap(checkMemory);
   },
+  resource: checkZeroLimits,
 });
+
+/** For Kubernetes a limit of 0 is no limit, and a namespace's default doesn't replace it. */
+function checkZeroLimits(resource: Resource): Finding[] {
+  const pod = podOf(resource);
+  if (pod === undefined) return [];
+  const shared = at(pod.spec, "resources", "limits", "memory");
+  if (present(shared) !== false && !isZeroQuantity(shared)) return [];
+  return podAndContainers(pod)
+    .filter(({ container }) => isZeroQuantity(at(container, "resources", "limits", "memory")))
+    .map(({ path }) => ({
+      resource,
+      path: `${path}.resources.limits.memory`,
+      reason: "is 0, which means no limit, so the container can use all memory of its node",
+      since: "0.2.0",
+    }));
+}
 
 function checkMemory(resource: Resource): Finding[] {
   const pod = podOf(resource);

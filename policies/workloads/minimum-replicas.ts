@@ -3,14 +3,14 @@ import { aws } from "../resources/aws";
 import {
   autoscalers,
   isSingleReplica,
+  kindOf,
   minReplicasOf,
   ofKind,
-  possibleScalersOf,
   replicatedWorkloads,
-  scales,
 } from "../resources/kubernetes";
+import { autoscalerOf, controllerOf, declaredReplicas, isStored } from "../resources/replicas";
 import { checkRequirements, isAtLeast, isMissingOr, isSet } from "../resources/requirements";
-import { at, isMissing, some } from "../resources/values";
+import { at, isMissing, unknown } from "../resources/values";
 
 interface ReplicasConfig {
   minReplicas: number;
@@ -26,7 +26,8 @@ export const minimumReplicas = definePolicy<ReplicasConfig>({
   family: "workloads",
   principle: "Ω6",
   severity: "critical",
-  description: "Every Deployment and StatefulSet runs at least two replicas, and no autoscaler goes below that.",
+  description:
+    "Every Deployment, StatefulSet and Rollout runs at least two replicas, and no autoscaler goes below that.",
   protects: "an outage when one pod, node or zone fails",
   fix: "set spec.replicas, or an autoscaler's minimum, to 2 or more",
   url: "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/",
@@ -35,7 +36,7 @@ export const minimumReplicas = definePolicy<ReplicasConfig>({
   },
   resource: (resource, { minReplicas }) => [
     ...replicatedWorkloads([resource])
-      .filter((workload) => !isStored(workload))
+      .filter((workload) => !isStored(workload) && !mayBeTemplate(workload))
       .flatMap((workload) => checkReplicas(workload, minReplicas)),
     ...autoscalers([resource]).flatMap((autoscaler) => {
       const { path, minimum } = minReplicasOf(autoscaler);
@@ -60,20 +61,21 @@ export const minimumReplicas = definePolicy<ReplicasConfig>({
       ),
   ],
   stack: (resources, { minReplicas }) =>
-    replicatedWorkloads(resources)
-      .filter((workload) => isSingleReplica(workload) === false)
-      .filter(
-        (workload) => some(possibleScalersOf(workload, resources).map((scaler) => scales(scaler, workload))) === false,
-      )
-      .flatMap((resource) => {
-        if (!isMissing(at(resource.props, ...replicasPath))) return checkReplicas(resource, minReplicas);
-        const reason = `is not set and no autoscaler targets it, so there is one pod; must be at least ${minReplicas}`;
-        return minReplicas > 1 ? [{ resource, path: replicasPath.join("."), reason }] : [];
-      }),
+    replicatedWorkloads(resources).flatMap((workload) => {
+      const resource = controllerOf(workload, resources);
+      if (resource === unknown) return [];
+      if (resource === workload && mayBeTemplate(workload)) return checkReplicas(workload, minReplicas);
+      if (isSingleReplica(workload) !== false || isSingleReplica(resource) !== false) return [];
+      if (autoscalerOf(workload, resources) !== undefined) return [];
+      if (!isMissing(at(resource.props, ...replicasPath))) return checkReplicas(resource, minReplicas);
+      const reason = `is not set and no autoscaler targets it, so there is one pod; must be at least ${minReplicas}`;
+      return minReplicas > 1 ? [{ resource, path: replicasPath.join("."), reason }] : [];
+    }),
 });
 
-/** Whether the properties come from the API server. They then include its default of one replica, or the autoscaler's number. */
-const isStored = ({ props }: Resource): boolean => !isMissing(at(props, "metadata", "uid"));
+/** A Deployment with no replicas may only hold the template of a Rollout, which the rule for the stack can see. */
+const mayBeTemplate = (workload: Resource): boolean =>
+  kindOf(workload) === "apps:Deployment" && declaredReplicas(workload) === 0;
 
 const replicasPath = ["spec", "replicas"];
 

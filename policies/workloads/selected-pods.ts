@@ -1,8 +1,9 @@
 import { stacksSetting } from "../pack/config";
-import { definePolicy, isInStacks, type Resource } from "../pack/policy";
-import { namespaceOf, ofKind, selects } from "../resources/kubernetes";
-import { podOf } from "../resources/pods";
-import { append, at, list, some, unknown, type Value } from "../resources/values";
+import { definePolicy, type Finding, isInStacks, type Resource } from "../pack/policy";
+import { hasReason, kindOf, namespaceOf, ofKind } from "../resources/kubernetes";
+import { podsByLabels, withPods } from "../resources/lookup";
+import { containersOf, podOf } from "../resources/pods";
+import { at, empty, isMissing, isRecord, list, unknown, type Value } from "../resources/values";
 
 interface PacketsConfig {
   stacks: string[];
@@ -14,43 +15,69 @@ export const selectedPods = definePolicy<PacketsConfig>({
   principle: "Ω6",
   severity: "medium",
   level: "advisory",
-  description: "In production, and in stacks with any NetworkPolicy, one of them selects the pods of each workload.",
+  description:
+    "In production, and in stacks with any NetworkPolicy, one of them selects the pods of each workload. None allows every caller on every port.",
   protects: "an attacker who reaches every pod of the cluster from one of them",
   fix: "add a NetworkPolicy with an empty podSelector to the namespace, and allow callers in further ones",
   url: "https://kubernetes.io/docs/concepts/services-networking/network-policies/",
   settings: { stacks: stacksSetting("Stacks that need a NetworkPolicy even if they have none yet") },
+  resource: (resource) => ofKind([resource], networkPolicy).filter(isForIngress).flatMap(checkOpenRules),
   stack: (resources, { stacks }) => {
-    const policies = new Map<Value, Resource[]>();
-    const networkPolicies = ofKind(resources, "networking.k8s.io:NetworkPolicy");
-    for (const policy of networkPolicies.filter(isForIngress)) append(policies, namespaceOf(policy), policy);
+    const networkPolicies = ofKind(resources, networkPolicy);
+    const policies = networkPolicies.filter(isForIngress);
     // Cilium's own policies do the same.
     const ciliumPolicies = ofKind(
       resources,
       "cilium.io:CiliumNetworkPolicy",
       "cilium.io:CiliumClusterwideNetworkPolicy",
     );
-    if (ciliumPolicies.length > 0 || policies.has(unknown)) return [];
-    return workloads(resources)
+    if (ciliumPolicies.length > 0 || policies.some((policy) => namespaceOf(policy) === unknown)) return [];
+    const select = podsByLabels(resources);
+    const selected = new Set(
+      policies.flatMap((policy) => [...select(namespaceOf(policy), at(policy.props, "spec", "podSelector")).keys()]),
+    );
+    return withPods(resources)
+      .filter((workload) => !selected.has(workload) && namespaceOf(workload) !== unknown && mayBeCalled(workload))
       .filter((workload) => networkPolicies.length > 0 || isInStacks(workload, stacks))
-      .filter((workload) => {
-        const labels = at(podOf(workload)?.metadata, "labels");
-        const inNamespace = policies.get(namespaceOf(workload)) ?? [];
-        const isKnown = namespaceOf(workload) !== unknown && at(podOf(workload)?.spec, "hostNetwork") !== true;
-        return (
-          isKnown && some(inNamespace.map(({ props }) => selects(at(props, "spec", "podSelector"), labels))) === false
-        );
-      })
       .map((resource) => ({
         resource,
         path: "metadata.namespace",
         reason: "has no NetworkPolicy that selects these pods, so every other pod reaches them",
+        since: /^apps:(Deployment|StatefulSet|DaemonSet)$/.test(kindOf(resource)) ? undefined : "0.2.0",
       }));
   },
 });
 
-/** Workloads that others call: Jobs aren't called. */
-function workloads(resources: readonly Resource[]): readonly Resource[] {
-  return ofKind(resources, "apps:Deployment", "apps:StatefulSet", "apps:DaemonSet");
+const networkPolicy = "networking.k8s.io:NetworkPolicy";
+
+/** A Job without a port isn't called, and no NetworkPolicy applies to a pod in its node's network. */
+function mayBeCalled(workload: Resource): boolean {
+  const pod = podOf(workload);
+  if (pod === undefined || at(pod.spec, "hostNetwork") === true) return false;
+  const hasPort = containersOf(pod).some(({ container }) => list(at(container, "ports")).length > 0);
+  return hasPort || !kindOf(workload).startsWith("batch:");
+}
+
+/** Policies add up, so one open rule undoes all others for its pods. */
+function checkOpenRules(resource: Resource): Finding[] {
+  if (hasReason(at(resource.props, "metadata", "annotations"), "open") !== false) return [];
+  return list(at(resource.props, "spec", "ingress")).flatMap((rule, index): Finding[] => {
+    const from = at(rule, "from");
+    const isOpen = empty(at(rule, "ports")) === true && (empty(from) === true || list(from).some(isEverybody));
+    const path = `spec.ingress[${index}]`;
+    const fix = `list the callers in ${path}.from, or the public ports in ${path}.ports; or say why in its annotation omega-policies/open`;
+    return isOpen ? [{ resource, path, reason: "allows every caller on every port", fix, since: "0.2.0" }] : [];
+  });
+}
+
+function isEverybody(peer: Value): boolean {
+  const selectsAll = (selector: Value): boolean =>
+    isRecord(selector) && Object.values(selector).every((part) => empty(part) === true);
+  const block = at(peer, "ipBlock");
+  const pods = at(peer, "podSelector");
+  const cidr = at(block, "cidr");
+  if (typeof cidr === "string") return cidr.endsWith("/0") && empty(at(block, "except")) === true;
+  return selectsAll(at(peer, "namespaceSelector")) && (isMissing(pods) || selectsAll(pods));
 }
 
 /** The default without policyTypes is Ingress. */

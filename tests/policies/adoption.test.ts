@@ -140,7 +140,7 @@ test("the API server's default of one replica is no violation beside an autoscal
   expect(catalog).toBeDefined();
   const alone = mutant("Deployment/catalog", "spec.replicas", 1);
   const stored = mutant("Deployment/catalog", "metadata.uid", "8a6e", alone);
-  expect(evaluate(alone).map(({ policy }) => policy)).toEqual(["minimum-replicas"]);
+  expect(evaluate(alone).map(({ policy }) => policy)).toEqual(["minimum-replicas", "rolling-updates"]);
   expect(evaluate(stored)).toEqual([]);
 });
 

@@ -16,7 +16,11 @@ const changed = (subject: Subject, path: string, value: unknown): ResourceUnderT
 
 /** A new policy is tried only on its own subjects. */
 const check = (subject: Subject, stack = stackOf(subject)) =>
-  evaluate(stack, Object.fromEntries(subject.defects.map(([policy]) => [policy, "mandatory" as const])));
+  evaluate(stack, {
+    // Old versions of an API are subjects too.
+    "supported-apis": "disabled",
+    ...Object.fromEntries(subject.defects.map(([policy]) => [policy, "mandatory" as const])),
+  });
 
 const tried = subjects.flatMap((subject) =>
   subject.defects.flatMap(([policy, path, ...values]) => values.map((value) => ({ subject, policy, path, value }))),

@@ -91,7 +91,7 @@ const rulesets: readonly ResourceUnderTest[] = [
       {
         action: "set_cache_settings",
         description: "API",
-        expression: 'not any(http.request.headers.names[*] == "authorization")',
+        expression: 'not any(lower(http.request.headers.names[*])[*] == "authorization")',
         actionParameters: {
           cache: true,
           edgeTtl: {

@@ -24,6 +24,10 @@ export const compliant: readonly ResourceUnderTest[] = [
 const unchanged = new Set(compliant);
 const defaults = {};
 
+/** Many mutants of other policies break a reference or a spec too. These policies have tables in reliability-mutants.test.ts. */
+const overlapping = new Set(["rolling-updates", "valid-references", "valid-specs"]);
+const separate = settled.filter(({ metadata }) => !overlapping.has(metadata.name));
+
 /**
  * Violations in a changed copy of the compliant stack. Rules for one resource run only on changed ones, because the others pass, as
  * mutants.test.ts shows. This takes a fifth of the time of `evaluate`.
@@ -33,7 +37,7 @@ export function violationsIn(
   changed = stack.filter((each) => !unchanged.has(each)),
 ): Violation[] {
   const today = new Date();
-  const found = settled.flatMap((policy) => [
+  const found = separate.flatMap((policy) => [
     ...changed.flatMap((each) => policy.resource?.(each, defaults, today) ?? []),
     ...(policy.stack?.(stack, defaults, today) ?? []),
   ]);

@@ -2,6 +2,7 @@ import type { ResourceUnderTest } from "../../policies/rules";
 import { evaluate } from "./evaluate";
 import { compliant, mutant, resource, without } from "./fixture";
 import { reports, testWeakened, type Weakened } from "./reports";
+import { evictsUnhealthy } from "./workload-fixture";
 
 const pool = "spec.trafficPolicy.connectionPool";
 const outlier = "spec.trafficPolicy.outlierDetection";
@@ -66,7 +67,7 @@ const weakened: Weakened[] = [
     undefined,
   ],
   ["disruption-budget", "PodDisruptionBudget/catalog", "spec.maxUnavailable", 0, "0%", 2, "60%", "100%"],
-  ["disruption-budget", "PodDisruptionBudget/orders", "spec.minAvailable", 0, "0%", 3, "67%", "100%"],
+  ["disruption-budget", "PodDisruptionBudget/documents-enterprise", "spec.minAvailable", 0, "0%", 2, "51%", "100%"],
 ];
 
 testWeakened(weakened);
@@ -185,6 +186,7 @@ const severed: [title: string, policy: string, stack: ResourceUnderTest[], ...at
     "disruption-budget",
     mutant("PodDisruptionBudget/worker", "spec.selector", { matchLabels: { tier: "web" } }).concat(
       resource("policy/v1:PodDisruptionBudget", "rest", {
+        ...evictsUnhealthy,
         maxUnavailable: 1,
         selector: { matchLabels: { app: "worker" } },
       }),
@@ -194,7 +196,12 @@ const severed: [title: string, policy: string, stack: ResourceUnderTest[], ...at
   [
     "an autoscaler that goes below minAvailable",
     "disruption-budget",
-    compliant.concat(
+    mutant(
+      "PodDisruptionBudget/orders",
+      "spec.minAvailable",
+      2,
+      mutant("PodDisruptionBudget/orders", "spec.maxUnavailable", undefined),
+    ).concat(
       resource("autoscaling/v1:HorizontalPodAutoscaler", "orders", {
         scaleTargetRef: { kind: "StatefulSet", name: "orders" },
         minReplicas: 2,
@@ -211,7 +218,6 @@ const severed: [title: string, policy: string, stack: ResourceUnderTest[], ...at
       ["catalog", "spec.selector.matchExpressions", [{ key: "tier", operator: "DoesNotExist" }]],
       ["catalog", "spec.selector.matchExpressions", [{ key: "canary", operator: "Exists" }]],
       ["orders", "spec.selector.matchExpressions[0].values", ["cart"]],
-      ["worker", "spec.selector", {}],
     ] as const
   ).map(([name, path, value]): (typeof severed)[number] => [
     `the budget of ${name} with ${path} ${JSON.stringify(value)}`,

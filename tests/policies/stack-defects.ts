@@ -20,7 +20,7 @@ const labelSelector = { matchLabels: { app: "cart" } };
 const scheduled = (rules: object, annotations: object = {}, stack = "prod-shop"): ResourceUnderTest[] => {
   const cart = one("kubernetes:apps/v1:Deployment", "cart", {
     metadata: { name: "cart", namespace: "shop", annotations },
-    spec: { template: { metadata: { labels: { app: "cart" } }, spec: rules } },
+    spec: { replicas: 3, template: { metadata: { labels: { app: "cart" } }, spec: rules } },
   });
   return [{ ...cart, urn: cart.urn.replace("prod-shop", stack) }];
 };

@@ -1,5 +1,5 @@
 import type { ResourceUnderTest } from "../../policies/rules";
-import { probes, resource, template } from "./workload-fixture";
+import { evictsUnhealthy, probes, resource, template } from "./workload-fixture";
 
 const app = "documents-enterprise";
 const priorityClassName = "omega-standard-enterprise";
@@ -35,7 +35,7 @@ export const tenantObjects: readonly ResourceUnderTest[] = [
             containers: [
               {
                 ...{ name: "app", image: "registry.example.com/documents:1.2.3", ...probes },
-                resources: { limits: { memory: "1Gi" } },
+                resources: { requests: { cpu: "1" }, limits: { memory: "1Gi" } },
                 securityContext: {
                   ...{ allowPrivilegeEscalation: false, readOnlyRootFilesystem: true },
                   capabilities: { drop: ["ALL"] },
@@ -43,7 +43,12 @@ export const tenantObjects: readonly ResourceUnderTest[] = [
               },
             ],
             topologySpreadConstraints: [
-              { topologyKey: "topology.kubernetes.io/zone", maxSkew: 1, labelSelector: { matchLabels: { app } } },
+              {
+                topologyKey: "topology.kubernetes.io/zone",
+                maxSkew: 1,
+                whenUnsatisfiable: "DoNotSchedule",
+                labelSelector: { matchLabels: { app } },
+              },
             ],
           },
         ),
@@ -51,7 +56,7 @@ export const tenantObjects: readonly ResourceUnderTest[] = [
       { "omega-platform/tier": "enterprise" },
     ),
     resource("policy/v1:PodDisruptionBudget", "documents-enterprise", {
-      ...{ minAvailable: 1, selector: { matchLabels: { app } } },
+      ...{ ...evictsUnhealthy, minAvailable: 1, selector: { matchLabels: { app } } },
     }),
     resource("core/v1:ResourceQuota", "tier-enterprise", {
       hard: { "requests.cpu": "100", "requests.memory": "250Gi" },

@@ -1,7 +1,11 @@
 import type { ResourceUnderTest } from "../../policies/rules";
 
 const handler = { httpGet: { path: "/health", port: 8080 }, periodSeconds: 5 };
-export const probes = { startupProbe: handler, readinessProbe: handler, livenessProbe: handler };
+export const probes = {
+  startupProbe: handler,
+  readinessProbe: handler,
+  livenessProbe: { ...handler, failureThreshold: 6 },
+};
 const breaker = { consecutive5xxErrors: 5, interval: "10s", baseEjectionTime: "30s", maxEjectionPercent: 100 };
 
 const pool = (connections: number, pending: number, http: object = {}): object => ({
@@ -36,13 +40,18 @@ const locked = {
 /** What it may have from its pod. */
 const unprivileged = { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } };
 
-const resources = { limits: { memory: "256Mi" } };
+const resources = { requests: { cpu: "100m" }, limits: { memory: "256Mi" } };
 const container = { name: "app", image, resources, securityContext: locked };
 const task = { ...container, securityContext: { ...locked, ...unprivileged } };
+const once = template({}, { restartPolicy: "Never", containers: [task] });
+
+export const evictsUnhealthy = { unhealthyPodEvictionPolicy: "AlwaysAllow" };
 
 const zone = "topology.kubernetes.io/zone";
 const spread = (app: string): object => ({
-  topologySpreadConstraints: [{ topologyKey: zone, maxSkew: 1, labelSelector: { matchLabels: { app } } }],
+  topologySpreadConstraints: [
+    { topologyKey: zone, maxSkew: 1, whenUnsatisfiable: "DoNotSchedule", labelSelector: { matchLabels: { app } } },
+  ],
 });
 const apart = { topologyKey: zone, labelSelector: { matchLabels: { app: "worker" } } };
 
@@ -69,6 +78,7 @@ export const workloads: readonly ResourceUnderTest[] = [
     maxReplicas: 100,
   }),
   resource("policy/v1:PodDisruptionBudget", "catalog", {
+    ...evictsUnhealthy,
     maxUnavailable: 1,
     selector: { matchLabels: { app: "catalog" } },
   }),
@@ -91,7 +101,7 @@ export const workloads: readonly ResourceUnderTest[] = [
     template: template(
       { app: "orders" },
       {
-        securityContext: { runAsNonRoot: false, runAsUser: 0 },
+        securityContext: { runAsUser: 1000 },
         containers: [
           {
             ...container,
@@ -104,7 +114,8 @@ export const workloads: readonly ResourceUnderTest[] = [
     ),
   }),
   resource("policy/v1:PodDisruptionBudget", "orders", {
-    minAvailable: 2,
+    ...evictsUnhealthy,
+    maxUnavailable: 1,
     selector: { matchExpressions: [{ key: "app", operator: "In", values: ["orders"] }] },
   }),
   resource("core/v1:Service", "orders", {
@@ -144,7 +155,8 @@ export const workloads: readonly ResourceUnderTest[] = [
     minReplicaCount: 2,
     maxReplicaCount: 20,
   }),
-  resource("policy/v1beta1:PodDisruptionBudget", "worker", {
+  resource("policy/v1:PodDisruptionBudget", "worker", {
+    ...evictsUnhealthy,
     maxUnavailable: "50%",
     selector: { matchExpressions: [{ key: "app", operator: "NotIn", values: ["catalog", "orders"] }] },
   }),
@@ -154,8 +166,8 @@ export const workloads: readonly ResourceUnderTest[] = [
   annotated(resource("core/v1:Service", "topology", { ports: [{ port: 2379 }] }, "data"), {
     "networking.istio.io/exportTo": "~",
   }),
-  resource("batch/v1:Job", "import", { template: template({}, { containers: [task] }) }),
-  resource("batch/v1:CronJob", "report", { jobTemplate: { spec: { template: template({}, { containers: [task] }) } } }),
+  resource("batch/v1:Job", "import", { template: once }),
+  resource("batch/v1:CronJob", "report", { startingDeadlineSeconds: 600, jobTemplate: { spec: { template: once } } }),
   resource("core/v1:Pod", "shell", { restartPolicy: "Never", containers: [task] }),
   // One replica, and says why; and connections that carry no requests.
   annotated(
@@ -176,7 +188,7 @@ export const workloads: readonly ResourceUnderTest[] = [
   resource(
     "policy/v1:PodDisruptionBudget",
     "ledger",
-    { maxUnavailable: 1, selector: { matchLabels: { app: "ledger" } } },
+    { ...evictsUnhealthy, maxUnavailable: 1, selector: { matchLabels: { app: "ledger" } } },
     "data",
   ),
   resource("core/v1:Service", "ledger", { clusterIP: "None", ports: [{ name: "tcp-ledger", port: 7000 }] }, "data"),
@@ -200,10 +212,11 @@ export const workloads: readonly ResourceUnderTest[] = [
       { "omega-policies/runs-as-root": "a node's log files belong to root" },
     ),
   }),
-  // Knows none of a Linux container's settings.
+  // Knows few of a Linux container's settings.
   resource("core/v1:Pod", "windows", {
     restartPolicy: "Never",
     os: { name: "windows" },
+    securityContext: { runAsNonRoot: true },
     containers: [{ name: "app", image, resources }],
   }),
   { type: "aws:s3/bucket:Bucket", name: "assets", urn: "urn:pulumi:dev::shop::aws::assets", props: {} },

@@ -65,6 +65,7 @@ testSevered([
     "pinned-images",
     [
       ["Pod/gateway", "metadata.annotations", {}],
+      ["Pod/gateway", "spec.containers[0].resources.requests.cpu", "1"],
       ["Pod/gateway", injected, { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true }],
       ["Pod/gateway", `${injected}.capabilities.drop`, ["ALL"]],
       ["Pod/gateway", `${injected}.runAsNonRoot`, true],
@@ -119,7 +120,7 @@ testTolerated([
   ["Deployment/catalog", `${pod}.securityContext.runAsUser`, 10_001],
   ["Deployment/catalog", `${locked}.seccompProfile`, { type: "Localhost", localhostProfile: "app.json" }],
   ["Deployment/catalog", `${pod}.terminationGracePeriodSeconds`, undefined],
-  ["Deployment/catalog", `${first}.lifecycle.preStop`, { exec: { command: ["sleep", "90"] } }],
+  ["Deployment/catalog", `${first}.lifecycle.preStop`, { exec: { command: ["sleep", "20"] } }],
   [
     "Deployment/worker",
     `${pod}.affinity.podAntiAffinity`,

@@ -1,0 +1,50 @@
+import type { Resource } from "../pack/policy";
+import { aws, oneOrMore, statementsIn } from "./aws";
+import { ofKind } from "./kubernetes";
+import { type Answer, append, at, matchesPattern, some, textOf, unknown, type Value } from "./values";
+
+/** A consumer of a topic in MSK, recognised by a group `<consumer>.<topic>` that an IAM policy lets it join. */
+export interface MskSubscription {
+  policy: Resource;
+  consumer: string;
+  topic: string;
+  clusterArn: string;
+  mayWrite: (topic: string) => Answer;
+}
+
+export function mskSubscriptionsOf(resources: readonly Resource[]): MskSubscription[] {
+  // The inline policies of a role add up.
+  const byRole = new Map<Value | Resource, Resource[]>();
+  for (const policy of ofKind(resources, aws.iamRolePolicy, aws.iamPolicy)) {
+    const role = at(policy.props, "role");
+    append(byRole, typeof role === "string" ? role : policy, policy);
+  }
+  return [...byRole.values()].flatMap((policies) =>
+    policies.flatMap((policy) =>
+      allowedResources(policy, "kafka-cluster:AlterGroup").flatMap((arn): MskSubscription[] => {
+        const [, account, cluster, consumer, topic] =
+          /^(.+):group\/([^/]+\/[^/]+)\/([^.*]+)\.([^*]+)$/.exec(textOf(arn)) ?? [];
+        if (consumer === undefined || topic === undefined) return [];
+        const mayWrite = (name: string): Answer =>
+          some(
+            policies
+              .flatMap((each) => allowedResources(each, "kafka-cluster:WriteData"))
+              .map((pattern) =>
+                pattern === unknown ? unknown : matchesPattern(textOf(pattern), `${account}:topic/${cluster}/${name}`),
+              ),
+          );
+        return [{ policy, consumer, topic, clusterArn: `${account}:cluster/${cluster}`, mayWrite }];
+      }),
+    ),
+  );
+}
+
+function allowedResources(policy: Resource, action: string): Value[] {
+  return statementsIn(policy, "policy").flatMap((statement): Value[] => {
+    if (statement === unknown) return [unknown];
+    const isAllowed =
+      at(statement, "Effect") === "Allow" &&
+      oneOrMore(at(statement, "Action")).some((each) => each === unknown || matchesPattern(textOf(each), action));
+    return isAllowed ? oneOrMore(at(statement, "Resource")) : [];
+  });
+}

@@ -1,0 +1,50 @@
+import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { namespaceOf, ofKind } from "../resources/kubernetes";
+import { withPods } from "../resources/lookup";
+import { containersOf, podOf } from "../resources/pods";
+import { isZeroQuantity } from "../resources/requirements";
+import { at, isMissing, list, unknown, type Value } from "../resources/values";
+
+export const cpuRequests = definePolicy<object>({
+  name: "cpu-requests",
+  family: "workloads",
+  principle: "Ω5",
+  severity: "medium",
+  since: "0.2.0",
+  description: "Every container and sidecar has a CPU request, its own or the default of its namespace.",
+  protects: "pods that get no CPU on a busy node, and autoscalers that can't compute a utilization",
+  fix: "set resources.requests.cpu, or a LimitRange with a defaultRequest for the namespace",
+  url: "https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/",
+  settings: {},
+  stack: (resources) => {
+    const hasDefault = (limit: Value): boolean =>
+      !isMissing(at(limit, "defaultRequest", "cpu") ?? at(limit, "default", "cpu"));
+    const defaulted = new Set(
+      ofKind(resources, "core:LimitRange")
+        .filter(({ props }) => list(at(props, "spec", "limits")).some(hasDefault))
+        .map(namespaceOf),
+    );
+    return withPods(resources).flatMap((resource) => {
+      const namespace = namespaceOf(resource);
+      return checkRequests(resource, namespace === unknown || defaulted.has(namespace) || defaulted.has(unknown));
+    });
+  },
+});
+
+/** Without a request Kubernetes takes the limit. */
+const requestOf = (owner: Value): Value =>
+  at(owner, "resources", "requests", "cpu") ?? at(owner, "resources", "limits", "cpu");
+
+function checkRequests(resource: Resource, hasDefault: boolean): Finding[] {
+  const pod = podOf(resource);
+  // Since Kubernetes 1.34 a pod can have one request for all of its containers.
+  if (pod === undefined || !isMissing(requestOf(pod.spec))) return [];
+  return containersOf(pod)
+    .filter(({ runsOn, isInjected }) => runsOn && isInjected === false)
+    .flatMap(({ container, path }): Finding[] => {
+      const request = requestOf(container);
+      if (isMissing(request) ? hasDefault : !isZeroQuantity(request)) return [];
+      const reason = `is ${isMissing(request) ? "not set" : 0}, so the scheduler reserves no CPU for the container`;
+      return [{ resource, path: `${path}.resources.requests.cpu`, reason }];
+    });
+}

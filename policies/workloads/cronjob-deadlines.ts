@@ -1,0 +1,35 @@
+import { definePolicy } from "../pack/policy";
+import { checkRequirements, isAtLeast, isLike, type Requirement } from "../resources/requirements";
+import { at } from "../resources/values";
+
+export const cronjobDeadlines = definePolicy<object>({
+  name: "cronjob-deadlines",
+  family: "workloads",
+  principle: "Ω3",
+  severity: "low",
+  since: "0.2.0",
+  description: "Every CronJob has a deadline for a late start, and one for a run that blocks later runs.",
+  protects: "runs at the wrong time after an outage, and a schedule that stops unnoticed",
+  fix: "set spec.startingDeadlineSeconds, and activeDeadlineSeconds in the Job's template",
+  url: "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/",
+  settings: {},
+  resource: (resource) => {
+    const blocks = at(resource.props, "spec", "concurrencyPolicy") === "Forbid";
+    const podEnds =
+      at(resource.props, "spec", "jobTemplate", "spec", "template", "spec", "activeDeadlineSeconds") !== undefined;
+    return checkRequirements(resource, { "batch:CronJob": blocks && !podEnds ? [start, end] : [start] });
+  },
+});
+
+/** The controller looks every ten seconds. */
+const start: Requirement = [
+  "spec.startingDeadlineSeconds",
+  isLike(3600, isAtLeast(10)),
+  "must be at least 10; without it a missed run starts however late it is, and with less a run may never start",
+];
+
+const end: Requirement = [
+  "spec.jobTemplate.spec.activeDeadlineSeconds",
+  isLike(3600, isAtLeast(1)),
+  "so a run that hangs blocks all later ones",
+];

@@ -1,0 +1,66 @@
+import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { hasReason, isSingleReplica, ofKind, replicatedWorkloads, rollout } from "../resources/kubernetes";
+import { autoscalerOf, controllerOf, declaredReplicas, replicasOf } from "../resources/replicas";
+import { at, textOf, unknown, type Value } from "../resources/values";
+
+export const rollingUpdates = definePolicy<object>({
+  name: "rolling-updates",
+  family: "workloads",
+  principle: "Ω6",
+  severity: "high",
+  since: "0.2.0",
+  description: "No update stops all pods of a workload at once, or resets the number that its autoscaler has chosen.",
+  protects: "an outage or a loss of capacity with each deployment",
+  fix: "use the strategy RollingUpdate with maxUnavailable: 0; if two versions must never run together, say why in the annotation omega-policies/recreate",
+  url: "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy",
+  settings: {},
+  stack: (resources) =>
+    [...new Set([...replicatedWorkloads(resources), ...ofKind(resources, "apps:DaemonSet", rollout)])].flatMap(
+      (workload) => [...checkStrategy(workload, resources), ...checkReplicas(workload, resources)],
+    ),
+});
+
+/** Where Deployments, StatefulSets, DaemonSets and Rollouts say how many pods an update may stop. */
+const unavailablePaths = [
+  "spec.strategy.rollingUpdate.maxUnavailable",
+  "spec.updateStrategy.rollingUpdate.maxUnavailable",
+  "spec.strategy.canary.maxUnavailable",
+];
+
+const annotationsOf = ({ props }: Resource): Value => at(props, "metadata", "annotations");
+
+function checkStrategy(resource: Resource, resources: readonly Resource[]): Finding[] {
+  if (isSingleReplica(resource) !== false || hasReason(annotationsOf(resource), "recreate") !== false) return [];
+  // A Rollout has its own strategy.
+  if (controllerOf(resource, resources) !== resource) return [];
+  const stopsAll = "so each update stops all pods before new ones are ready";
+  if (at(resource.props, "spec", "strategy", "type") === "Recreate") {
+    return [{ resource, path: "spec.strategy.type", reason: `is Recreate, ${stopsAll}` }];
+  }
+  const replicas = replicasOf(resource, resources);
+  return unavailablePaths.flatMap((path): Finding[] => {
+    const most = at(resource.props, ...path.split("."));
+    const isAll =
+      most === "100%" || (typeof most === "number" && typeof replicas === "number" && replicas > 1 && most >= replicas);
+    return isAll ? [{ resource, path, reason: `is ${textOf(most)}, ${stopsAll}`, fix: `set ${path}: 1` }] : [];
+  });
+}
+
+/** Policies can't see the option ignoreChanges, so a workload that uses it says so. */
+function checkReplicas(resource: Resource, resources: readonly Resource[]): Finding[] {
+  const replicas = declaredReplicas(resource);
+  const autoscaler = autoscalerOf(resource, resources);
+  if (typeof replicas !== "number" || autoscaler === undefined || autoscaler === unknown) return [];
+  const maximum = at(autoscaler.props, "spec", "maxReplicas") ?? at(autoscaler.props, "spec", "maxReplicaCount");
+  const isFixed = maximum === replicas && replicasOf(resource, resources) === replicas;
+  const isInitial = hasReason(annotationsOf(resource), "initial-replicas") !== false;
+  if (isFixed || isInitial || controllerOf(resource, resources) !== resource) return [];
+  return [
+    {
+      resource,
+      path: "spec.replicas",
+      reason: `is set, so each update resets the number that the autoscaler ${autoscaler.name} has chosen`,
+      fix: "leave spec.replicas out; if Pulumi ignores its changes, say so in the annotation omega-policies/initial-replicas",
+    },
+  ];
+}
