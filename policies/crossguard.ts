@@ -75,7 +75,10 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
 /** The engine would fill in the default, which then looks as if the user had set it. */
 function withoutDefaultStacks(settings: Settings): Settings {
   const { stacks } = settings;
-  return stacks?.type === "array" ? { ...settings, stacks: { ...stacks, default: undefined } } : settings;
+  if (stacks?.type !== "array") return settings;
+  // The SDK can't send a key whose value is undefined.
+  const { default: _, ...optional } = stacks;
+  return { ...settings, stacks: optional };
 }
 
 export const uncheckedTypesPolicy: StackValidationPolicy = {

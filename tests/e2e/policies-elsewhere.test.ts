@@ -214,7 +214,10 @@ async function partlyHiddenStack(): Promise<void> {
   const own = new aws.ec2.Vpc("own", { cidrBlock: "10.0.0.0/16" }, cloud);
   aws.ec2.Vpc.get("shared", own.id, {}, cloud);
   const everything = { Version: "2012-10-17", Statement: [{ Effect: "Allow", Action: "*", Resource: "*" }] };
-  new aws.iam.Policy("admin", { policy: pulumi.secret(JSON.stringify(everything)) }, cloud);
+  const trust = { Effect: "Allow", Action: "sts:AssumeRole", Principal: { Service: "ec2.amazonaws.com" } };
+  const assumeRolePolicy = JSON.stringify({ Version: "2012-10-17", Statement: [trust] });
+  const role = new aws.iam.Role("app", { assumeRolePolicy }, cloud).name;
+  new aws.iam.RolePolicy("admin", { role, policy: pulumi.secret(JSON.stringify(everything)) }, cloud);
   new aws.s3.Bucket("files", { forceDestroy: true }, cloud);
 }
 

@@ -60,6 +60,8 @@ test("policies carry what the console shows", () => {
       url: expect.any(String),
     });
     expect(policy.configSchema?.properties).toHaveProperty("exemptions");
+    // The SDK refuses to send undefined.
+    expect(JSON.parse(JSON.stringify(policy.configSchema))).toStrictEqual(policy.configSchema);
   }
 });
 
