@@ -46,8 +46,8 @@ export class AssetStore extends pulumi.ComponentResource {
         name: args.bucketName,
         location: args.location,
       },
-      // Cloudflare can't delete a bucket with objects. This keeps an empty one too.
-      { ...child, ...dataOptions(args) },
+      // Cloudflare can't delete a bucket with objects. This keeps an empty one too. Another location would replace the bucket.
+      { ...child, ...dataOptions(args), ignoreChanges: ["location"] },
     );
     new cloudflare.R2BucketLifecycle(
       `${name}-lifecycle`,

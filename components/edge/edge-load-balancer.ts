@@ -118,7 +118,8 @@ export class EdgeLoadBalancer extends pulumi.ComponentResource {
         ttl: 1,
         comment: `Gateway of ${region.name}, asked by the Worker`,
       },
-      child,
+      // Another type replaces the record, and no other record can have the name of a CNAME.
+      { ...child, deleteBeforeReplace: true },
     );
     const monitor = new cloudflare.LoadBalancerMonitor(
       `${name}-${region.name}-monitor`,

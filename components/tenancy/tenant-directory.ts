@@ -130,7 +130,13 @@ export class TenantDirectory extends pulumi.ComponentResource {
           zoneId: zone.id,
           hostname,
           // Validated by HTTP: Cloudflare does it as soon as the customer's CNAME record exists, and again at each renewal.
-          ssl: { method: "http", type: "dv", settings: { minTlsVersion: "1.2", tls13: "on", http2: "on" } },
+          ssl: {
+            method: "http",
+            type: "dv",
+            // The API always answers with it. Left out, it would differ at every refresh.
+            wildcard: false,
+            settings: { minTlsVersion: "1.2", tls13: "on", http2: "on" },
+          },
         },
         { parent: this, dependsOn: [origin] },
       );

@@ -66,7 +66,7 @@ test("hosts of tenants come to the Worker, and a domain of a customer has a cert
   expect(ofType(resources, "CustomHostname").map(({ inputs }) => inputs)).toEqual([
     expect.objectContaining({
       hostname: "shop.acme-tenant.net",
-      ssl: expect.objectContaining({ settings: expect.objectContaining({ minTlsVersion: "1.2" }) }),
+      ssl: expect.objectContaining({ wildcard: false, settings: expect.objectContaining({ minTlsVersion: "1.2" }) }),
     }),
   ]);
   expect(ofType(resources, "CustomHostnameFallbackOrigin")[0]?.inputs.origin).toBe("customers.shop.example");
