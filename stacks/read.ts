@@ -9,6 +9,7 @@ import { Scope, type SecretKey, secretKeys } from "./schema";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { poolWarnings } from "./database/database";
 import { dialectWarnings } from "./database/dialects";
+import { edgeWarnings } from "./edge/plan";
 import { eventsWarnings } from "./events/events";
 import { overrideServices } from "./configuration/overrides";
 import type { PlatformConfig, RelatedStacks } from "./configuration/platform-config";
@@ -67,6 +68,7 @@ export function readConfiguration(
   ];
   const warnings = [
     ...(scope === Scope.Global || scope === Scope.Region ? sampleWarnings(Object.fromEntries(own), inherited) : []),
+    ...edgeWarnings(sections),
     // The shared stack has no engines.
     ...(scope === Scope.Global ? [] : engineWarnings()),
   ];

@@ -1,17 +1,20 @@
 import { type ArgumentProblem, boundsProblems, wholeNumberProblems } from "../shared/arguments";
-import { CacheProfile, cacheTiers, type TierSettings } from "../cache/tiers";
+import { CacheProfile, cacheTiers, tierBounds, type TierSettings } from "../cache/tiers";
 import type { PlatformZone } from "../shared/platform-zone";
 import { nearestCloudflareRegion } from "./cloudflare-region";
 import { type EdgeRegionSettings, originHost, regionProblems } from "./region";
 import type { EdgeRoute, EdgeSettings, TokenSettings } from "./worker/bindings";
+import { isForwarded } from "./worker/requests";
 
 /** Settings of the Worker. */
 export interface EdgeBehaviour {
   zone: Pick<PlatformZone, "name">;
   /** The platform's own hosts. */
   hosts: readonly string[];
-  /** Regions that get requests, in the order that holds for visitors of unknown location. */
+  /** In the order that holds for visitors of unknown location. */
   regions: readonly EdgeRegionSettings[];
+  /** Names of regions that get no requests. It holds for both versions of a canary, and keeps the caches. Default none. */
+  drained?: readonly string[];
   /** The longest matching path counts. Default none: all requests go to the regions, and no answer is cached. */
   routes?: readonly EdgeRoute[];
   /** Host at which services evaluate flags with OFREP. Default none. */
@@ -88,7 +91,7 @@ const memoryBytes = 16 * 2 ** 20;
 
 /** The Worker's settings. The version is added where it is deployed. */
 export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "version"> {
-  const { zone, hosts, regions, routes = [], flagsHost, flagTokens = [], authentication } = behaviour;
+  const { zone, hosts, regions, routes = [], flagsHost, flagTokens = [], drained = [], authentication } = behaviour;
   const {
     assetsPath = behaviourDefaults.assetsPath,
     regionMilliseconds = behaviourDefaults.regionMilliseconds,
@@ -102,11 +105,13 @@ export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "vers
   const { edge } = cacheTiers(CacheProfile.Shared, behaviour.tiers);
   return {
     hosts,
-    routes: routes.map(({ waitMilliseconds, ...route }) => ({
+    routes: routes.map(({ waitMilliseconds, cacheKeyHeaders, ...route }) => ({
       ...route,
+      cacheKeyHeaders: cacheKeyHeaders?.map((name) => name.toLowerCase()),
       waitMilliseconds: waitMilliseconds === undefined ? undefined : waitMilliseconds + networkMilliseconds,
     })),
     flagTokens,
+    drained,
     assetsPath,
     flagsHost,
     regions: regions.map(({ name, latitude, longitude }) => ({
@@ -140,6 +145,7 @@ export function edgeProblems(behaviour: EdgeBehaviour): ArgumentProblem[] {
   const inZone = (host: string) => host === zone.name || host.endsWith(`.${zone.name}`);
   return [
     ...regionProblems(regions),
+    ...drainedProblems(behaviour),
     ...(hosts.length > 0 ? [] : [{ path: "hosts", reason: "must have at least one entry" }]),
     ...hosts.flatMap((host, index) => [
       ...(inZone(host) ? [] : [{ path: `hosts[${index}]`, reason: `${host} must be in the zone ${zone.name}` }]),
@@ -171,12 +177,39 @@ export function edgeProblems(behaviour: EdgeBehaviour): ArgumentProblem[] {
   ];
 }
 
+function drainedProblems({ regions, drained = [] }: EdgeBehaviour): ArgumentProblem[] {
+  const names = regions.map(({ name }) => name);
+  return [
+    ...drained.flatMap((name, index) =>
+      names.includes(name)
+        ? []
+        : [{ path: `drained[${index}]`, reason: `"${name}" must be one of ${names.join(", ")}` }],
+    ),
+    ...(names.length > 0 && names.every((name) => drained.includes(name))
+      ? [{ path: "drained", reason: "has all regions, so none would answer: remove one" }]
+      : []),
+  ];
+}
+
+/** @param path of the list */
+export function cacheKeyHeaderProblems(path: string, names: readonly string[]): ArgumentProblem[] {
+  return names.flatMap((name, index) => {
+    const at = `${path}[${index}]`;
+    if (!/^[\w-]+$/.test(name))
+      return [{ path: at, reason: `"${name}" must be a header's name, e.g. Accept-Language` }];
+    const isUsable = isForwarded(name.toLowerCase()) && !/^(authorization|range|upgrade|if-.*)$/i.test(name);
+    return isUsable ? [] : [{ path: at, reason: `${name} is handled by the edge itself: remove it` }];
+  });
+}
+
 function routeProblems(routes: readonly EdgeRoute[]): ArgumentProblem[] {
-  return routes.flatMap(({ path, waitMilliseconds, bodyBytes }, index) => {
+  return routes.flatMap(({ path, waitMilliseconds, bodyBytes, edgeSeconds, cacheKeyHeaders = [] }, index) => {
     const first = routes.findIndex((route) => route.path === path);
     return [
       ...wholeNumberProblems(`routes[${index}].waitMilliseconds`, waitMilliseconds, 50, streamRoute.waitMilliseconds),
       ...wholeNumberProblems(`routes[${index}].bodyBytes`, bodyBytes, 0, streamRoute.bodyBytes),
+      ...wholeNumberProblems(`routes[${index}].edgeSeconds`, edgeSeconds, ...tierBounds.edgeSeconds),
+      ...cacheKeyHeaderProblems(`routes[${index}].cacheKeyHeaders`, cacheKeyHeaders),
       ...(path.startsWith("/") ? [] : [{ path: `routes[${index}].path`, reason: `"${path}" must begin with /` }]),
       ...(first === index ? [] : [{ path: `routes[${index}].path`, reason: `"${path}" is routes[${first}]'s too` }]),
     ];

@@ -7,7 +7,7 @@ import { type EdgeBehaviour, edgeProblems, edgeSettings } from "./edge-settings"
 import { originlessRecord } from "../shared/originless-record";
 import { originHost } from "./region";
 import type { RetryQueue } from "./retry-queue";
-import type { Bindings } from "./worker/bindings";
+import type { Bindings, LiveSettings } from "./worker/bindings";
 import { bundleWorker, workerModules } from "./worker/bundle";
 
 export interface EdgeWorkerArgs extends EdgeBehaviour {
@@ -41,7 +41,7 @@ export interface EdgeWorkerArgs extends EdgeBehaviour {
 export interface EdgeCanary {
   /** Output edgeVersion of the previous update. It keeps the other requests. */
   stableVersion: string;
-  /** Percentage of requests for the new version. From 1 to 99. */
+  /** Percentage of requests for the new version. 0 rolls back to the stable one. From 0 to 99. */
   percent: number;
 }
 
@@ -137,11 +137,12 @@ export class EdgeWorker extends pulumi.ComponentResource {
         : [
             { versionId: version.id, percentage: canary.percent },
             { versionId: canary.stableVersion, percentage: 100 - canary.percent },
-          ];
+          ].filter(({ percentage }) => percentage > 0);
+    const live = this.storeLiveSettings(name, args);
     const deployment = new cloudflare.WorkersDeployment(
       `${name}-deployment`,
       { accountId, scriptName: worker.name, strategy: "percentage", versions: shares },
-      child,
+      { ...child, dependsOn: [live] },
     );
     const deployed = { ...child, dependsOn: [deployment] };
     new cloudflare.QueueConsumer(
@@ -172,6 +173,21 @@ export class EdgeWorker extends pulumi.ComponentResource {
     if (args.logs !== undefined) this.pushLogs(name, args, args.logs);
     this.versionId = version.id;
     this.registerOutputs({ versionId: this.versionId });
+  }
+
+  /** A version can't be changed, and a canary's stable one is older than the update. All versions read this entry. */
+  private storeLiveSettings(name: string, args: EdgeWorkerArgs): cloudflare.WorkersKv {
+    const { accountId, tenantsNamespaceId: namespaceId, canary, drained = [], flagTokens = [] } = args;
+    if (canary !== undefined && drained.length > 0) {
+      void pulumi.log.warn(
+        `The canary's stable version ignores drained if it was deployed before the stack had the resource ${name}-live-settings. ` +
+          `In that case remove canary, or ${drained.join(" and ")} will still get requests.`,
+        this,
+      );
+    }
+    const value = JSON.stringify({ drained, flagTokens } satisfies LiveSettings);
+    const entry = { accountId, namespaceId, keyName: liveKeyOf(args), value };
+    return new cloudflare.WorkersKv(`${name}-live-settings`, entry, { parent: this });
   }
 
   /** https://developers.cloudflare.com/logs/logpush/logpush-job/enable-destinations/r2/ */
@@ -218,16 +234,20 @@ function routedHosts(args: EdgeWorkerArgs): { taken: string[]; left: string[] } 
   return { taken: own, left: left.filter((host) => tenantDomain !== undefined && host.endsWith(`.${tenantDomain}`)) };
 }
 
+const liveKeyOf = ({ scriptName }: EdgeWorkerArgs): string => `worker:${scriptName}`;
+
 function modulesOf(args: EdgeWorkerArgs) {
-  const settings = edgeSettings(args);
+  const { drained, flagTokens, ...settings } = edgeSettings(args);
   const bundle = bundleWorker();
-  // Cached answers stay valid if neither code nor settings change. Another version starts with an empty cache.
+  // Cached answers stay valid if neither code nor settings change. Live settings don't count: a drain needs the copies most.
   const version = createHash("sha256").update(bundle).update(JSON.stringify(settings)).digest("hex").slice(0, 16);
-  return workerModules(bundle, { version, ...settings }).map(([name, source]) => ({
-    name,
-    contentType: "application/javascript+module",
-    contentBase64: Buffer.from(source).toString("base64"),
-  }));
+  return workerModules(bundle, { version, liveKey: liveKeyOf(args), drained, flagTokens, ...settings }).map(
+    ([name, source]) => ({
+      name,
+      contentType: "application/javascript+module",
+      contentBase64: Buffer.from(source).toString("base64"),
+    }),
+  );
 }
 
 type Binding = cloudflare.types.input.WorkerVersionBinding;
@@ -247,7 +267,7 @@ function bindings(args: EdgeWorkerArgs): Binding[] {
 const uuid = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** In percent. */
-export const canaryBounds = [1, 99] as const;
+export const canaryBounds = [0, 99] as const;
 
 function canaryProblems(canary: EdgeCanary | undefined): ArgumentProblem[] {
   if (canary === undefined) return [];

@@ -1,6 +1,6 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import { boundsProblems, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, assertNoProblems, boundsProblems, wholeNumberProblems } from "../shared/arguments";
 import { CacheProfile, cacheTiers } from "../cache/tiers";
 import type { PlatformZone } from "../shared/platform-zone";
 import { CloudflarePlan, defaultPlan, planLimits } from "./plan";
@@ -10,6 +10,7 @@ import {
   firewallRules,
   headerRules,
   managedRules,
+  paranoiaLevels,
   rateLimitRules,
   type ZoneHosts,
 } from "./zone-rules";
@@ -25,10 +26,14 @@ export interface EdgeZoneArgs {
   /** Hosts for machines, such as the flags' host: neither challenged nor limited by address. Default none. */
   machineHosts?: string[];
   /**
-   * Paths that machines call without a token, e.g. webhooks. robots doesn't apply to them, or to paths below. Your services must
-   * check who calls, e.g. by a signature. Default none.
+   * Paths that machines call without a token, e.g. webhooks. robots, Browser Integrity Check and the block of other people's
+   * Workers don't apply to them, or to paths below. Your services must check who calls, e.g. by a signature. Default none.
    */
   machinePaths?: string[];
+  /** Zones of other people's Workers that may call every path without a token, e.g. `partner.workers.dev`. Default none. */
+  allowedWorkerZones?: string[];
+  /** Settings of the firewall's OWASP Core Ruleset. */
+  owasp?: OwaspSettings;
   /** `<account>.workers.dev`, from which queued writes are sent again. Default: nothing is queued. */
   workersDomain?: string;
   /** Whether tenants have domains of their own. Their subdomains get no HSTS. Default false. */
@@ -44,6 +49,16 @@ export interface EdgeZoneArgs {
   robots?: RobotAction;
 }
 
+export interface OwaspSettings {
+  /** Higher levels find more attacks, and block more ordinary text, such as Markdown. Default 1, from 1 to 4. */
+  paranoiaLevel?: number;
+  /**
+   * Paths that the OWASP rules don't check, with the paths below, e.g. where users save code. Cloudflare's own managed rules still
+   * do. Default none.
+   */
+  exemptPaths?: string[];
+}
+
 export enum RobotAction {
   Allow = "allow",
   Challenge = "managed_challenge",
@@ -55,6 +70,7 @@ export const zoneBounds = { requestsPerTenSeconds: [1, 1_000_000] } as const;
 export const zoneDefaults = {
   requestsPerTenSeconds: 500,
   robots: RobotAction.Block,
+  paranoiaLevel: 1,
 } as const;
 
 /**
@@ -74,7 +90,8 @@ export class EdgeZone extends pulumi.ComponentResource {
     const { zone, plan = defaultPlan, originHosts: origins, assetsHost } = args;
     const { machineHosts: machines = [], workersDomain, takesCustomDomains = false } = args;
     const { requestsPerTenSeconds = zoneDefaults.requestsPerTenSeconds, robots = zoneDefaults.robots } = args;
-    assertNoProblems(`EdgeZone "${name}"`, boundsProblems("", args, zoneBounds));
+    const { paranoiaLevel = zoneDefaults.paranoiaLevel, exemptPaths = [] } = args.owasp ?? {};
+    assertNoProblems(`EdgeZone "${name}"`, zoneProblems(args));
     const child = { parent: this };
     const zoneId = zone.id;
     for (const [settingId, value] of Object.entries(settings(!takesCustomDomains))) {
@@ -105,16 +122,16 @@ export class EdgeZone extends pulumi.ComponentResource {
     const rules = {
       http_request_cache_settings: cacheRules(hosts, versioned, hasCustomCacheKeys),
       http_ratelimit: rateLimitRules(hosts, requestsPerTenSeconds),
-      http_request_firewall_custom: firewallRules(hosts, args.machinePaths),
-      http_request_firewall_managed: managedRules(hosts),
+      http_request_firewall_custom: firewallRules(hosts, args.machinePaths, args.allowedWorkerZones),
+      http_request_firewall_managed: managedRules(hosts, paranoiaLevel, exemptPaths),
       http_request_late_transform: headerRules(hosts),
       http_response_headers_transform: answerRules(hosts, versioned),
     };
     for (const [phase, of] of Object.entries(rules)) {
       if (of.length === 0) continue;
-      // A zone can have one ruleset for each phase. If it has one already, import that first.
       const ruleset = { zoneId, kind: "zone", phase, name: `${name} ${phase}`, rules: of };
-      new cloudflare.Ruleset(`${name}-${phase.replaceAll("_", "-")}`, ruleset, child);
+      // An imported ruleset keeps its name. Another name would replace it, and a zone can't have two for one phase.
+      new cloudflare.Ruleset(`${name}-${phase.replaceAll("_", "-")}`, ruleset, { ...child, ignoreChanges: ["name"] });
     }
     new cloudflare.BotManagement(
       `${name}-robots`,
@@ -130,6 +147,24 @@ export class EdgeZone extends pulumi.ComponentResource {
     );
     this.registerOutputs({});
   }
+}
+
+/** All problems of a zone's settings. */
+export function zoneProblems(
+  args: Pick<EdgeZoneArgs, "requestsPerTenSeconds" | "machinePaths" | "owasp">,
+): ArgumentProblem[] {
+  const { machinePaths = [], owasp: { paranoiaLevel, exemptPaths = [] } = {} } = args;
+  return [
+    ...boundsProblems("", args, zoneBounds),
+    ...wholeNumberProblems("owasp.paranoiaLevel", paranoiaLevel, ...paranoiaLevels),
+    ...Object.entries({ machinePaths, "owasp.exemptPaths": exemptPaths }).flatMap(([key, paths]) =>
+      paths.flatMap((path, index) =>
+        /\p{Cc}/u.test(path)
+          ? [{ path: `${key}[${index}]`, reason: `${JSON.stringify(path)} has a control character: remove it` }]
+          : [],
+      ),
+    ),
+  ];
 }
 
 /** A year, as the preload lists of browsers require: https://hstspreload.org */

@@ -10,7 +10,7 @@ export { EdgeWorker, type EdgeWorkerArgs, type EdgeCanary, type LogDestination }
 export type { EdgeBehaviour } from "./edge-settings";
 export type { EdgeRoute, EdgeSettings, TokenSettings } from "./worker/bindings";
 export type { EdgeRegionSettings } from "./region";
-export { EdgeZone, type EdgeZoneArgs, RobotAction } from "./edge-zone";
+export { EdgeZone, type EdgeZoneArgs, type OwaspSettings, RobotAction } from "./edge-zone";
 export { OriginTrust, type OriginTrustArgs, type ClientCertificate, type ExpiryNotification } from "./origin-trust";
 export { CloudflarePlan } from "./plan";
 export { RetryQueue, type RetryQueueArgs } from "./retry-queue";

@@ -19,8 +19,8 @@ export interface ZoneHosts {
 
 const quoted = (values: readonly string[]) => `{${values.map((value) => JSON.stringify(value)).join(" ")}}`;
 const isAt = (hosts: readonly string[]) => `http.host in ${quoted(hosts)}`;
-/** Every comparison with a missing header is false, so this searches the names. */
-const has = (header: string) => `any(http.request.headers.names[*] eq ${JSON.stringify(header)})`;
+/** Every comparison with a missing header is false, so this searches the names. Over HTTP/1.1 they keep the sender's case. */
+const has = (header: string) => `any(lower(http.request.headers.names[*])[*] eq ${JSON.stringify(header)})`;
 /** Zone of the Worker that sent the request. Empty if no Worker did. */
 const asker = "cf.worker.upstream_zone";
 
@@ -130,17 +130,22 @@ const isBelow = (paths: readonly string[]) =>
       `starts_with(http.request.uri.path, ${JSON.stringify(`${path}/`)})`,
     ]);
 
-/** @param machinePaths that machines call without a token */
+/**
+ * @param machinePaths that machines call without a token
+ * @param workerZones of other people's Workers that may call without a token
+ */
 export function firewallRules(
   { zone, origins, machines, workers }: ZoneHosts,
   machinePaths: readonly string[] = [],
+  workerZones: readonly string[] = [],
 ): Rule[] {
   const own = [zone, ...(workers === undefined ? [] : [workers])];
+  const isMachine = [has("authorization"), ...isBelow(machinePaths)].join(" or ");
   return [
     {
       ref: "strange-workers",
-      description: "Other people's Workers, which no rule for visitors would hold for",
-      expression: `not ${asker} in ${quoted(["", ...own])}`,
+      description: "Other people's Workers without a token: they all share one address",
+      expression: `not ${asker} in ${quoted(["", ...own, ...workerZones])} and not (${isMachine})`,
       action: "block",
     },
     {
@@ -164,9 +169,10 @@ export function firewallRules(
     {
       ref: "machines",
       description: "Who shows a token may be a machine: the token is checked",
-      expression: [isAt([...origins, ...machines]), has("authorization"), ...isBelow(machinePaths)].join(" or "),
+      expression: `${isAt([...origins, ...machines])} or ${isMachine}`,
       action: "skip",
-      actionParameters: { phases: ["http_request_sbfm"] },
+      // Browser Integrity Check refuses the user agents of libraries, and is in no phase.
+      actionParameters: { phases: ["http_request_sbfm"], products: ["bic"] },
     },
   ];
 }
@@ -177,15 +183,33 @@ const managedRulesets = {
   owasp: "4814384a9e5d4991b9815dcfc25d2f1f",
 };
 
+export const paranoiaLevels = [1, 4] as const;
+
 /** Only for visitors: the Worker's own requests were checked when they came in. */
-export function managedRules({ zone }: ZoneHosts): Rule[] {
-  return Object.entries(managedRulesets).map(([name, id]) => ({
-    ref: name,
-    description: `Managed rules of ${name}`,
-    expression: `${asker} ne ${JSON.stringify(zone)}`,
-    action: "execute",
-    actionParameters: { id },
+export function managedRules({ zone }: ZoneHosts, paranoiaLevel: number, exemptPaths: readonly string[]): Rule[] {
+  const isVisitor = `${asker} ne ${JSON.stringify(zone)}`;
+  // All levels are on unless their tags are disabled:
+  // https://developers.cloudflare.com/waf/managed-rules/reference/owasp-core-ruleset/configure-api/
+  const categories = Array.from({ length: paranoiaLevels[1] - paranoiaLevel }, (_, index) => ({
+    category: `paranoia-level-${paranoiaLevel + 1 + index}`,
+    enabled: false,
   }));
+  return [
+    {
+      ref: "cloudflare",
+      description: "Managed rules of cloudflare",
+      expression: isVisitor,
+      action: "execute",
+      actionParameters: { id: managedRulesets.cloudflare },
+    },
+    {
+      ref: "owasp",
+      description: "Managed rules of owasp",
+      expression: exemptPaths.length === 0 ? isVisitor : `${isVisitor} and not (${isBelow(exemptPaths).join(" or ")})`,
+      action: "execute",
+      actionParameters: { id: managedRulesets.owasp, overrides: categories.length === 0 ? undefined : { categories } },
+    },
+  ];
 }
 
 /** Removes headers that only the Worker may set from visitors' requests, also where no Worker is in front of a region. */

@@ -22,7 +22,10 @@ export interface RouteAccess {
   hosts?: string[];
   /** Start of the request's path, in whole segments: /products also takes /products/1. */
   path: string;
-  /** true: requests need no token. Default false. */
+  /**
+   * true: requests need no token. With a shared cache profile the edge then caches the route, and withholds the visitor's headers:
+   * see `edge.uncachedPaths`. Default false.
+   */
   isPublic?: boolean;
   /** Lets scripts of other websites call the route (CORS). Default: browsers refuse this. */
   cors?: CrossOriginAccess;

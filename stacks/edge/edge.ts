@@ -43,7 +43,7 @@ export function buildEdge(
   const hosts = [...behaviour.hosts];
   const regions = located(config);
   const assets = buildAssets(config, accountId, options, edge);
-  const { requestsPerTenSeconds, robots, machinePaths, healthPath } = edge;
+  const { requestsPerTenSeconds, robots, machinePaths, allowedWorkerZones, owasp, healthPath } = edge;
   const takesCustomDomains = tenants.some(({ customDomains }) => customDomains.length > 0);
   const edgeZone = new EdgeZone(
     "edge",
@@ -53,6 +53,8 @@ export function buildEdge(
       requestsPerTenSeconds,
       robots,
       machinePaths,
+      allowedWorkerZones,
+      owasp,
       originHosts: regions.map(({ name }) => originHost(name, zone)),
       machineHosts: edge.flagsHost === undefined ? [] : [edge.flagsHost],
       takesCustomDomains,

@@ -6,10 +6,13 @@ import {
   ReadPreference,
   type TokenSettings,
 } from "../../components";
+import { cacheTiers } from "../../components/cache/tiers";
 import { databaseEdgeProblems } from "../../components/database/database-edge";
 import { balancerProblems } from "../../components/edge/edge-load-balancer";
-import { edgeProblems, streamRoute } from "../../components/edge/edge-settings";
+import { cacheKeyHeaderProblems, edgeProblems, streamRoute } from "../../components/edge/edge-settings";
+import { zoneProblems } from "../../components/edge/edge-zone";
 import { originHost } from "../../components/edge/region";
+import { coversPath } from "../../components/edge/worker/requests";
 import { isStream } from "../../components/gateway/routes";
 import { placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
@@ -39,6 +42,7 @@ function routesOf({ services }: Pick<PlatformSections, "services">, edge: EdgeSe
         cors === undefined &&
         cache !== undefined &&
         cache.profile !== CacheProfile.Private,
+      edgeSeconds: cache?.profile === CacheProfile.Versioned ? cacheTiers(cache.profile).edge.seconds : undefined,
       readsNearest: database === undefined || database.reads === ReadPreference.Nearest,
       queuesWrites: queuedPaths.includes(path),
       ...moreThan(edge, route),
@@ -50,9 +54,65 @@ function routesOf({ services }: Pick<PlatformSections, "services">, edge: EdgeSe
     const other = merged.get(path) ?? route;
     const cached = route.cached && other.cached;
     const more = larger(route, other);
-    merged.set(path, { ...route, ...more, cached, readsNearest: route.readsNearest && other.readsNearest });
+    const readsNearest = route.readsNearest && other.readsNearest;
+    merged.set(path, { ...route, ...more, cached, readsNearest, edgeSeconds: other.edgeSeconds && route.edgeSeconds });
   }
-  return [...merged.values()];
+  return withCachePaths([...merged.values()], edge);
+}
+
+/** The longest of the paths that covers this one. */
+const nearestOf = (paths: readonly string[], path: string): string | undefined =>
+  paths.filter((each) => coversPath(each, path)).sort((one, other) => other.length - one.length)[0];
+
+/** Applies `uncachedPaths` and `cacheKeyHeaders`. A path inside a route becomes a route of its own. */
+function withCachePaths(routes: readonly EdgeRoute[], { uncachedPaths, cacheKeyHeaders }: EdgeSection): EdgeRoute[] {
+  const [own, keyed] = [routes.map(({ path }) => path), Object.keys(cacheKeyHeaders)];
+  return [...new Set([...own, ...uncachedPaths, ...keyed])].flatMap((path) => {
+    const nearest = nearestOf(own, path);
+    const route = routes.find((each) => each.path === nearest);
+    if (route === undefined) return [];
+    const cached = route.cached && nearestOf(uncachedPaths, path) === undefined;
+    const headers = cached ? cacheKeyHeaders[nearestOf(keyed, path) ?? ""] : undefined;
+    return [{ ...route, path, cached, cacheKeyHeaders: headers }];
+  });
+}
+
+/** A path that changes nothing is probably misspelt. */
+function cachePathErrors(edge: EdgeSection, sections: Pick<PlatformSections, "services">): ConfigurationError[] {
+  const routes = routesOf(sections, edge);
+  const covered = (prefix: string) => routes.filter(({ path }) => coversPath(prefix, path));
+  return [
+    ...edge.uncachedPaths.flatMap((path, index) =>
+      covered(path).length > 0
+        ? []
+        : [{ path: `edge.uncachedPaths[${index}]`, reason: `"${path}" must be the path of a route, or below one` }],
+    ),
+    ...Object.entries(edge.cacheKeyHeaders).flatMap(([prefix, names]) => {
+      const path = `edge.cacheKeyHeaders.${prefix}`;
+      const reason = "must be the path of a cached route, or below one: other routes get all headers";
+      return [
+        ...(covered(prefix).some(({ cached }) => cached) ? [] : [{ path, reason }]),
+        ...cacheKeyHeaderProblems(path, names),
+      ];
+    }),
+  ];
+}
+
+/** Cloudflare answers 524 after this time: https://developers.cloudflare.com/fundamentals/reference/connection-limits/ */
+const proxyReadMilliseconds = 125_000;
+
+/** Warns about routes that wait longer than Cloudflare does. */
+export function edgeWarnings({ edge, services }: Pick<PlatformSections, "edge" | "services">): string[] {
+  if (edge === undefined) return [];
+  return services.flatMap(({ routes }, index) =>
+    routes.flatMap(({ timeoutMilliseconds = 0 }, position) =>
+      timeoutMilliseconds > proxyReadMilliseconds
+        ? [
+            `services[${index}].routes[${position}].timeoutMilliseconds: Cloudflare waits only ${proxyReadMilliseconds} for an answer, unless the zone has Enterprise and a higher proxy_read_timeout`,
+          ]
+        : [],
+    ),
+  );
 }
 
 type Bounds = Pick<EdgeRoute, "waitMilliseconds" | "bodyBytes">;
@@ -96,7 +156,8 @@ export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBeha
     deadlineMilliseconds,
     apiSeconds,
     bodyBytes,
-    regions: located(sections).filter(({ name }) => !drained.includes(name)),
+    regions: located(sections),
+    drained,
     flagsHost,
     tiers: sections.cache?.tiers,
     authentication: authentication && tokensOf(authentication),
@@ -229,14 +290,21 @@ export function edgeErrors(
         ? []
         : [{ path: `edge.queuedPaths[${index}]`, reason: `"${path}" must be the path of a route` }],
     ),
+    ...cachePathErrors(edge, sections),
+    ...placed(
+      "edge",
+      zoneProblems({ machinePaths: edge.machinePaths, owasp: { exemptPaths: edge.owasp.exemptPaths } }),
+    ),
     ...edge.drained.flatMap((name, index) => unknownRegion(`edge.drained[${index}]`, name)),
     ...Object.keys(edge.shedPercent).flatMap((name) => unknownRegion(`edge.shedPercent.${name}`, name)),
     ...(gateway === undefined
       ? []
       : placed(
           places,
-          // These are reported for all regions below, including drained ones.
-          edgeProblems(behaviourOf(edge, sections)).filter(({ path }) => !/^(regions|hosts)/.test(path)),
+          // These are reported elsewhere, at their own keys.
+          edgeProblems(behaviourOf(edge, sections)).filter(
+            ({ path }) => !/^(regions|hosts|drained)|cacheKeyHeaders/.test(path),
+          ),
         )),
     ...placed(places, balancerProblems({ hosts: gateway?.hosts ?? [zone.name], regions: balanced, healthPath, zone })),
     ...services.flatMap(({ routes }, index) =>

@@ -6,6 +6,7 @@ import { canaryBounds } from "../../components/edge/edge-worker";
 import { behaviourBounds, behaviourDefaults } from "../../components/edge/edge-settings";
 import { zoneBounds, zoneDefaults } from "../../components/edge/edge-zone";
 import { defaultPlan } from "../../components/edge/plan";
+import { paranoiaLevels } from "../../components/edge/zone-rules";
 import { healthPath } from "../../components/gateway/requests";
 import { argumentsOf, hostName, path, portNumber, whole } from "./common";
 
@@ -49,6 +50,18 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
     .describe(
       "Paths of writes that are queued if no region answers. The caller gets 202, and the write is sent again later. Requests need an Idempotency-Key",
     ),
+  uncachedPaths: z
+    .array(path)
+    .default([])
+    .describe(
+      "Paths that the edge doesn't cache, with the paths below. Their services get every request with all its headers, such as Cookie",
+    ),
+  cacheKeyHeaders: z
+    .record(z.string(), z.array(z.string()).min(1))
+    .default({})
+    .describe(
+      "Request headers that a cached route's service gets, by path, e.g. `/products: [Accept-Language]`. Each combination of values has its own copy",
+    ),
   apiSeconds: behaviour("apiSeconds").describe(
     "Seconds that the edge keeps a public response without a lifetime of its own. At most cache.tiers.edgeSeconds",
   ),
@@ -56,6 +69,11 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
   requestsPerTenSeconds: whole(zoneBounds.requestsPerTenSeconds).default(zoneDefaults.requestsPerTenSeconds),
   robots: z.enum(RobotAction).default(zoneDefaults.robots),
   machinePaths: z.array(path).default([]),
+  allowedWorkerZones: z.array(hostName).default([]),
+  owasp: argumentsOf("OwaspSettings", {
+    paranoiaLevel: whole(paranoiaLevels).default(zoneDefaults.paranoiaLevel),
+    exemptPaths: z.array(path).default([]),
+  }).prefault({}),
   hitLogSampling: behaviour("hitLogSampling"),
   healthPath: path.default(healthPath).describe("Path of the health checks at each gateway"),
   notificationEmail: z

@@ -1,5 +1,5 @@
 import { edgeControlHeader, edgeTagHeader } from "../../cache/edge-headers";
-import { browserControl, type Lifetime } from "./freshness";
+import { browserControl, type Lifetime, namesIn } from "./freshness";
 
 /** A cached answer. Times are milliseconds since 1970. */
 export interface KeptAnswer {
@@ -20,14 +20,14 @@ export interface KeptTimes {
   browserSeconds?: number;
 }
 
-/** These headers are about the edge's own copy, so readers don't get them. */
-const edgeHeaders = [
-  ...[edgeControlHeader, edgeTagHeader],
-  ...["cloudflare-cdn-cache-control", "cdn-cache-control", "age", "cf-cache-status"],
-];
-
 export const timesHeader = "x-omega-kept";
 const tagHeader = "cache-tag";
+
+/** What a service tells the edge. No visitor gets these headers. */
+export const internalHeaders = [edgeControlHeader, edgeTagHeader, tagHeader];
+
+/** These headers are about the edge's own copy, so its readers don't get them. */
+const copyHeaders = [...internalHeaders, "cloudflare-cdn-cache-control", "cdn-cache-control", "cf-cache-status"];
 
 export function timesOf(lifetime: Lifetime, now: number): KeptTimes {
   const freshUntil = now + 1000 * lifetime.freshSeconds;
@@ -40,19 +40,20 @@ export function timesOf(lifetime: Lifetime, now: number): KeptTimes {
   };
 }
 
-/** Headers for the reader, without those that are only for the edge. */
+/** Headers for the reader, without those that are only for the edge or for its connection to the region. */
 export function readerHeaders(headers: Headers): Headers {
+  const dropped = [...copyHeaders, "connection", ...namesIn(headers.get("connection"))];
   const passed = new Headers(headers);
-  for (const name of [...edgeHeaders, tagHeader]) passed.delete(name);
+  for (const name of [...passed.keys()]) if (dropped.includes(name)) passed.delete(name);
   return passed;
 }
 
 /** Entry for the data centre's cache. It stays as long as it may be used at all, and has the tags by which Cloudflare purges. */
 export function entryOf(response: Response, body: BodyInit | null, times: KeptTimes): Response {
-  const headers = new Headers(response.headers);
-  const tags = headers.get(edgeTagHeader);
+  const headers = readerHeaders(response.headers);
+  const tags = response.headers.get(edgeTagHeader) ?? response.headers.get(tagHeader);
   if (tags !== null) headers.set(tagHeader, tags);
-  for (const name of edgeHeaders) headers.delete(name);
+  headers.delete("age");
   headers.set(`${timesHeader}-control`, headers.get("cache-control") ?? "");
   headers.set("cache-control", `public, max-age=${Math.ceil((times.errorUntil - Date.now()) / 1000)}`);
   headers.set(timesHeader, JSON.stringify(times));
@@ -74,26 +75,32 @@ export function answerOf(entry: Response): KeptAnswer | undefined {
 
 /** Makes the response for one reader from the cached answer. */
 export function answerFrom(kept: KeptAnswer, request: Request, now: number): Response {
-  const { status, times } = kept;
   const headers = new Headers(kept.headers);
-  const age = Math.max(0, Math.floor((now - times.madeAt) / 1000));
-  headers.set("age", String(age));
-  if (times.browserSeconds !== undefined) {
-    const left = Math.floor((times.freshUntil - now) / 1000);
-    const isImmutable = headers.get("cache-control")?.includes("immutable") ?? false;
-    headers.set("cache-control", browserControl(times.browserSeconds, left, age, isImmutable));
-  }
-  if (isKnown(request, headers.get("etag"))) {
-    for (const name of ["content-length", "content-encoding"]) headers.delete(name);
-    return new Response(null, { status: 304, headers });
-  }
-  return new Response(request.method === "HEAD" ? null : kept.body, { status, headers });
+  setLifetime(headers, kept.times, now);
+  return answerTo(request, kept.status, headers, kept.body);
 }
 
-/** Whether the browser's ETag matches: RFC 9110, 13.1.2, weak comparison. */
-function isKnown({ headers }: Request, tag: string | null): boolean {
-  const given = headers.get("if-none-match");
-  if (given === null || tag === null) return false;
+/** Tells the reader how old a cached answer is, and how long a browser may keep it. */
+export function setLifetime(headers: Headers, { madeAt, freshUntil, browserSeconds }: KeptTimes, now: number): void {
+  const age = Math.max(0, Math.floor((now - madeAt) / 1000));
+  headers.set("age", String(age));
+  if (browserSeconds === undefined) return;
+  const isImmutable = headers.get("cache-control")?.includes("immutable") ?? false;
+  headers.set("cache-control", browserControl(browserSeconds, Math.ceil((freshUntil - now) / 1000), age, isImmutable));
+}
+
+/** The answer, or 304 if the reader has it already. RFC 9110, 13.2.1: conditions count only for successful answers. */
+export function answerTo(request: Request, status: number, headers: Headers, body: KeptAnswer["body"]): Response {
+  const isKnown = status >= 200 && status < 300 && isNamed(request.headers.get("if-none-match"), headers.get("etag"));
+  if (!isKnown && request.method !== "HEAD") return new Response(body, { status, headers });
+  if (body instanceof ReadableStream) body.cancel().catch(() => undefined);
+  if (isKnown) for (const name of ["content-length", "content-encoding"]) headers.delete(name);
+  return new Response(null, { status: isKnown ? 304 : status, headers });
+}
+
+/** Whether a list of ETags names this one: RFC 9110, 13.1.2, weak comparison. */
+export function isNamed(list: string | null, tag: string | null): boolean {
+  if (list === null || tag === null) return false;
   const bare = (text: string) => text.trim().replace(/^W\//, "");
-  return given.trim() === "*" || given.split(",").some((each) => bare(each) === bare(tag));
+  return list.trim() === "*" || list.split(",").some((each) => bare(each) === bare(tag));
 }

@@ -1,48 +1,89 @@
+import { answerTo, isNamed } from "./answers";
 import type { ObjectStore, StoredObject } from "./bindings";
 import { problem } from "./problems";
 
 /** The address contains the version, so its content never changes. A year is the usual maximum of caches. */
 const immutable = "public, max-age=31536000, immutable";
 
+/** https://developers.cloudflare.com/r2/platform/limits/ */
+const mostKeyBytes = 1024;
+
 /**
- * Returns a file of the bucket, or a part of it.
+ * Returns a file of the bucket, or a part of it. Conditions and ranges are evaluated here, because R2 throws at a malformed ETag
+ * and at a range beyond the end.
  *
- * @param key of the file, without a slash at its start
+ * @param path of the request, without the slash at its start
  */
-export async function answerAsset(store: ObjectStore, request: Request, key: string): Promise<Response> {
-  if (request.method !== "GET" && request.method !== "HEAD") {
+export async function answerAsset(store: ObjectStore, request: Request, path: string): Promise<Response> {
+  const { method, headers: asked } = request;
+  if (method !== "GET" && method !== "HEAD") {
     return problem(405, "method-not-allowed", "Assets are read here.", { Allow: "GET, HEAD" });
   }
-  const object =
-    request.method === "HEAD"
-      ? await store.head(key)
-      : await store.get(key, { onlyIf: request.headers, range: request.headers });
-  if (object === null) return problem(404, "no-such-asset", "There is no such file.");
+  const isPlain = method === "GET" && !["range", "if-match", "if-none-match"].some((name) => asked.has(name));
+  for (const key of keysOf(path)) {
+    const object = isPlain ? await store.get(key) : await store.head(key);
+    if (object === null) continue;
+    return isPlain
+      ? new Response(object.body, { headers: headersOf(object) })
+      : answerKnown(store, request, key, object);
+  }
+  return missing();
+}
+
+const missing = () => problem(404, "no-such-asset", "There is no such file.");
+
+/** The decoded path, then the path as it is, for files whose names have percent signs. */
+function keysOf(path: string): string[] {
+  const keys = new Set([decoded(path), path]);
+  return [...keys].filter((key) => new TextEncoder().encode(key).length <= mostKeyBytes);
+}
+
+function decoded(path: string): string {
+  try {
+    return decodeURIComponent(path);
+  } catch {
+    return path;
+  }
+}
+
+function headersOf(object: StoredObject): Headers {
   const headers = new Headers();
   object.writeHttpMetadata(headers);
   headers.set("etag", object.httpEtag);
   headers.set("cache-control", immutable);
   headers.set("accept-ranges", "bytes");
   headers.set("x-content-type-options", "nosniff");
-  if (request.method === "HEAD") {
-    headers.set("content-length", String(object.size));
-    return new Response(null, { headers });
-  }
-  if (object.body === undefined) {
-    // Only If-Match and If-Unmodified-Since require an unchanged file.
-    const status = ["if-match", "if-unmodified-since"].some((name) => request.headers.has(name)) ? 412 : 304;
-    return new Response(null, { status, headers });
-  }
-  const part = request.headers.has("range") ? rangeOf(object) : undefined;
-  if (part === undefined) return new Response(object.body, { headers });
-  headers.set("content-range", `bytes ${part.start}-${part.end}/${object.size}`);
-  return new Response(object.body, { status: 206, headers });
+  return headers;
 }
 
-function rangeOf({ range, size }: StoredObject): { start: number; end: number } | undefined {
-  if (range === undefined) return undefined;
-  const { offset, length, suffix } = range;
-  if (suffix !== undefined) return { start: Math.max(0, size - suffix), end: size - 1 };
-  const start = offset ?? 0;
-  return { start, end: Math.min(size, start + (length ?? size)) - 1 };
+/** In the order of RFC 9110, 13.2.2. */
+async function answerKnown(store: ObjectStore, request: Request, key: string, object: StoredObject): Promise<Response> {
+  const { method, headers: asked } = request;
+  const { httpEtag, size } = object;
+  if (asked.has("if-match") && !isNamed(asked.get("if-match"), httpEtag)) {
+    return problem(412, "precondition-failed", "The file has another ETag.");
+  }
+  const headers = headersOf(object);
+  if (method === "HEAD" || isNamed(asked.get("if-none-match"), httpEtag)) {
+    headers.set("content-length", String(size));
+    return answerTo(request, 200, headers, null);
+  }
+  const range = (asked.get("if-range") ?? httpEtag) === httpEtag ? rangeOf(asked.get("range"), size) : undefined;
+  if (range !== undefined && range.length <= 0) {
+    return problem(416, "range-not-satisfiable", `The file has ${size} bytes.`, { "Content-Range": `bytes */${size}` });
+  }
+  const part = await store.get(key, range && { range });
+  if (part === null) return missing();
+  if (range === undefined) return new Response(part.body, { headers });
+  headers.set("content-range", `bytes ${range.offset}-${range.offset + range.length - 1}/${size}`);
+  return new Response(part.body, { status: 206, headers });
+}
+
+/** @returns undefined for a malformed header and for several ranges: RFC 9110, 14.2 allows the whole file then */
+function rangeOf(header: string | null, size: number): { offset: number; length: number } | undefined {
+  const [, first = "", last = ""] = /^bytes=(\d*)-(\d*)$/i.exec(header ?? "") ?? [];
+  if (first === "" && last === "") return undefined;
+  if (first === "") return { offset: Math.max(0, size - Number(last)), length: Math.min(size, Number(last)) };
+  const [offset, end] = [Number(first), last === "" ? Infinity : Number(last)];
+  return end < offset ? undefined : { offset, length: Math.min(size, end + 1) - offset };
 }

@@ -1,6 +1,6 @@
 /** The Worker's bindings, by the names under which the program declares them. */
 export interface Bindings {
-  /** `part:<number>` gives a TenantPart, `cache-generation` a number. */
+  /** `part:<number>` gives a TenantPart, `cache-generation` a number, and the key in `liveKey` LiveSettings. */
   TENANTS: KeyValueStore;
   /** `flags` gives a FlagSet. */
   FLAGS: KeyValueStore;
@@ -20,6 +20,10 @@ export interface EdgeSettings {
   flagTokens: readonly string[];
   /** In the order that holds for visitors of unknown location. */
   regions: readonly EdgeRegion[];
+  /** Names of regions that get no requests. Default none. */
+  drained?: readonly string[];
+  /** Key in the tenants' store whose value replaces `drained` and `flagTokens`. Default: these hold as they are here. */
+  liveKey?: string;
   /** The longest matching path counts. */
   routes: readonly EdgeRoute[];
   /** Path of the bucket's files, with a slash at both ends. */
@@ -37,6 +41,9 @@ export interface EdgeSettings {
   hitLogSampling: number;
 }
 
+/** Settings that must hold for every deployed version at once, also for the stable one of a canary. */
+export type LiveSettings = Required<Pick<EdgeSettings, "drained" | "flagTokens">>;
+
 export interface EdgeRegion {
   name: string;
   /** Without a path, e.g. `https://us-east.origin.shop.example`. */
@@ -51,8 +58,15 @@ export interface EdgeRegion {
 export interface EdgeRoute {
   /** Prefix of whole path segments, e.g. `/products`. */
   path: string;
-  /** Whether answers to requests without a token may be cached. */
+  /**
+   * Whether answers to requests without a token may be cached. The service then gets none of the visitor's headers, such as Cookie
+   * or Accept-Language, except `cacheKeyHeaders`.
+   */
   cached: boolean;
+  /** Request headers that the service gets on a cached route. Each combination of values has its own copy. Default none. */
+  cacheKeyHeaders?: readonly string[];
+  /** Longest lifetime of its cached answers in seconds, from 1 to 31,536,000. Default: the edge's own. */
+  edgeSeconds?: number;
   /** Whether a tenant's reads go to the region nearest to the reader, instead of the tenant's own. */
   readsNearest: boolean;
   /** Whether a write that no region accepted is queued and sent again. */
@@ -105,15 +119,14 @@ export interface StoredObject {
   /** In quotes. */
   httpEtag: string;
   size: number;
-  range?: { offset?: number; length?: number; suffix?: number };
-  /** Missing if the request's condition didn't hold. */
+  /** Missing in the result of `head`. */
   body?: ReadableStream<Uint8Array>;
   writeHttpMetadata(headers: Headers): void;
 }
 
 export interface ObjectStore {
   head(key: string): Promise<StoredObject | null>;
-  get(key: string, options: { onlyIf?: Headers; range?: Headers }): Promise<StoredObject | null>;
+  get(key: string, options?: { range: { offset: number; length: number } }): Promise<StoredObject | null>;
 }
 
 export interface MessageQueue {

@@ -1,12 +1,12 @@
-import { type KeptAnswer, answerOf, entryOf, readerHeaders, timesOf } from "./answers";
-import type { EdgeCacheSettings, Invocation } from "./bindings";
-import { lifetimeOf } from "./freshness";
+import { type KeptAnswer, type KeptTimes, answerOf, entryOf } from "./answers";
+import type { EdgeCacheSettings } from "./bindings";
 import { Memory } from "./memory";
 
 /** The data centre's cache in the Workers runtime. */
 export interface CentreCache {
   match(key: string): Promise<Response | undefined>;
   put(key: string, entry: Response): Promise<void>;
+  delete(key: string): Promise<boolean>;
 }
 
 /** Larger ones are only in the data centre's cache. */
@@ -70,33 +70,33 @@ export class EdgeCache {
   }
 
   /**
-   * Caches an answer while it streams to its reader, if that is allowed.
+   * Caches an answer while it streams to its reader.
    *
-   * @param ended called when it is cached, or when it is known that it can't be
+   * @returns the body for the reader, and a promise that resolves once the answer is cached or can't be
    */
-  keep(key: string, response: Response, ended: () => void, { waitUntil }: Invocation): Response {
-    const lifetime = lifetimeOf(response, this.settings);
-    const headers = readerHeaders(response.headers);
-    const { status } = response;
-    if (lifetime === undefined) {
-      ended();
-      return new Response(response.body, { status, headers });
-    }
-    const times = timesOf(lifetime, Date.now());
-    const [forReader, forOthers] = response.body?.tee() ?? [null, null];
-    waitUntil(
-      this.store(key, response, forOthers, times)
-        .catch(() => undefined)
-        .finally(ended),
-    );
-    return new Response(forReader, { status, headers });
+  keep(
+    key: string,
+    response: Response,
+    times: KeptTimes,
+  ): { body: ReadableStream<Uint8Array> | null; stored: Promise<void> } {
+    const [body, forOthers] = response.body?.tee() ?? [null, null];
+    // The older answer must not outlive this one.
+    return { body, stored: this.store(key, response, forOthers, times).catch(() => this.drop(key)) };
+  }
+
+  /** Removes an answer from this isolate and this data centre. */
+  async drop(key: string): Promise<void> {
+    this.memory.delete(key);
+    await this.centre.delete(key).catch(() => false);
+    // A reader may have found it meanwhile.
+    this.memory.delete(key);
   }
 
   private async store(
     key: string,
     response: Response,
     body: ReadableStream<Uint8Array> | null,
-    times: KeptAnswer["times"],
+    times: KeptTimes,
   ): Promise<void> {
     const read = await wholeIfSmall(body);
     const entry = entryOf(response, read, times);
@@ -106,8 +106,8 @@ export class EdgeCache {
   }
 
   private remember(key: string, kept: KeptAnswer): void {
-    // A stream can be read only once.
-    if (!(kept.body instanceof ArrayBuffer)) return;
+    // A stream can be read only once. An older, smaller answer must not hide it.
+    if (!(kept.body instanceof ArrayBuffer)) return this.memory.delete(key);
     const bytes = key.length + kept.body.byteLength;
     this.memory.set(key, kept, Date.now() + 1000 * this.settings.memorySeconds, bytes);
   }

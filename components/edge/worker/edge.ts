@@ -1,17 +1,28 @@
 import { answerOfrep } from "../../flags/ofrep";
 import type { FlagSet } from "../../flags/flag";
 import { edgeKeyHeader, edgeTenantHeader, edgeTierHeader } from "../../gateway/headers";
-import { answerFrom, type KeptAnswer } from "./answers";
+import { answerFrom, answerTo, internalHeaders, type KeptAnswer, readerHeaders, setLifetime, timesOf } from "./answers";
 import { answerAsset } from "./assets";
 import type { Bindings, EdgeRegion, EdgeRoute, EdgeSettings, Invocation } from "./bindings";
 import { Breaker } from "./breaker";
 import { type CentreCache, EdgeCache } from "./edge-cache";
+import { lifetimeOf, namesIn } from "./freshness";
 import { LimitKeeper } from "./limiter";
+import { LiveSettingsReader } from "./live-settings";
 import { Lookup, StoreUnavailable } from "./lookup";
 import { askRegions, type RegionalRequest } from "./origin";
 import { problem, problemOf } from "./problems";
 import { visitorLocation, regionOrder } from "./regions";
-import { type EdgeRequest, forwardedHeaders, headerBytes, isRepeatable, networkOf, readRequest } from "./requests";
+import {
+  coversPath,
+  type EdgeRequest,
+  forwardedHeaders,
+  headerBytes,
+  isRepeatable,
+  networkOf,
+  normalQuery,
+  readRequest,
+} from "./requests";
 import { mostQueuedBytes, queueWrite } from "./retries";
 import { RequestLog, serverTiming, type Telemetry, traceOf } from "./telemetry";
 import { type Caller, Tenants } from "./tenants";
@@ -25,6 +36,7 @@ export class Edge {
   private readonly limits = new LimitKeeper();
   private readonly flags = new Lookup<FlagSet>(10, 1);
   private readonly generations = new Lookup<number>(5, 1);
+  private readonly live: LiveSettingsReader;
   private readonly routes: readonly EdgeRoute[];
   private readonly log: RequestLog;
 
@@ -36,6 +48,7 @@ export class Edge {
     const { hosts, authentication, cache, breaker, routes, hitLogSampling } = settings;
     this.tenants = new Tenants(hosts, authentication && new Tokens(authentication));
     this.cache = new EdgeCache(cache, centre);
+    this.live = new LiveSettingsReader(settings, bindings.TENANTS);
     this.breaker = new Breaker(breaker);
     this.log = new RequestLog(hitLogSampling);
     this.routes = [...routes].sort((one, other) => other.path.length - one.path.length);
@@ -47,6 +60,7 @@ export class Edge {
     const answer = read instanceof Response ? read : await this.answerRead(request, read, telemetry, invocation);
     const refusal = problemOf(answer);
     if (refusal !== undefined) telemetry.problem = refusal;
+    for (const name of internalHeaders) answer.headers.delete(name);
     answer.headers.set("server-timing", serverTiming(telemetry));
     if (!(read instanceof Response) && !this.settings.hosts.includes(read.host)) {
       // A tenant decides about the subdomains of its own domain.
@@ -79,7 +93,7 @@ export class Edge {
       }
       const route = this.routeOf(read.path);
       const exchange = { request, read, caller, route, telemetry, invocation };
-      return isShared(exchange) ? await this.answerShared(exchange) : await this.pass(exchange);
+      return isShared(exchange) ? varied(await this.answerShared(exchange), route) : await this.pass(exchange);
     } catch (error) {
       if (!(error instanceof StoreUnavailable)) throw error;
       // Neither the tenant nor a flag's value is known now. Callers that read flags have defaults of their own.
@@ -88,9 +102,7 @@ export class Edge {
   }
 
   private routeOf(requested: string): EdgeRoute | undefined {
-    return this.routes.find(
-      ({ path }) => requested === path || requested.startsWith(path.endsWith("/") ? path : `${path}/`),
-    );
+    return this.routes.find(({ path }) => coversPath(path, requested));
   }
 
   private async limited(
@@ -113,7 +125,7 @@ export class Edge {
 
   private async answerFlags(request: Request, invocation: Invocation): Promise<Response> {
     const token = bearerOf(request);
-    if (token === undefined || !this.settings.flagTokens.includes(await sha256(token))) {
+    if (token === undefined || !(await this.live.read(invocation)).flagTokens.includes(await sha256(token))) {
       return problem(401, "invalid-token", "Flags are only for services.", { "WWW-Authenticate": "Bearer" });
     }
     const set = await this.flags.get(this.bindings.FLAGS, "flags", invocation);
@@ -130,50 +142,65 @@ export class Edge {
     const key = await this.keyOf(exchange);
     if (key === undefined) return this.pass(exchange);
     const remembered = this.cache.remembered(key, Date.now());
-    const found = remembered ?? (await this.cache.find(key));
+    let found = remembered ?? (await this.cache.find(key));
     const now = Date.now();
     if (found !== undefined && now < found.times.staleUntil) {
       telemetry.cache = now < found.times.freshUntil ? (remembered === undefined ? "centre" : "memory") : "stale";
       if (telemetry.cache === "stale" && this.cache.flightOf(key) === undefined) {
-        invocation.waitUntil(this.fetchShared(exchange, key).then((fetched) => fetched?.body?.cancel()));
+        invocation.waitUntil(this.fetchShared(exchange, key, found).then((fetched) => fetched?.body?.cancel()));
       }
       return answerFrom(found, request, now);
     }
     const flight = this.cache.flightOf(key);
     if (flight !== undefined) {
       await Promise.race([flight, passed(this.settings.timeouts.regionMilliseconds)]);
-      const meanwhile = this.cache.remembered(key, Date.now()) ?? (await this.cache.find(key));
-      if (meanwhile !== undefined && Date.now() < meanwhile.times.freshUntil) {
+      found = this.cache.remembered(key, Date.now()) ?? (await this.cache.find(key));
+      if (found !== undefined && Date.now() < found.times.freshUntil) {
         telemetry.cache = "memory";
-        return answerFrom(meanwhile, request, Date.now());
+        return answerFrom(found, request, Date.now());
       }
     }
     telemetry.cache = "miss";
-    return (await this.fetchShared(exchange, key)) ?? this.insteadOf(found, exchange);
-  }
-
-  /** Uses an expired answer if no region answers, and marks it as stale. */
-  private insteadOf(found: KeptAnswer | undefined, { request, telemetry }: Exchange): Response {
-    const now = Date.now();
-    if (found === undefined || now >= found.times.errorUntil) return exhausted();
+    const fetched = await this.fetchShared(exchange, key, found);
+    // RFC 5861, 4: an expired answer stands in for 500 too. No other region is asked, because it runs the same code.
+    const hasFailed = fetched === undefined || fetched.status === 500;
+    if (!hasFailed || found === undefined || Date.now() >= found.times.errorUntil) return fetched ?? exhausted();
+    await fetched?.body?.cancel();
     telemetry.cache = "stale";
-    return answerFrom(found, request, now);
+    return answerFrom(found, request, Date.now());
   }
 
-  private async fetchShared(exchange: Exchange, key: string): Promise<Response | undefined> {
-    // A HEAD request has no body to cache.
-    if (exchange.request.method === "HEAD") {
-      const response = await this.ask(exchange, null, true);
-      return response && new Response(null, response);
-    }
-    const end = this.cache.begin(key);
+  /** @param older the expired answer that this one replaces */
+  private async fetchShared(
+    exchange: Exchange,
+    key: string,
+    older: KeptAnswer | undefined,
+  ): Promise<Response | undefined> {
+    const { request, route, invocation } = exchange;
+    // A HEAD request has no body to cache, so nobody waits for it.
+    const end = request.method === "HEAD" ? undefined : this.cache.begin(key);
+    let stored: Promise<void> | undefined;
     try {
       const response = await this.ask(exchange, null, true);
-      if (response === undefined) end();
-      return response && this.cache.keep(key, response, end, exchange.invocation);
-    } catch (error) {
-      end();
-      throw error;
+      if (response === undefined) return undefined;
+      const { status } = response;
+      const now = Date.now();
+      const lifetime = lifetimeOf(response, this.settings.cache, route, now);
+      const times = lifetime && timesOf(lifetime, now);
+      const headers = readerHeaders(response.headers);
+      if (times !== undefined) setLifetime(headers, times, now);
+      if (times !== undefined && end !== undefined) {
+        const kept = this.cache.keep(key, response, times);
+        ({ stored } = kept);
+        return answerTo(request, status, headers, kept.body);
+      }
+      // RFC 9111, 4.3.3: the service has withdrawn the older answer, so it must not come back in an outage.
+      const isWithdrawn = older !== undefined && (times === undefined || status !== older.status);
+      if (isWithdrawn && !isTemporary(status)) await this.cache.drop(key);
+      return answerTo(request, status, headers, response.body);
+    } finally {
+      if (stored === undefined) end?.();
+      else invocation.waitUntil(stored.finally(end));
     }
   }
 
@@ -189,9 +216,12 @@ export class Edge {
     const isSmall = request.body !== null && isRepeatable(request) && length <= mostQueuedBytes;
     const body = isSmall ? await request.arrayBuffer() : request.body;
     const response = await this.ask(exchange, body, false);
-    // Headers of a fetched response are read-only.
-    if (response !== undefined) return new Response(response.body, response);
     const isWrite = !["GET", "HEAD", "OPTIONS"].includes(request.method);
+    if (response !== undefined) {
+      if (isWrite && response.status < 400 && route?.cached === true) await this.invalidate(exchange);
+      // Headers of a fetched response are read-only.
+      return new Response(response.body, response);
+    }
     const canQueue = isWrite && route?.queuesWrites === true && request.headers.has("idempotency-key");
     if (!canQueue || body instanceof ReadableStream) return exhausted();
     const headers = this.headersFor(exchange, false);
@@ -200,15 +230,28 @@ export class Edge {
     return queueWrite(this.bindings.RETRIES, { ...write, body: body ?? new ArrayBuffer(0) });
   }
 
+  /** RFC 9111, 4.4: a write removes the copy of its address. Other data centres keep theirs until a purge. */
+  private async invalidate(exchange: Exchange): Promise<void> {
+    const key = await this.keyOf(exchange);
+    if (key !== undefined) await this.cache.drop(key);
+  }
+
   private async ask(exchange: Exchange, body: RegionalRequest["body"], isKept: boolean): Promise<Response | undefined> {
     const { request, read, telemetry } = exchange;
     const wait = exchange.route?.waitMilliseconds;
     const timeouts =
       wait === undefined ? this.settings.timeouts : { regionMilliseconds: wait, deadlineMilliseconds: wait };
-    const order = this.regionsFor(exchange);
+    const { drained } = await this.live.read(exchange.invocation);
+    const order = this.regionsFor(exchange).filter(({ name }) => !drained.includes(name));
     const headers = this.headersFor(exchange, isKept);
     const circuit = exchange.route?.path ?? "";
-    const sent = { method: request.method, target: read.path + read.query, headers, body, circuit };
+    const sent = {
+      method: request.method,
+      target: isKept ? sharedTarget(read) : read.path + read.query,
+      headers,
+      body,
+      circuit,
+    };
     const { answered, failed } = await askRegions(sent, order, timeouts, this.breaker, isRepeatable(request));
     if (failed.length > 0) telemetry.failedRegions = failed;
     if (answered === undefined) return undefined;
@@ -217,6 +260,7 @@ export class Edge {
     return forVisitor(answered.response, origin, read.host);
   }
 
+  /** With drained regions: they may be back when a queued write is sent again. */
   private regionsFor({ request, caller, route }: Exchange): EdgeRegion[] {
     const isRead = request.method === "GET" || request.method === "HEAD";
     const readsNearest = isRead && route?.readsNearest === true;
@@ -225,7 +269,7 @@ export class Edge {
 
   private headersFor(exchange: Exchange, isKept: boolean): Headers {
     const { request, read, caller, telemetry } = exchange;
-    const headers = forwardedHeaders(request, read.host, isKept);
+    const headers = forwardedHeaders(request, read.host, isKept, exchange.route?.cacheKeyHeaders);
     headers.set("traceparent", (telemetry.traceparent ??= traceOf(request.headers)));
     if (caller.tenant !== undefined && caller.isKnown) {
       headers.set(edgeTenantHeader, caller.tenant.id);
@@ -236,20 +280,23 @@ export class Edge {
   }
 
   /**
-   * Version, purges, tenant and user, and the request: nothing else may make a difference.
+   * Version, purges, tenant, address and the route's headers: nothing else may make a difference.
    *
    * @returns undefined while purges are unknown: then the cache is neither written nor read
    */
   private async keyOf(exchange: Exchange): Promise<string | undefined> {
-    const { read, caller, invocation } = exchange;
-    const { host, path, query } = read;
+    const { request, read, caller, route, invocation } = exchange;
+    const { host } = read;
     const reading = this.generations.get(this.bindings.TENANTS, "cache-generation", invocation);
     const generation = await reading.catch(() => undefined);
     if (generation === undefined) return undefined;
-    const whose = caller.tenant?.id ?? "";
-    const copies = `${this.settings.version}/${String(generation ?? 0)}`;
+    // Readers have no token, so only the host names their tenant.
+    const whose = this.settings.hosts.includes(host) ? "" : (caller.tenant?.id ?? "");
+    const values = route?.cacheKeyHeaders?.map((name) => request.headers.get(name));
+    const variant = values === undefined ? "" : `-${await sha256(JSON.stringify(values))}`;
+    const copies = `${this.settings.version}/${String(generation ?? 0)}${variant}`;
     exchange.copies = `${copies}/${host}`;
-    return `https://${host}/.edge/${copies}/${whose}${path}${query}`;
+    return `https://${host}/.edge/${copies}/${whose}${sharedTarget(read)}`;
   }
 }
 
@@ -271,6 +318,19 @@ function isShared({ request, caller, route }: Exchange): boolean {
   const isRead = request.method === "GET" || request.method === "HEAD";
   const isWhole = !request.headers.has("range") && !request.headers.has("upgrade");
   return isRead && route?.cached === true && !caller.hasToken && isWhole;
+}
+
+const sharedTarget = ({ path, query }: EdgeRequest): string => path + normalQuery(query.slice(1));
+
+/** Whether a status is about the moment, and says nothing about the address. */
+const isTemporary = (status: number): boolean => status >= 500 || status === 408 || status === 429;
+
+/** Tells browsers and proxies which headers are in the cache key, also if the service doesn't. */
+function varied(answer: Response, route: EdgeRoute | undefined): Response {
+  for (const name of route?.cacheKeyHeaders ?? []) {
+    if (!namesIn(answer.headers.get("vary")).includes(name)) answer.headers.append("vary", name);
+  }
+  return answer;
 }
 
 /** Replaces the region's host in redirects, because visitors can't reach it. Some services take it from the request. */

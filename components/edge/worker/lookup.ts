@@ -27,7 +27,7 @@ export class Lookup<Value> {
    * @returns null if the store has no such key
    * @throws StoreUnavailable if the store fails and nothing is known
    */
-  async get(store: KeyValueStore, key: string, { waitUntil }: Invocation): Promise<Value | null> {
+  async get(store: KeyValueStore, key: string, { waitUntil }: Pick<Invocation, "waitUntil">): Promise<Value | null> {
     const now = Date.now();
     const fresh = this.known.get(key, now);
     if (fresh !== undefined) return fresh.value;

@@ -2,6 +2,7 @@ import { DurableObject } from "cloudflare:workers";
 import type { Bindings, LimiterNamespace } from "./bindings";
 import type { CentreCache } from "./edge-cache";
 import { Edge } from "./edge";
+import { LiveSettingsReader } from "./live-settings";
 import { problem } from "./problems";
 import { replay, type RetryBatch } from "./replay";
 import settings from "./settings.js";
@@ -24,8 +25,10 @@ export default {
       return problem(500, "edge-failed", "The edge failed.");
     }
   },
-  async queue(batch: RetryBatch): Promise<void> {
-    await replay(batch, settings);
+  async queue(batch: RetryBatch, { TENANTS }: Bindings, invocation: ExecutionContext): Promise<void> {
+    const reader = new LiveSettingsReader(settings, TENANTS);
+    const live = await reader.read({ waitUntil: (promise) => invocation.waitUntil(promise) });
+    await replay(batch, { ...settings, ...live });
   },
 };
 

@@ -17,13 +17,14 @@ export interface RetryBatch {
  * Sends queued writes again, in their order. A write that a region refuses is not repeated, because the result would be the same.
  * After too many failures the queue moves a write to the dead letters.
  */
-export async function replay({ messages }: RetryBatch, { regions, timeouts, breaker }: EdgeSettings): Promise<void> {
+export async function replay({ messages }: RetryBatch, settings: EdgeSettings): Promise<void> {
+  const { regions, drained = [], timeouts, breaker } = settings;
   const circuits = new Breaker(breaker);
   for (const message of messages) {
     const { method, target, headers, body, host, regions: names } = message.body;
     const sent = { method, target, circuit: "", headers: new Headers(headers), body: decodeBase64(body) };
     sent.headers.set("x-forwarded-host", host);
-    const order = names.flatMap((name) => regions.filter((region) => region.name === name));
+    const order = names.flatMap((name) => regions.filter((region) => region.name === name && !drained.includes(name)));
     const { answered } = await askRegions(sent, order, timeouts, circuits, true);
     await answered?.response.body?.cancel();
     const status = answered?.response.status;

@@ -2,13 +2,13 @@ import { edgeHeaders, proxyHeaders, tenantHeader, tierHeader } from "../../gatew
 import type { EdgeSettings } from "./bindings";
 import { problem } from "./problems";
 
-/** A request in normal form: equal requests have equal fields. */
+/** The parts of a valid request. */
 export interface EdgeRequest {
   method: string;
   /** In lower case, without a port. */
   host: string;
   path: string;
-  /** With the question mark, or empty. */
+  /** As it was sent, with the question mark, or empty. */
   query: string;
 }
 
@@ -28,7 +28,7 @@ const tracking =
   /^(?:utm_[a-z_]+|gclid|dclid|gbraid|wbraid|gclsrc|fbclid|msclkid|yclid|ttclid|twclid|li_fat_id|igshid|mc_cid|mc_eid|_ga|_gl)$/i;
 
 /**
- * Normalizes a request, or returns why it is refused.
+ * Reads a request, or returns why it is refused.
  *
  * @param bodyBytesOf the route's limit for bodies, in place of the general one
  */
@@ -47,10 +47,10 @@ export function readRequest(
   const target = start < 0 ? "/" : url.slice(start);
   const mark = target.indexOf("?");
   const path = mark < 0 ? target : target.slice(0, mark);
+  const query = target.slice(path.length);
   const [, plain] = newSession.exec(path) ?? [];
   if (plain !== undefined && !ambiguous.test(plain)) {
-    const location = plain + (mark < 0 ? "" : target.slice(mark));
-    return new Response(null, { status: 307, headers: { Location: location, "Cache-Control": "no-store" } });
+    return new Response(null, { status: 307, headers: { Location: plain + query, "Cache-Control": "no-store" } });
   }
   if (ambiguous.test(path)) return problem(400, "ambiguous-path", "The path can be read in more than one way.");
   const length = request.headers.get("content-length");
@@ -59,12 +59,14 @@ export function readRequest(
     return problem(413, "body-too-large", `At most ${bodyBytes} bytes.`);
   }
   const host = authority.toLowerCase().replace(/:\d+$/, "");
-  return { method, host, path, query: mark < 0 ? "" : normalQuery(target.slice(mark + 1)) };
+  return { method, host, path, query };
 }
 
 /**
- * The query without tracking parameters, sorted by name. Values of the same name keep their order. The region gets it in this
- * form too, so that the answer can't depend on what its cache key leaves out.
+ * The query of a shared answer: without tracking parameters, and sorted by name. Values of the same name keep their order. The
+ * region gets it in this form too, so that the answer can't depend on what its cache key leaves out.
+ *
+ * @param query without the question mark
  */
 export function normalQuery(query: string): string {
   const nameOf = (field: string) => field.split("=", 1)[0] ?? "";
@@ -73,6 +75,10 @@ export function normalQuery(query: string): string {
   const compare = (one: string, other: string) => (one < other ? -1 : Number(one > other));
   return `?${kept.sort((one, other) => compare(nameOf(one), nameOf(other))).join("&")}`;
 }
+
+/** Whether a path is a prefix of whole segments of another one. */
+export const coversPath = (prefix: string, path: string): boolean =>
+  path === prefix || path.startsWith(prefix.endsWith("/") ? prefix : `${prefix}/`);
 
 /** Whether the request can be sent twice without another effect. */
 export function isRepeatable({ method, headers }: Pick<Request, "method" | "headers">): boolean {
@@ -91,7 +97,10 @@ export function networkOf({ headers }: Pick<Request, "headers">): string {
 /** Removed from all requests: they name another address than the region's, or only the platform may set them. */
 const neverForwarded = ["host", ...proxyHeaders, tenantHeader, tierHeader, ...edgeHeaders];
 
-/** Headers for logs only. Cached answers must not depend on any header, so there is no content negotiation on such routes. */
+/** Whether a visitor's header can reach a region. Those of Envoy are for communication between proxies there. */
+export const isForwarded = (name: string): boolean => !neverForwarded.includes(name) && !name.startsWith("x-envoy-");
+
+/** Headers for logs only. Cached answers must not depend on them. */
 const keptForAll = ["cf-connecting-ip", "x-forwarded-for"];
 
 /**
@@ -103,19 +112,18 @@ const addressHeader = "x-real-ip";
 /**
  * Headers for a region.
  *
- * @param isShared whether the answer may be cached: then only headers that can't change an answer are sent
+ * @param isShared whether the answer may be cached: then only headers of the cache key, and those for logs, are sent
  */
-export function forwardedHeaders(request: Request, host: string, isShared: boolean): Headers {
-  const headers = isShared ? new Headers() : new Headers(request.headers);
-  if (isShared) {
-    for (const name of keptForAll) {
-      const value = request.headers.get(name);
-      if (value !== null) headers.set(name, value);
-    }
-  } else {
-    for (const name of neverForwarded) headers.delete(name);
-    // These are for communication between proxies in the region.
-    for (const name of [...headers.keys()]) if (name.startsWith("x-envoy-")) headers.delete(name);
+export function forwardedHeaders(
+  request: Request,
+  host: string,
+  isShared: boolean,
+  cacheKeyHeaders: readonly string[] = [],
+): Headers {
+  const headers = new Headers(request.headers);
+  for (const name of [...headers.keys()]) {
+    const isWanted = !isShared || keptForAll.includes(name) || cacheKeyHeaders.includes(name);
+    if (!isWanted || !isForwarded(name)) headers.delete(name);
   }
   const address = request.headers.get("cf-connecting-ip");
   if (address === null) headers.delete(addressHeader);

@@ -24,7 +24,8 @@ interface RegionSettings {
   longitude: number;
 }
 
-const stores = { TENANTS: "TenantDirectory::tenants", FLAGS: "FlagStore::flags" };
+/** The components that write to each store. */
+const stores = { TENANTS: /(TenantDirectory::tenants|EdgeWorker::edge)$/, FLAGS: /FlagStore::flags$/ };
 
 /** The modules that a version of the Worker has. */
 export const modulesOf = (named: readonly (readonly [name: string, source: string])[]): ModuleDefinition[] =>
@@ -58,6 +59,8 @@ export async function startWorker(
   const { maxRetries } = only(declared, "QueueConsumer").props.settings as { maxRetries: number };
   const runtime = new Miniflare({
     ...{ host: "127.0.0.1", compatibilityDate: String(props.compatibilityDate) },
+    // Otherwise Miniflare asks Cloudflare where this machine is.
+    cf: false,
     modules: modulesOf([bundle, [written[0], `export default ${JSON.stringify(changed)};`]]),
     ...limiterClass,
     outboundService: outbound,
@@ -70,9 +73,7 @@ export async function startWorker(
   });
   for (const [binding, store] of Object.entries(stores)) {
     const namespace = await runtime.getKVNamespace(binding);
-    const values = declared.filter(
-      ({ type, parent }) => type.endsWith(":WorkersKv") && parent?.endsWith(store) === true,
-    );
+    const values = declared.filter(({ type, parent }) => type.endsWith(":WorkersKv") && store.test(parent ?? ""));
     for (const { props: entry } of values) await namespace.put(String(entry.keyName), String(entry.value));
   }
   return runtime;

@@ -1,3 +1,4 @@
+import * as pulumi from "@pulumi/pulumi";
 import { EdgeWorker, type EdgeWorkerArgs } from "../../../components/edge/edge-worker";
 import { RetryQueue } from "../../../components/edge/retry-queue";
 import { AssetStore } from "../../../components/edge/asset-store";
@@ -104,6 +105,36 @@ test("a canary leaves the rest to the version that is trusted", async () => {
   ]);
 });
 
+test("a canary of 0 percent is a rollback", async () => {
+  const stableVersion = "023e105f-2a42-4f8b-a1c1-73f6a2a30c0f";
+  const resources = await made(() => void worker({ canary: { stableVersion, percent: 0 } }));
+  expect(ofType(resources, "WorkersDeployment")[0]?.props.versions).toEqual([
+    { versionId: stableVersion, percentage: 100 },
+  ]);
+});
+
+test("drained regions and flags' tokens are in the entry that older versions read, and keep the caches", async () => {
+  const live = { drained: ["eu-west"], flagTokens: ["a".repeat(64)] };
+  const [stable, resources] = [await settings(), await made(() => void worker(live))];
+  expect(ofType(resources, "WorkersKv").map(({ props }) => props)).toEqual([
+    { accountId, namespaceId: args.tenantsNamespaceId, keyName: stable.liveKey, value: JSON.stringify(live) },
+  ]);
+  expect(versionOf(resources)).toEqual({ ...stable, ...live });
+});
+
+test("a drain during a canary warns about stable versions that don't read that entry", async () => {
+  const warn = jest.spyOn(pulumi.log, "warn").mockResolvedValue();
+  const canary = { stableVersion: "023e105f-2a42-4f8b-a1c1-73f6a2a30c0f", percent: 10 };
+  for (const change of [{ canary }, { drained: ["eu-west"] }, { canary, drained: ["eu-west"] }]) await settings(change);
+  expect(warn.mock.calls.map(([text]) => text)).toEqual([expect.stringContaining("remove canary, or eu-west will")]);
+  warn.mockRestore();
+});
+
+test.each<[Partial<EdgeWorkerArgs>, string]>([
+  [{ drained: ["mars"] }, 'drained[0]: "mars" must be one of us-east, eu-west'],
+  [{ drained: ["us-east", "eu-west"] }, "drained: has all regions"],
+])("%j is refused", (change, message) => expect(made(() => void worker(change))).rejects.toThrow(message));
+
 const routes = async (change: Partial<EdgeWorkerArgs>) =>
   ofType(await made(() => void worker(change)), "WorkersRoute").map(({ props }) => [props.pattern, props.script]);
 
@@ -166,7 +197,7 @@ test("everything that is wrong is told at once", async () => {
       "apiSeconds: is -1, must be a whole number from 0 to 86400",
       "bodyBytes: is -1, must be a whole number from 0 to 104857600",
       "hitLogSampling: is 0, must be a whole number from 1 to 1000000",
-      "canary.percent: is 100, must be a whole number from 1 to 99",
+      "canary.percent: is 100, must be a whole number from 0 to 99",
       'canary.stableVersion: "latest" must be a version\'s id: a UUID',
     ].join("; "),
   );

@@ -47,7 +47,6 @@ test("each phase has its rules, in their order", async () => {
 test("headers that only the Worker may set are taken from everybody else's requests", async () => {
   const [rule] = await rulesOf("http_request_late_transform");
   expect(rule).toMatchObject({
-    expression: 'not cf.worker.upstream_zone in {"shop.example" "shop.workers.dev"}',
     actionParameters: {
       headers: Object.fromEntries(
         ["x-omega-edge-key", "x-omega-edge-tenant", "x-omega-edge-tier"].map((name) => [name, { operation: "remove" }]),
@@ -63,7 +62,6 @@ test("one address gets 500 requests in ten seconds; assets are kept for a year, 
   const [origins, assets] = await rulesOf("http_request_cache_settings");
   expect(origins).toMatchObject({ actionParameters: { cache: false } });
   expect(assets).toMatchObject({
-    expression: expect.stringContaining('not any(http.request.headers.names[*] eq "authorization")'),
     actionParameters: {
       cacheKey: { cacheDeceptionArmor: true },
       edgeTtl: { default: 31_536_000, statusCodeTtls: [{ statusCodeRange: { from: 400, to: 599 }, value: -1 }] },
@@ -101,25 +99,32 @@ test("no rule compares with a header that may not be there: such a comparison is
   expect(expressions.filter((expression) => expression.includes("http.request.headers["))).toEqual([]);
 });
 
-test("other people's Workers aren't visitors of nobody, and our own without a zone may ask the regions", async () => {
-  const [strange, origins] = await rulesOf("http_request_firewall_custom");
-  expect(strange?.expression).toBe('not cf.worker.upstream_zone in {"" "shop.example" "shop.workers.dev"}');
-  expect(origins?.expression).toMatch(
-    / and not cf\.worker\.upstream_zone in \{"shop\.example" "shop\.workers\.dev"\}$/,
-  );
+// Which requests each rule matches: tests/e2e/edge/zone-rules.test.ts.
+test("machines skip both checks that refuse programs", async () =>
+  expect((await rulesOf("http_request_firewall_custom")).at(-1)).toMatchObject({
+    action: "skip",
+    actionParameters: { phases: ["http_request_sbfm"], products: ["bic"] },
+  }));
+
+test.each([
+  [undefined, [2, 3, 4]],
+  [3, [4]],
+  [4, undefined],
+])("OWASP's paranoia level %s switches off the levels %j", async (paranoiaLevel, levels) => {
+  const [, owasp] = await rulesOf("http_request_firewall_managed", { owasp: { paranoiaLevel } });
+  expect(owasp?.actionParameters).toEqual({
+    id: "4814384a9e5d4991b9815dcfc25d2f1f",
+    overrides: levels && {
+      categories: levels.map((level) => ({ category: `paranoia-level-${level}`, enabled: false })),
+    },
+  });
 });
 
-test("bots reach machines' paths, and what is below, without a token", async () => {
-  const ruleOf = async (machinePaths?: string[]) => {
-    const rules = await rulesOf("http_request_firewall_custom", machinePaths === undefined ? {} : { machinePaths });
-    return rules.find(({ ref }) => ref === "machines")?.expression ?? "";
-  };
-  const usual = await ruleOf();
-  expect(usual).toMatch(/ or any\(http\.request\.headers\.names\[\*\] eq "authorization"\)$/);
-  expect(await ruleOf(["/webhooks/psp/"])).toBe(
-    `${usual} or http.request.uri.path eq "/webhooks/psp" or starts_with(http.request.uri.path, "/webhooks/psp/")`,
-  );
-});
+test("what would make an invalid rule is refused", () =>
+  expect(() => edgeZone({ machinePaths: ["/a\n"], owasp: { paranoiaLevel: 5, exemptPaths: ["/b", "/\t"] } })).toThrow(
+    'owasp.paranoiaLevel: is 5, must be a whole number from 1 to 4; machinePaths[0]: "/a\\n" has a control character: remove it; ' +
+      'owasp.exemptPaths[1]: "/\\t" has a control character: remove it',
+  ));
 
 test("a customer's own domain promises nothing for what is below it", async () => {
   const hsts = async (takesCustomDomains: boolean) =>

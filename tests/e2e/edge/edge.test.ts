@@ -1,5 +1,6 @@
 import { get, type IncomingMessage } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { RequestInit } from "miniflare";
 import { responseHeaders } from "../../../components/cache/answers";
 import { CacheProfile, cacheTiers } from "../../../components/cache/tiers";
 import { TestEdge, until } from "./fixture";
@@ -119,6 +120,122 @@ describe("what is kept for others", () => {
     expect(text).toBe("after");
   });
 });
+
+/** Status and body. */
+const read = async (path: string, init: RequestInit = {}): Promise<string> => {
+  const answer = await edge.fetch(`https://shop.test${path}`, init);
+  return `${answer.status} ${await answer.text()}`;
+};
+
+describe("an expired copy", () => {
+  const expiring = { "cache-control": "public, max-age=1, stale-while-revalidate=0, stale-if-error=600" };
+  const later: [status: number, headers: Record<string, string>, atOnce: string, inOutage: string][] = [
+    [404, {}, "404 new", "500 down"],
+    [410, {}, "410 new", "500 down"],
+    [403, {}, "403 new", "500 down"],
+    [302, { location: "/" }, "302 new", "500 down"],
+    [200, { "cache-control": "no-store" }, "200 new", "500 down"],
+    [429, {}, "429 new", "200 old"],
+    [500, {}, "200 old", "200 old"],
+  ];
+  beforeAll(async () => {
+    answerAll(expiring, "old");
+    for (const path of [...later.map(([status]) => status), "head"]) await read(`/products/expired-${path}`);
+    answerAll({ "cache-control": "public, max-age=1" }, "old");
+    await read("/products/expired-grace");
+    await sleep(memoryMilliseconds);
+  });
+
+  test.each(later)("after %s with %j: %s, and %s in an outage", async (status, headers, atOnce, inOutage) => {
+    answerAll(headers, "new", status);
+    expect(await read(`/products/expired-${status}`, { redirect: "manual" })).toBe(atOnce);
+    answerAll({}, "down", 500);
+    expect(await read(`/products/expired-${status}`)).toBe(inOutage);
+    expect(edge.seen).toHaveLength(2);
+  });
+
+  test("is withdrawn by the answer to HEAD too", async () => {
+    answerAll({}, "new", 404);
+    expect(await read("/products/expired-head", { method: "HEAD" })).toBe("404 ");
+    answerAll({}, "down", 500);
+    expect(await read("/products/expired-head")).toBe("500 down");
+  });
+
+  test("is withdrawn by the fetch in the background too", async () => {
+    answerAll({}, "new", 404);
+    const answer = await until(async () => {
+      const response = await edge.fetch("https://shop.test/products/expired-grace");
+      await response.text();
+      return cacheOf(response) !== "stale" && response;
+    });
+    expect(answer.status).toBe(404);
+    expect(edge.seen.length).toBeLessThan(10);
+  });
+});
+
+describe("a cached route", () => {
+  test("forwards the headers of its key and no others, and keeps a copy for each value", async () => {
+    edge.region("us-east").handler = ({ headers }, response) =>
+      response
+        .writeHead(200, { "cache-control": "public, max-age=600" })
+        .end(`${headers["accept-language"] ?? "none"} ${headers.cookie ?? "none"}`);
+    const inLanguage = (language: string) =>
+      edge.fetch("https://shop.test/pages/home", { headers: { "accept-language": language, cookie: "s=1" } });
+    for (const language of ["de", "fr", "de", "fr"]) {
+      const answer = await inLanguage(language);
+      expect([await answer.text(), answer.headers.get("vary")]).toEqual([`${language} none`, "accept-language"]);
+    }
+    // The zone's cache has this header in its key.
+    const keys = edge.region("us-east").seen.map(({ headers }) => headers["x-omega-edge-key"]);
+    expect([keys.length, new Set(keys).size]).toEqual([2, 2]);
+  });
+
+  test("loses its copy after a successful write to the address", async () => {
+    answerAll({ "cache-control": "public, max-age=600" }, "old");
+    await read("/products/written?a=1&b=2");
+    const caches = await edge.miniflare.getCaches();
+    const generation = (await (await edge.store("TENANTS")).get("cache-generation")) ?? "0";
+    await until(() => caches.default.match(`https://shop.test/.edge/1/${generation}//products/written?a=1&b=2`));
+    answerAll({}, "refused", 403);
+    await read("/products/written?b=2&a=1", { method: "DELETE" });
+    expect(await read("/products/written?a=1&b=2")).toBe("200 old");
+    answerAll({}, "new");
+    await read("/products/written?b=2&a=1", { method: "DELETE", headers: { authorization: "Bearer token" } });
+    expect(await read("/products/written?a=1&b=2")).toBe("200 new");
+  });
+
+  test("answers 304 for successful answers only, also for those that aren't kept", async () => {
+    const known = { headers: { "if-none-match": '"1"' } };
+    answerAll({ "cache-control": "no-cache", etag: '"1"' });
+    expect(await read("/products/no-cache", known)).toBe("304 ");
+    answerAll({ "cache-control": "max-age=600", etag: '"1"' });
+    expect([await read("/products/known", known), await read("/products/known")]).toEqual(["304 ", "200 answer"]);
+    answerAll({ "cache-control": "max-age=600", etag: '"1"' }, "gone", 404);
+    for (let times = 0; times < 2; times++) expect(await read("/products/gone", known)).toBe("404 gone");
+    expect(edge.seen).toHaveLength(3);
+  });
+
+  test.each(["max-age=3600", "private"])("passes on the age of a miss with %s", async (control) => {
+    answerAll({ "cache-control": control, age: "3500" });
+    const { headers } = await edge.fetch(`https://shop.test/products/aged-${control}`);
+    expect([headers.get("age"), headers.get("cache-control")]).toEqual(["3500", control]);
+  });
+});
+
+test.each<[string, RequestInit]>([
+  ["/products/own-headers", { method: "HEAD" }],
+  ["/products/own-headers", { headers: { range: "bytes=0-" } }],
+  ["/carts", { method: "POST", body: "{}" }],
+])(
+  "%s %j: the service gets the query as it is unless the answer is shared, and the visitor no tags",
+  async (path, init) => {
+    answerAll({ "x-omega-cache-tag": "catalog", "x-omega-edge-control": "max-age=60" });
+    const query = "?z=1&utm_source=news&a=2&_ga=3&&b";
+    const answer = await edge.fetch(`https://shop.test${path}${query}`, init);
+    expect([...answer.headers.keys()].filter((name) => name.startsWith("x-omega-"))).toEqual([]);
+    expect(edge.seen).toEqual([`us-east ${path}${init.method === "HEAD" ? "?a=2&b&z=1" : query}`]);
+  },
+);
 
 describe("when regions fail", () => {
   test("a killed one is passed over, and the reader never knows", async () => {
@@ -242,4 +359,36 @@ test("assets come from the bucket, for a year, whole and in part", async () => {
   expect((await edge.fetch("https://shop.test/assets/none")).status).toBe(404);
   expect((await edge.fetch(url, { method: "PUT", body: "x" })).status).toBe(405);
   expect(edge.seen).toEqual([]);
+});
+
+describe("assets", () => {
+  let tag = "";
+  beforeAll(async () => {
+    const bucket = await edge.miniflare.getR2Bucket("ASSETS");
+    for (const name of ["a b.txt", "größe.txt", "100%20.txt"]) await bucket.put(`assets/${name}`, name);
+    tag = (await bucket.put("assets/digits", "0123456789"))?.httpEtag ?? "";
+  });
+
+  test("are found by their decoded names", async () => {
+    for (const name of ["a b.txt", "größe.txt", "100%20.txt"])
+      expect(await read(`/assets/${name}`)).toBe(`200 ${name}`);
+    for (const name of ["%ff", "a".repeat(1100)]) expect(await read(`/assets/${name}`)).toMatch(/^404 /);
+  });
+
+  test.each<[Record<string, string>, RegExp]>([
+    [{ "if-none-match": "abc" }, /^200 0123456789$/],
+    [{ "if-match": "abc" }, /^412 /],
+    [{ "if-match": "TAG", "if-none-match": "TAG" }, /^304 $/],
+    [{ range: "bytes=8-99" }, /^206 89$/],
+    [{ range: "bytes=-99" }, /^206 0123456789$/],
+    [{ range: "bytes=10-" }, /^416 /],
+    [{ range: "bytes=-0" }, /^416 /],
+    [{ range: "bytes=4-2" }, /^200 0123456789$/],
+    [{ range: "bytes=0-1,4-5" }, /^200 0123456789$/],
+    [{ range: "bytes=0-1", "if-range": "TAG" }, /^206 01$/],
+    [{ range: "bytes=0-1", "if-range": '"other"' }, /^200 0123456789$/],
+  ])("with %j: %s", async (given, expected) => {
+    const headers = Object.entries(given).map(([name, value]): [string, string] => [name, value.replace("TAG", tag)]);
+    expect(await read("/assets/digits", { headers })).toMatch(expected);
+  });
 });

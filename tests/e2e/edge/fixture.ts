@@ -118,9 +118,11 @@ export class TestEdge {
       hosts: ["shop.test"],
       flagsHost: "flags.test",
       flagTokens: [],
+      liveKey: "worker:edge",
       regions: this.regions.map(({ name, origin }) => ({ name, origin, ...places[name as RegionName] })),
       routes: [
         { path: "/products", cached: true, readsNearest: true, queuesWrites: false },
+        { path: "/pages", cached: true, readsNearest: true, queuesWrites: false, cacheKeyHeaders: ["accept-language"] },
         { path: "/orders", cached: false, readsNearest: false, queuesWrites: true },
       ],
       assetsPath: "/assets/",
@@ -171,6 +173,7 @@ export class TestEdge {
     const log = (chunk: Buffer) => (this.logged += String(chunk));
     this.runtime = new Miniflare({
       host: "127.0.0.1",
+      cf: false,
       workers: [worker, front, deadLetters],
       // What it logs is its own; a test that reads it takes it from here.
       handleRuntimeStdio: (...outputs: Readable[]) => outputs.forEach((output) => output.on("data", log)),

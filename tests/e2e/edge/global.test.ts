@@ -68,8 +68,10 @@ describe("what stands before the regions", () => {
     expect(output).not.toContain("control plane");
   });
 
-  test("stays as it is when nothing changes", async () => {
+  test("stays as it is when nothing changes, also if its rulesets have other names, as imported ones do", async () => {
+    const undo = project.edit("components/edge/edge-zone.ts", /name: `.{7} .{8}`/, 'name: "default"');
     const { code, output } = await project.update(only);
+    undo();
     expect(output).not.toMatch(/^ {2}(create|update|replace|delete) /m);
     expect(code).toBe(0);
   });
@@ -80,6 +82,7 @@ describe("what stands before the regions", () => {
     undo();
     expect(code).toBe(0);
     expect(output).toMatch(/update LoadBalancer edge-api\.shop\.example .*defaultPools/);
+    expect(output).toMatch(/update WorkersKv edge-live-settings/);
     expect(output).not.toContain("Kept, because they hold data");
     expect(output).not.toMatch(/(create|replace|delete) (LoadBalancerPool|DnsRecord|LoadBalancer) /);
   });

@@ -1,6 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { readStackFile } from "../../../plan/stack-file";
 import { projectRoot } from "../../../plan/shared/paths";
+import { behaviourOf, edgeWarnings } from "../../../stacks/edge/plan";
 import type { SecretKey } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";
 
@@ -129,4 +130,52 @@ test("a route of one host can't be behind the edge", () => {
   expect(errorsOf({ services })).toEqual([
     "services[0].routes[0].hosts: must be left out: the edge reaches each region at a host of its own",
   ]);
+});
+
+const sectionsWith = (change: Record<string, unknown>, services = dev.services) => {
+  const { sections, errors } = validate({ ...dev, services, edge: { ...edge, ...change } }, []);
+  if (sections?.edge === undefined || errors.length > 0) throw new Error(JSON.stringify(errors));
+  return { ...sections, edge: sections.edge };
+};
+const routesWith = (...given: Parameters<typeof sectionsWith>) => {
+  const sections = sectionsWith(...given);
+  return Object.fromEntries(behaviourOf(sections.edge, sections).routes?.map((route) => [route.path, route]) ?? []);
+};
+/** The sample's services, with a change of the one that has /products. */
+const withCatalog = (change: object) =>
+  (dev.services as { name: string }[]).map((each) => (each.name === "catalog" ? { ...each, ...change } : each));
+
+test("paths of a cached route can be left out, or have headers in their key", () => {
+  const cacheKeyHeaders = { "/products": ["Accept-Language"], "/products/export": ["Accept"] };
+  expect(routesWith({ uncachedPaths: ["/products/mine"], cacheKeyHeaders })).toMatchObject({
+    "/products": { cached: true, cacheKeyHeaders: ["Accept-Language"] },
+    "/products/export": { cached: true, cacheKeyHeaders: ["Accept"] },
+    "/products/mine": { cached: false, cacheKeyHeaders: undefined },
+  });
+  expect(routesWith({ uncachedPaths: ["/"] })["/products"]?.cached).toBe(false);
+});
+
+test("paths and headers that would change nothing are refused", () => {
+  const cacheKeyHeaders = { "/orders": ["Accept"], "/products": ["a b", "Authorization", "X-Omega-Tenant"] };
+  expect(edgeErrorsOf({ uncachedPaths: ["/prodcts"], cacheKeyHeaders, machinePaths: ["/a\n"] })).toEqual([
+    'edge.uncachedPaths[0]: "/prodcts" must be the path of a route, or below one',
+    "edge.cacheKeyHeaders./orders: must be the path of a cached route, or below one: other routes get all headers",
+    'edge.cacheKeyHeaders./products[0]: "a b" must be a header\'s name, e.g. Accept-Language',
+    "edge.cacheKeyHeaders./products[1]: Authorization is handled by the edge itself: remove it",
+    "edge.cacheKeyHeaders./products[2]: X-Omega-Tenant is handled by the edge itself: remove it",
+    'edge.machinePaths[0]: "/a\\n" has a control character: remove it',
+  ]);
+});
+
+test("the edge keeps answers of the profile versioned for a year", () => {
+  expect(routesWith({})["/products"]?.edgeSeconds).toBeUndefined();
+  expect(routesWith({}, withCatalog({ cache: { profile: "versioned" } }))["/products"]?.edgeSeconds).toBe(31_536_000);
+});
+
+test.each([
+  [125_000, 0],
+  [125_001, 1],
+])("a route's timeout of %s ms has %s warnings about Cloudflare's own", (timeoutMilliseconds, count) => {
+  const services = withCatalog({ routes: [{ path: "/products", timeoutMilliseconds }] });
+  expect(edgeWarnings(sectionsWith({}, services))).toHaveLength(count);
 });

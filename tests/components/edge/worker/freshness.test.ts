@@ -1,5 +1,5 @@
 import { cacheTiers, CacheProfile } from "../../../../components/cache/tiers";
-import { browserControl, lifetimeOf } from "../../../../components/edge/worker/freshness";
+import { browserControl, lifetimeOf, type RouteCaching } from "../../../../components/edge/worker/freshness";
 
 const settings = {
   apiSeconds: 3600,
@@ -9,8 +9,10 @@ const settings = {
   memorySeconds: 5,
   memoryBytes: 1000,
 };
-const of = (headers: Record<string, string>, status = 200) =>
-  lifetimeOf({ status, headers: new Headers(headers) }, settings);
+const now = Date.UTC(2026, 0, 1);
+const inSeconds = (seconds: number) => new Date(now + 1000 * seconds).toUTCString();
+const of = (headers: Record<string, string>, status = 200, route: RouteCaching = {}) =>
+  lifetimeOf({ status, headers: new Headers(headers) }, settings, route, now);
 const seconds = (headers: Record<string, string>, status = 200) => of(headers, status)?.freshSeconds;
 
 test("what the tiers' table tells services is what the edge does", () => {
@@ -46,6 +48,26 @@ test.each([
   [{ "cache-control": "public", vary: "*" }, undefined],
   [{ "cache-control": "no-store", "cdn-cache-control": "max-age=5" }, 5],
   [{ "cdn-cache-control": "max-age=5", "cloudflare-cdn-cache-control": "max-age=7" }, 7],
+  [{ "cache-control": 'note="a, max-age=900", max-age=10' }, 10],
+  [{ "cache-control": "max-age=99999999999999" }, 86_400],
+  [{ "cache-control": "max-age=3600", age: "7200, 0" }, undefined],
+  [{ "cache-control": "max-age=3600", age: "0, 7200" }, 3600],
+  [{ "cache-control": "max-age=3600", age: "7200.0" }, 3600],
+  [{ "cache-control": "public", expires: "0" }, undefined],
+  [{ "cache-control": "public", expires: "2099" }, undefined],
+  [{ "cache-control": "public", expires: inSeconds(2) }, 2],
+  [{ "cache-control": "max-age=10", expires: "0" }, 10],
+  [{ expires: inSeconds(20) }, 20],
+  [{ expires: inSeconds(20), date: inSeconds(-5), age: "5" }, 20],
+  [{ expires: inSeconds(20), date: inSeconds(15) }, 5],
+  [{ expires: inSeconds(-1), date: inSeconds(-60) }, undefined],
+  [{ "cdn-cache-control": "max-age=5", expires: "0" }, 5],
+  [{ "cache-control": "no-store", "cdn-cache-control": "max-age=5, &&&" }, undefined],
+  [{ "cache-control": "no-store", "cdn-cache-control": 'max-age="5"' }, undefined],
+  [{ "cache-control": "max-age=10", "cdn-cache-control": "no-store, &&&" }, undefined],
+  [{ "cache-control": "private", "x-omega-edge-control": "public, max-age=5" }, undefined],
+  [{ "cache-control": "no-store", "x-omega-edge-control": "public, max-age=5" }, undefined],
+  [{ "cache-control": "no-cache", "x-omega-edge-control": "public, max-age=5" }, 5],
 ] as [Record<string, string>, number | undefined][])("%j may be kept for %s seconds", (headers, expected) =>
   expect(seconds(headers)).toBe(expected),
 );
@@ -67,6 +89,27 @@ test("what must be asked for again is never given when it is over", () => {
     staleSeconds: 7,
     staleIfErrorSeconds: 8,
   });
+});
+
+test("s-maxage allows only the stale use that the service names", () => {
+  expect(of({ "cache-control": "s-maxage=10" })).toMatchObject({ staleSeconds: 0, staleIfErrorSeconds: 0 });
+  expect(of({ "cache-control": "s-maxage=10, stale-while-revalidate=7" })).toMatchObject({
+    staleSeconds: 7,
+    staleIfErrorSeconds: 0,
+  });
+});
+
+test("what a service forbids browsers reaches them as it is", () =>
+  expect(of({ "cache-control": "no-store", "cdn-cache-control": "max-age=5" })).toMatchObject({
+    freshSeconds: 5,
+    browserSeconds: undefined,
+  }));
+
+test("a route can allow a longer lifetime, and answers that vary by the headers of its key", () => {
+  const route = { edgeSeconds: 31_536_000, cacheKeyHeaders: ["accept-language"] };
+  const headers = { "cache-control": "max-age=31536000", vary: "Accept-Language, Accept-Encoding" };
+  expect(of(headers, 200, route)?.freshSeconds).toBe(31_536_000);
+  expect(of({ ...headers, vary: "Accept-Language, Cookie" }, 200, route)).toBeUndefined();
 });
 
 test("a browser keeps what is a day old for an hour, and never longer than the edge", () => {
