@@ -1,6 +1,6 @@
 import { createReadStream, createWriteStream } from "node:fs";
-import { chmod, readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { chmod, copyFile, readdir } from "node:fs/promises";
+import { basename, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createBrotliDecompress } from "node:zlib";
 import { unpackProgram } from "../../rehearsal/toolchain/archive";
@@ -40,6 +40,17 @@ export function npmProgram(project: string, path: string): Source {
     recipe: { project, path },
     whyUnavailable: whyNoLinuxPackage,
     make: async (work) => unpackProgram(join(await unpackPackage(project, work), path), undefined, work),
+  };
+}
+
+/** A Linux library from an npm package. Its file is in the tool's folder. */
+export function npmLibrary(project: string, path: string): Source {
+  return {
+    from: "registry",
+    how: "unpacked from its npm package",
+    recipe: { project, path },
+    whyUnavailable: whyNoLinuxPackage,
+    make: async (work) => copyFile(join(await unpackPackage(project, work), path), join(work.output, basename(path))),
   };
 }
 

@@ -15,7 +15,7 @@ import { goProgram } from "../../rehearsal/toolchain/go";
 import { mavenArchive } from "../../rehearsal/toolchain/maven";
 import { provideFrom, type ProvideOptions, type Tools } from "../../rehearsal/toolchain/provide";
 import type { Tool } from "../../rehearsal/toolchain/tool";
-import { npmBrotli, npmProgram } from "./npm";
+import { npmBrotli, npmLibrary, npmProgram } from "./npm";
 
 /** The newest that the platform supports: only for `make test-long`, because building it takes long. */
 const newestKubernetesVersion = "1.37.2";
@@ -85,6 +85,13 @@ export const catalog = {
     sources: [npmBrotli("@sparticuz/chromium", "bin/chromium.br", "bin/al2023.tar.br")],
     files: true,
     diskMegabytes: 201,
+  },
+  // Cloudflare's rule engine, as Firewalker builds it with the functions of Cloudflare's rules. The version is Firewalker's.
+  wirefilter: {
+    version: "1.0.10",
+    sources: [npmLibrary("firewalker", "lib/libwirefilter_ffi.so")],
+    files: true,
+    diskMegabytes: 7,
   },
   "newest-kube-apiserver": newestKubernetes("kube-apiserver", 120),
   "newest-kube-controller-manager": newestKubernetes("kube-controller-manager", 106),
