@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 
 const root = resolve(__dirname, "..");
@@ -33,19 +33,25 @@ test.each(Object.entries(allowed))("%s imports only from %j", (folder, folders) 
   expect(imports.filter(({ imported }) => !folders.includes(imported.split(sep)[0] ?? ""))).toEqual([]);
 });
 
-test("the folders of components import one way, and shared is the lowest", () => {
+/** In each folder, at any depth, the files and folders that import each other in a circle. Imports of types count. */
+function cyclesIn(top: string): string[] {
   const waiting = new Map<string, Set<string>>();
-  for (const { file, imported } of importsOf("components")) {
-    const [from = "", to = ""] = [file, imported].map((path) => path.split(sep)[1]);
-    // components/index.ts exports what is in all of them.
-    if (from === "index.ts") continue;
-    const folders = waiting.get(from) ?? new Set();
-    waiting.set(from, from === to ? folders : folders.add(to));
+  for (const { file, imported } of importsOf(top)) {
+    const target = [`${imported}.ts`, join(imported, "index.ts")].find((path) => existsSync(join(root, path)));
+    if (target === undefined) continue;
+    const [from, to] = [file.split(sep), target.split(sep)];
+    // The two as their closest common folder sees them.
+    const depth = from.findIndex((part, index) => part !== to[index]) + 1;
+    const [one, other] = [join(...from.slice(0, depth)), join(...to.slice(0, depth))];
+    waiting.set(one, (waiting.get(one) ?? new Set<string>()).add(other));
   }
-  expect(waiting.get("shared")).toEqual(new Set());
+  const isImported = (name: string) => [...waiting.values()].some((names) => names.has(name));
+  const free = () => [...waiting].find(([name, names]) => !isImported(name) || ![...names].some((n) => waiting.has(n)));
+  for (let found = free(); found !== undefined; found = free()) waiting.delete(found[0]);
+  return [...waiting].map(([name, names]) => `${name} → ${[...names].filter((n) => waiting.has(n)).join(", ")}`);
+}
 
-  const lowest = () => [...waiting].find(([, folders]) => ![...folders].some((folder) => waiting.has(folder)));
-  for (let found = lowest(); found !== undefined; found = lowest()) waiting.delete(found[0]);
-  // What is left imports itself in a circle.
-  expect(waiting).toEqual(new Map());
+// The linter finds cycles of files, but not those of folders.
+test.each(Object.keys(allowed))("imports in %s run one way", (folder) => {
+  expect(cyclesIn(folder)).toEqual([]);
 });

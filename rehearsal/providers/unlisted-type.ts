@@ -11,8 +11,10 @@ export function unlistedType(token: string): ResourceType {
   const service = token.split(":")[1]?.split("/")[0] ?? "";
   const textOf =
     (field: string) =>
-    ({ id, settings }: Described): string =>
-      field === "arn" ? `arn:aws:${service}:${String(settings.region)}:000000000000:${id}` : `${id}-${field}`;
+    ({ id, inputs, settings }: Described): string =>
+      field === "arn"
+        ? `arn:aws:${service}:${String(settings.region)}:000000000000:${String(inputs.name ?? id)}`
+        : `${id}-${field}`;
   const outputs: ResourceType["outputs"] = {};
   for (const [field, type] of declaredOutputs(token)) {
     if (type === "string") outputs[field] = textOf(field);

@@ -23,8 +23,9 @@ pulumi.runtime.registerResourceTransform(({ type, props, opts }) =>
 );
 
 const cloud = { provider: new aws.Provider("own", { region: "eu-west-1", maxRetries: 3 }) };
-const queue = new aws.sqs.Queue("mails", { name: "mails", sqsManagedSseEnabled: true }, cloud);
-new aws.sqs.Queue("dead-mails", { sqsManagedSseEnabled: true }, cloud);
+const dead = new aws.sqs.Queue("dead-mails", { name: "dead-mails", sqsManagedSseEnabled: true }, cloud);
+const redrivePolicy = pulumi.jsonStringify({ deadLetterTargetArn: dead.arn, maxReceiveCount: 5 });
+const queue = new aws.sqs.Queue("mails", { name: "mails", sqsManagedSseEnabled: true, redrivePolicy }, cloud);
 const group = new pulumi.ComponentResource("acme:index:Mail", "mail", {}, { transforms: [labelled("parent")] });
 const own = { parent: group, provider: new kubernetes.Provider("own") };
 const metadata = (name: string) => ({ name, namespace: "default" });

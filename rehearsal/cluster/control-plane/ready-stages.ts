@@ -1,4 +1,4 @@
-import type { Stage } from "./stages";
+import type { Stage } from "./stage";
 
 /** Selects an object that is ready in its current generation, by where its kind reports the observed generation. */
 const isReady = {

@@ -2,19 +2,15 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { definitionsOf } from "../definitions";
 import { packageRoot } from "../../../plan/shared/paths";
-import type { KubernetesApi, KubernetesObject } from "../api/client";
+import type { KubernetesApi } from "../api/client";
 import { readManifests } from "../../../plan/shared/manifest-files";
 import { readyStages } from "./ready-stages";
+import type { Stage } from "./stage";
 import { waitFor } from "../api/wait";
 
-const stageCollection = "/apis/kwok.x-k8s.io/v1alpha1/stages";
+export type { Stage };
 
-export interface Stage extends KubernetesObject {
-  spec: {
-    resourceRef: { apiGroup: string; kind: string };
-    next?: { statusTemplate?: string; [field: string]: unknown };
-  };
-}
+const stageCollection = "/apis/kwok.x-k8s.io/v1alpha1/stages";
 
 /**
  * KWOK's stages of nodes and pods, and our own.

@@ -1,5 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
-import type { MeshObject } from "./mesh";
+
+export interface MeshObject {
+  apiVersion: string;
+  kind: string;
+  metadata: { name: string; namespace: string; [field: string]: unknown };
+  spec?: unknown;
+  [field: string]: unknown;
+}
 
 /**
  * What a test may change in an emitted object, by kind: only addresses and ports. A machine without pods has no captured

@@ -5,20 +5,14 @@ import { stringify } from "yaml";
 import { definitionsOf } from "../../../rehearsal/cluster/definitions";
 import { provideTools } from "../tools";
 import { LocalClusters } from "../clusters";
-import { withoutIdentities } from "./adapt";
+import { type MeshObject, withoutIdentities } from "./adapt";
 import { Envoy, type EnvoyOptions } from "./envoy";
 import { get } from "../../../examples/shop/run/http";
 import { freePort } from "../../../rehearsal/shared/ports";
 import { RunningProgram } from "../../../rehearsal/shared/processes";
 import { Upstream, type UpstreamProtocol } from "./upstream";
 
-export interface MeshObject {
-  apiVersion: string;
-  kind: string;
-  metadata: { name: string; namespace: string; [field: string]: unknown };
-  spec?: unknown;
-  [field: string]: unknown;
-}
+export type { MeshObject };
 
 /** What the platform's own mesh has, except for what a stock Envoy lacks or a machine without pods can't have. */
 const meshConfig = {
