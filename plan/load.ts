@@ -1,3 +1,4 @@
+import { realpathSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Message } from "esbuild";
@@ -25,8 +26,10 @@ export async function loadAnew(file: string, isModule = false): Promise<unknown>
   if (isModule) return import(`${pathToFileURL(script).href}?${++imports}`) as Promise<unknown>;
   // A program in a repository of its own has the components as a package.
   const ofPackage = ["components", "stacks"].map((folder) => join(packageRoot, "dist", folder) + sep);
+  // Node knows a module by its path without symbolic links.
+  const real = realpathSync(script);
   for (const path of Object.keys(require.cache)) {
-    if (path === script || ofPackage.some((folder) => path.startsWith(folder))) delete require.cache[path];
+    if (path === real || ofPackage.some((folder) => path.startsWith(folder))) delete require.cache[path];
   }
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- an import() wouldn't evaluate it again
   return require(script) as unknown;
