@@ -3,7 +3,7 @@ import { EdgeLoadBalancer, type EdgeLoadBalancerArgs } from "../../../components
 import { nearestCloudflareRegion } from "../../../components/edge/cloudflare-region";
 import { CloudflarePlan, planLimits } from "../../../components/edge/plan";
 import { regionProblems } from "../../../components/edge/region";
-import { accountId, made, ofType, plans, regions, zone } from "./fixture";
+import { accountId, made, ofType, optionsOf, plans, regions, zone } from "./fixture";
 
 const args: EdgeLoadBalancerArgs = { accountId, zone, hosts: ["api.shop.example", "www.shop.example"], regions };
 const balancer = (change: Partial<EdgeLoadBalancerArgs> = {}) => new EdgeLoadBalancer("edge", { ...args, ...change });
@@ -135,3 +135,8 @@ test("the faster plan is never asked slower", () => {
   const seconds = order.map((plan) => planLimits[plan].monitorSeconds);
   expect([...seconds].sort((one, other) => other - one)).toEqual(seconds);
 });
+
+test("a region's record is deleted before one of another type takes its name", async () =>
+  expect(await optionsOf("DnsRecord", (options) => new EdgeLoadBalancer("edge", args, options))).toMatchObject(
+    regions.map(() => ({ deleteBeforeReplace: true })),
+  ));

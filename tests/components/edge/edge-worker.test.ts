@@ -5,7 +5,7 @@ import { AssetStore } from "../../../components/edge/asset-store";
 import type { EdgeSettings } from "../../../components/edge/worker/bindings";
 import { evaluate } from "../../policies/evaluate";
 import { propsByName } from "../props";
-import { accountId, made, ofType, regions, zone } from "./fixture";
+import { accountId, made, ofType, optionsOf, regions, zone } from "./fixture";
 import type { PlannedResource } from "../../../plan/plan";
 
 const args: Omit<EdgeWorkerArgs, "retries"> = {
@@ -201,6 +201,13 @@ test("everything that is wrong is told at once", async () => {
       'canary.stableVersion: "latest" must be a version\'s id: a UUID',
     ].join("; "),
   );
+});
+
+test("a bucket's location can't replace it", async () => {
+  const bucket = { accountId, bucketName: "prod-assets", location: "weur" };
+  expect(await optionsOf("R2Bucket", (options) => new AssetStore("assets", bucket, options))).toMatchObject([
+    { ignoreChanges: ["location"] },
+  ]);
 });
 
 test("assets have a host of their own where they are given one, by TLS 1.2 or newer", async () => {

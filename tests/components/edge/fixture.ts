@@ -1,3 +1,4 @@
+import type * as pulumi from "@pulumi/pulumi";
 import { CloudflarePlan } from "../../../components/edge/plan";
 import { type PlannedResource, planProgram } from "../../../plan/plan";
 
@@ -27,3 +28,17 @@ export async function made(program: () => void, isPreview = false): Promise<Plan
 
 export const ofType = (resources: PlannedResource[], type: string): PlannedResource[] =>
   resources.filter((each) => each.type.endsWith(`:${type}`));
+
+/** The options with which a component makes its resources of a type. */
+export async function optionsOf(
+  type: string,
+  make: (options: pulumi.ComponentResourceOptions) => unknown,
+): Promise<pulumi.ResourceOptions[]> {
+  const found: pulumi.ResourceOptions[] = [];
+  const note: pulumi.ResourceTransformation = (resource) => {
+    if (resource.type.endsWith(`:${type}`)) found.push(resource.opts);
+    return undefined;
+  };
+  await made(() => void make({ transformations: [note] }));
+  return found;
+}
