@@ -17,7 +17,7 @@ import { type RehearsalPaths, stackKubeconfig, workFolder } from "./shared/paths
 import { chartsFolder, helmIn } from "./cluster/nodes/charts";
 import { chosenNodes, nodesFor, reasonToSimulate } from "./cluster/nodes/choice";
 import { realCluster, type RealNodes } from "./cluster/nodes/nodes";
-import { provideNodeTools } from "./cluster/nodes/tools";
+import { provideNodeTools, toolsOfEachNode } from "./cluster/nodes/tools";
 import type { Screen } from "./shared/screen";
 import { provideTools, type ToolName } from "./toolchain";
 
@@ -47,13 +47,17 @@ export const allTools: ToolName[] = ["pulumi", ...clusterTools, "pulumi-language
 /**
  * Provides the tools for the stacks' rehearsals, which can take minutes. They are made at the same time, so that downloads don't
  * wait for builds. Later steps find them in the cache.
+ *
+ * @param nodes how many run containers
  */
-export async function prepareTools(stacks: readonly string[], { log, during }: Screen): Promise<void> {
+export async function prepareTools(stacks: readonly string[], { log, during }: Screen, nodes = 0): Promise<void> {
   // Refuses a mistyped value before those minutes.
   chosenNodes();
   const hasClusters = stacks.some((stack) => rehearsedClusters(projectRoot, stack).length > 0);
   const forClusters: ToolName[] = ownKubeconfig() !== undefined ? ["kubectl"] : hasClusters ? [...clusterTools] : [];
-  await provideTools(["pulumi", ...forClusters], { log: unlessCached(log), during });
+  // Only a stack with charts has several nodes.
+  const forNodes: ToolName[] = [...(nodes > 0 ? toolsOfEachNode : []), ...(nodes > 1 ? ["helm" as const] : [])];
+  await provideTools(["pulumi", ...forClusters, ...forNodes], { log: unlessCached(log), during });
 }
 
 export interface Environment extends EngineTools {
@@ -138,7 +142,6 @@ export async function chooseNodes(
   if (chosenNodes() === undefined) {
     log(`nodes: real, because this machine can run the stack. ${option("nodes", "simulated")} needs no images`);
   }
-  await provideNodeTools({ log: unlessCached(log) });
   return nodesFor(resources);
 }
 

@@ -124,11 +124,12 @@ async function prepare(stack: string, times = new PhaseTimes()): Promise<Prepare
   const plan = await checkConfiguration(stack, times);
   const { resources } = plan;
   step("Tools");
-  await times.measure("tools", () => prepareTools([stack], screen));
+  const nodes = await chooseNodes(paths, stack, resources, log);
+  await times.measure("tools", () => prepareTools([stack], screen, nodes));
   log("ready");
   step("Clusters");
   const start = async (): Promise<[Session, Environment, PossibleOrphan[]]> => {
-    const environment = await provideEnvironment(paths, stack, log, await chooseNodes(paths, stack, resources, log));
+    const environment = await provideEnvironment(paths, stack, log, nodes);
     log(environment.cluster === undefined ? "none" : `Kubernetes: ${environment.cluster}`);
     if (environment.realNodes) {
       const folder = join(paths.controlPlanes, realCluster);

@@ -49,45 +49,67 @@ export async function provideFrom<Name extends string>(
     if (!said.has(line)) log(line);
     said.add(line);
   };
-  const orders = names.map((name): Order & { name: Name } => {
-    const say = (text: string): void => log(`${name} ${tools[name].version}  ${text}`);
-    return { name, tool: tools[name], checksums, say, sayOnce, state: "waiting" };
-  });
-  const failures: string[] = [];
-  const provideOne = async (order: Order & { name: Name }): Promise<[Name, string]> => {
-    try {
-      return [order.name, await provide(order)];
-    } catch (error) {
-      order.state = "failed";
-      failures.push(
-        `${order.name} ${order.tool.version}`,
-        ...messageOf(error)
-          .split("\n")
-          .map((line) => `    ${line}`),
-      );
-      return [order.name, ""];
-    }
+  const orderOf = async (name: Name): Promise<Order> => {
+    const tool = tools[name];
+    const say = (text: string): void => log(`${name} ${tool.version}  ${text}`);
+    return { name, tool, checksums, located: await locate(name, tool, checksums), say, sayOnce, state: "waiting" };
   };
+  const orders = await Promise.all(names.map(orderOf));
+  const missing = orders.filter(({ located }) => located.from !== "PATH" && located.from !== "cached");
   const paths = await during(
     () => describeProgress(orders),
-    () => Promise.all(orders.map(provideOne)),
+    async () => {
+      // What is missing is named now, and not after the minutes that the other tools take.
+      if (missing.length > 1) await forAll(missing, refuseHopeless);
+      return forAll(orders, async (order) => [order.name, await provide(order)]);
+    },
   );
-  if (failures.length > 0) throw new UserError(["Could not install these tools:", ...failures, remedies()].join("\n"));
   return Object.fromEntries(paths) as Tools<Name>;
+}
+
+/** @throws UserError with every tool whose step has failed */
+async function forAll<Result>(orders: readonly Order[], step: (order: Order) => Promise<Result>): Promise<Result[]> {
+  const failures: string[] = [];
+  const attempt = async (order: Order): Promise<Result[]> => {
+    try {
+      return [await step(order)];
+    } catch (error) {
+      order.state = "failed";
+      const reasons = messageOf(error).split("\n");
+      failures.push(`${order.name} ${order.tool.version}`, ...reasons.map((line) => `    ${line}`));
+      return [];
+    }
+  };
+  const results = await Promise.all(orders.map(attempt));
+  if (failures.length > 0) throw new UserError(["Could not install these tools:", ...failures, remedies()].join("\n"));
+  return results.flatMap((result) => result);
+}
+
+/** @throws Error for a tool without a source, or with only releases that can't be reached */
+async function refuseHopeless({ name, tool, checksums, located }: Order): Promise<void> {
+  const { sources, notes } = located;
+  if (sources.some((source) => source.whyUnreachable === undefined)) return;
+  const reasons = [...notes];
+  for (const source of sources) {
+    const reason = await source.whyUnreachable?.({ name, version: tool.version, checksums });
+    if (reason === undefined) return;
+    reasons.push(`not ${source.how}: ${reason}`);
+  }
+  throw new Error(reasons.join("\n"));
 }
 
 /** A tool that must be made. */
 interface Order extends ToolProgress {
   tool: Tool;
   checksums: Checksums;
+  located: Located;
   say(text: string): void;
   /** For messages that are the same for several tools. */
   sayOnce(line: string): void;
 }
 
 async function provide(order: Order): Promise<string> {
-  const { name, tool, checksums } = order;
-  const located = await locate(name, tool, checksums);
+  const { name, tool, located } = order;
   if (located.path !== undefined) {
     order.state = "ready";
     order.say(`found on PATH (${located.version})`);

@@ -61,6 +61,11 @@ export function release(
       const found = find(work);
       return typeof found === "string" ? found : undefined;
     },
+    whyUnreachable: async (work) => {
+      const found = find(work);
+      if (typeof found === "string") return found;
+      return ask(new URL(found.url), timeouts.answer).then(async ({ body }) => void (await body?.cancel()), messageOf);
+    },
     make: async (work) => {
       const found = find(work);
       if (typeof found === "string") throw new Error(found);

@@ -37,6 +37,8 @@ export interface Source {
   cachesMegabytes?: number;
   /** Why the source can't be used on this machine, if it can't. Uses no network. */
   whyUnavailable(work: Pick<Work, "name" | "version" | "checksums">): string | undefined;
+  /** The same for a source whose host may not answer. It takes seconds at most. */
+  whyUnreachable?: (work: Pick<Work, "name" | "version" | "checksums">) => Promise<string | undefined>;
   make(work: Work): Promise<void>;
 }
 

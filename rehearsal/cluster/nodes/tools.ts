@@ -2,7 +2,7 @@ import type { Screen } from "../../shared/screen";
 import { provideTools, type ToolName } from "../../toolchain";
 import type { NodeTools } from "./nodes";
 
-const names = [
+export const toolsOfEachNode = [
   "coredns",
   "kube-proxy",
   "kube-router",
@@ -30,10 +30,10 @@ const ofCharts = [
 ] as const satisfies ToolName[];
 
 /** All tools that `make up NODES=real` may need besides the usual ones. */
-export const toolsOfNodes: readonly ToolName[] = [...names, ...ofCharts];
+export const toolsOfNodes: readonly ToolName[] = [...toolsOfEachNode, ...ofCharts];
 
 export async function provideNodeTools(screen?: Partial<Screen>): Promise<NodeTools> {
-  const tools = await provideTools(names, screen);
+  const tools = await provideTools(toolsOfEachNode, screen);
   return {
     packages: tools["node-packages"],
     kubelet: tools.kubelet,

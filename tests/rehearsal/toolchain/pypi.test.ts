@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, readFileSync, statSync, writeFileSync } from "nod
 import { dirname, join } from "node:path";
 import { wheelFile, wheelFolder } from "../../../rehearsal/toolchain/pypi";
 import type { Source, Work } from "../../../rehearsal/toolchain/tool";
-import { rejectionOf, useSandbox } from "./sandbox";
+import { rejectionOf, testWithPython, useSandbox } from "./sandbox";
 
 const sandbox = useSandbox();
 
@@ -45,14 +45,14 @@ function writeWheel(folder: string, members: Record<string, string>): void {
 
 const members = { "some_tool/_bin/engine": "the engine" };
 
-test("a program is taken from its path inside a wheel", async () => {
+testWithPython("a program is taken from its path inside a wheel", async () => {
   expect(await make(wheelFile("some-tool", "some_tool/_bin/engine"), members)).toEqual({
     text: "the engine",
     mode: 0o755,
   });
 });
 
-test("a wheel without the program is an error", async () => {
+testWithPython("a wheel without the program is an error", async () => {
   expect(await rejectionOf(make(wheelFile("some-tool", "some_tool/_bin/missing"), members))).toContain("ENOENT");
 });
 

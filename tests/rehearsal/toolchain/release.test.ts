@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from "node:fs";
 import { createServer, type Server, type ServerResponse } from "node:http";
 import { type AddressInfo, createServer as createTcpServer, type Server as TcpServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
@@ -11,7 +11,7 @@ import { bareChecksum, listedChecksum } from "../../../rehearsal/toolchain/check
 import { provideFrom } from "../../../rehearsal/toolchain/provide";
 import { redirected, release, type Release, type Timeouts } from "../../../rehearsal/toolchain/release";
 import type { Checksums, Source, Tool } from "../../../rehearsal/toolchain/tool";
-import { putProgram, rejectionOf, script, scriptSource, toolFrom, useSandbox } from "./sandbox";
+import { hasPython, putProgram, rejectionOf, script, scriptSource, sourceOf, toolFrom, useSandbox } from "./sandbox";
 
 const sandbox = useSandbox();
 const files = new Map<string, Buffer>();
@@ -38,9 +38,10 @@ beforeAll(async () => {
   mkdirSync(join(root, "tool-1.3.0"));
   putProgram(join(root, "tool-1.3.0"), "tool", script("1.3.0"));
   execFileSync("tar", ["-czf", "release.tar.gz", "tool-1.3.0"], at);
-  execFileSync("python3", ["-m", "zipfile", "-c", "release.zip", "tool-1.3.0/"], at);
+  if (hasPython) execFileSync("python3", ["-m", "zipfile", "-c", "release.zip", "tool-1.3.0/"], at);
   files.set("/plain", Buffer.from(script("1.3.0")));
-  for (const name of ["release.tar.gz", "release.zip"]) files.set(`/${name}`, readFileSync(join(root, name)));
+  for (const name of readdirSync(root).filter((file) => file.startsWith("release.")))
+    files.set(`/${name}`, readFileSync(join(root, name)));
   rmSync(root, { recursive: true });
 });
 
@@ -93,15 +94,35 @@ async function outcome(source: Source, checksums: Checksums): Promise<string> {
   return rejectionOf(provideFrom({ tool: toolFrom(source) }, ["tool"], { checksums }));
 }
 
-test.each([
+test.each<readonly [string, string | undefined]>([
   ["/plain", undefined],
   ["/release.tar.gz", "tool-1.3.0/tool"],
-  ["/release.zip", "tool-1.3.0/tool"],
+  ...(hasPython ? [["/release.zip", "tool-1.3.0/tool"] as const] : []),
 ])("%s with the pinned checksum becomes a program", async (path, member) => {
   const source = at(path, member === undefined ? {} : { member });
   const { tool } = await provideFrom({ tool: toolFrom(source) }, ["tool"], { checksums: pin(path) });
   expect(readFileSync(tool, "utf8")).toBe(script("1.3.0"));
   expect(statSync(tool).mode & 0o111).toBe(0o111);
+});
+
+test("a tool that can't be had is named before any other is built", async () => {
+  const closed = createServer();
+  const address = await listen(closed);
+  await new Promise((resolve) => closed.close(resolve));
+  const build = jest.fn(async () => undefined);
+  const needsGo = { ...sourceOf(build, "built"), whyUnavailable: () => "go is not on PATH" };
+  const unreachable = release(() => ({ url: `${address}/plain` }));
+  const tools = { slow: toolFrom(sourceOf(build)), tool: toolFrom(unreachable, needsGo), other: toolFrom(needsGo) };
+  const message = await rejectionOf(provideFrom(tools, ["slow", "tool", "other"], { checksums: pin("/plain") }));
+  expect(message).toMatch(/^tool 1.3.0\n.*\n {4}not built: go is not on PATH\n.*can't be reached/m);
+  expect(message).toMatch(/^other 1.3.0$/m);
+  expect(build).not.toHaveBeenCalled();
+});
+
+test("a release that answers is enough, beside other tools too", async () => {
+  const tools = { tool: toolFrom(at("/plain")), other: toolFrom(scriptSource("1.3.0")) };
+  const { tool } = await provideFrom(tools, ["tool", "other"], { checksums: pin("/plain") });
+  expect(readFileSync(tool, "utf8")).toBe(script("1.3.0"));
 });
 
 test("the location gets the tool's version and this machine's platform", async () => {

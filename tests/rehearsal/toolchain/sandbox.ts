@@ -1,6 +1,7 @@
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { findOnPath } from "../../../rehearsal/toolchain/command";
 import type { Source, Tool, Work } from "../../../rehearsal/toolchain/tool";
 
 export interface Sandbox {
@@ -63,3 +64,7 @@ export async function rejectionOf(promise: Promise<unknown>): Promise<string> {
   }
   throw new Error("did not fail");
 }
+
+/** ZIP files are unpacked by Python, which `make test` must not need. */
+export const hasPython = findOnPath("python3") !== undefined;
+export const testWithPython = hasPython ? test : test.skip;
