@@ -1,9 +1,6 @@
-import { mkdtempSync, rmSync } from "node:fs";
 import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { createServer, type TLSSocket } from "node:tls";
-import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
+import { selfSigned } from "../../self-signed";
 
 /** Of Kafka's protocol: https://kafka.apache.org/protocol#protocol_api_keys */
 const api = { saslHandshake: 17, versions: 18, saslAuthenticate: 36 };
@@ -43,14 +40,11 @@ function answerTo(key: number, version: number): Buffer {
 
 /** What a client sends to sign in, behind TLS; it is refused then. */
 export async function listenAsBroker() {
-  const folder = mkdtempSync(join(tmpdir(), "broker-"));
-  const authority = new CertificateAuthority(folder);
-  const { key, certificate } = authority.issue("DNS:localhost");
-  rmSync(folder, { recursive: true });
+  const { key, cert } = selfSigned();
   let received: (text: string) => void;
   const authentication = new Promise<string>((resolve) => (received = resolve));
   const sockets: TLSSocket[] = [];
-  const server = createServer({ key, cert: certificate }, (socket) => {
+  const server = createServer({ key, cert }, (socket) => {
     sockets.push(socket);
     let waiting: Buffer = Buffer.alloc(0);
     socket.on("error", () => undefined);
@@ -70,7 +64,7 @@ export async function listenAsBroker() {
   const { port } = server.address() as AddressInfo;
   return {
     address: `localhost:${port}`,
-    trusted: { certificateAuthority: authority.certificate },
+    trusted: { certificateAuthority: cert },
     authentication,
     close: () => {
       for (const socket of sockets) socket.destroy();

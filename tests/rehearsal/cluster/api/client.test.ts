@@ -1,15 +1,9 @@
-import { mkdtempSync, rmSync } from "node:fs";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { type ApiRequest, KubernetesApi } from "../../../../rehearsal/cluster/api/client";
-import { CertificateAuthority } from "../../../../rehearsal/shared/certificates";
+import { selfSigned } from "../../../self-signed";
 
-const folder = mkdtempSync(join(tmpdir(), "api-"));
-const authority = new CertificateAuthority(folder);
-const { key, certificate: cert } = authority.issue("IP:127.0.0.1");
-rmSync(folder, { recursive: true });
+const { key, cert } = selfSigned();
 
 /** An API server whose answers to the first requests are lost, or this status, after it has done what they ask. */
 async function losing(
@@ -28,7 +22,7 @@ async function losing(
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo;
   try {
-    await use(new KubernetesApi(`https://127.0.0.1:${port}`, { ca: authority.certificate }));
+    await use(new KubernetesApi(`https://127.0.0.1:${port}`, { ca: cert }));
   } finally {
     server.closeAllConnections();
     server.close();
