@@ -1,19 +1,28 @@
-// An import would be a copy, in which the SDK wouldn't see a change.
-// eslint-disable-next-line @typescript-eslint/no-require-imports
-const sdk = require("@pulumi/policy/deserialize") as { deserializeProperties: Deserialize };
-
 type Deserialize = (properties: object, keepsSecrets: boolean) => object;
+
+/** An internal module of the SDK. Empty if this version doesn't have it. */
+function deserializing(): { deserializeProperties?: Deserialize } {
+  try {
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- an import would be a copy, in which the SDK sees no change
+    return require("@pulumi/policy/deserialize") as { deserializeProperties?: Deserialize };
+  } catch {
+    return {};
+  }
+}
 
 /** The SDK reads the properties of all resources again for each policy, which takes longer than the policies themselves. */
 export function readPropertiesOnce(): void {
+  const sdk = deserializing();
   const { deserializeProperties } = sdk;
+  if (typeof deserializeProperties !== "function") return;
   const known = new WeakMap<object, object>();
-  sdk.deserializeProperties = (properties, keepsSecrets) => {
+  const readOnce: Deserialize = (properties, keepsSecrets) => {
     if (keepsSecrets) return deserializeProperties(properties, keepsSecrets);
     const read = known.get(properties) ?? deserializeProperties(properties, keepsSecrets);
     known.set(properties, read);
     return read;
   };
+  Reflect.set(sdk, "deserializeProperties", readOnce);
 }
 
 /** What is behind the SDK's proxy, which throws an error for each value that is unknown yet. */

@@ -1,8 +1,20 @@
 import { getEngine, getMonitor } from "@pulumi/pulumi/runtime";
-import type * as Stack from "@pulumi/pulumi/runtime/stack";
 
-// eslint-disable-next-line @typescript-eslint/no-require-imports -- nothing can be set in what is imported
-const stack = require("@pulumi/pulumi/runtime/stack") as { runInPulumiStack: typeof Stack.runInPulumiStack };
+interface StackModule {
+  runInPulumiStack?: (...parameters: unknown[]) => Promise<unknown>;
+}
+
+/** An internal module of the SDK. Empty if this version doesn't have it. */
+function stackModule(): StackModule {
+  try {
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- nothing can be set in what is imported
+    return require("@pulumi/pulumi/runtime/stack") as StackModule;
+  } catch {
+    return {};
+  }
+}
+
+const stack = stackModule();
 const { runInPulumiStack } = stack;
 
 const connectMilliseconds = 60_000;
@@ -28,8 +40,10 @@ function connected(client: object | undefined): Promise<void> {
  * normal end of an empty program, and the engine then deletes the whole stack.
  */
 export function connectBeforePrograms(): void {
-  stack.runInPulumiStack = async (program) => {
+  if (typeof runInPulumiStack !== "function") return;
+  // Unlike an assignment, this doesn't throw for an export that can't be changed.
+  Reflect.set(stack, "runInPulumiStack", async (...parameters: unknown[]) => {
     await Promise.all([connected(getMonitor()), connected(getEngine())]);
-    return runInPulumiStack(program);
-  };
+    return runInPulumiStack(...parameters);
+  });
 }
