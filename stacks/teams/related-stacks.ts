@@ -132,7 +132,10 @@ async function joinedRegion(stack: string): Promise<FoundRegion> {
   });
   const region = fullName(stack);
   const outputs = await outputsOf(region);
-  if (outputs === undefined) return refused(`"${stack}" has not been updated yet: do that first`);
+  if (outputs === undefined) {
+    const fix = "For a plan or a rehearsal, run `omega-platform rehearse up` for it on this machine (docs/teams.md)";
+    return refused(`"${stack}" has not been updated yet: do that first. ${fix}`);
+  }
   const { platform, contracts, kubeconfig } = outputs;
   if (outputs.outputsVersion === undefined) return refused(`"${stack}" runs nothing now: update it first`);
   if (isNewer(outputs)) return refused(updatedByNewer(stack));

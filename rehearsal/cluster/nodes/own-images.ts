@@ -64,6 +64,8 @@ const builders: Record<string, () => Promise<Omit<Image, "name">>> = {
   }),
 };
 
+const withoutImages = `${commandLine("up", { nodes: "simulated" })} needs no images.`;
+
 /** Undefined for all other images. */
 export function builtImage(name: string): (() => Promise<Image>) | undefined {
   const build = builders[name.replace(/[:@][^/]*$/, "")];
@@ -104,15 +106,17 @@ export async function provideImages(
       built.push(await build());
       continue;
     }
-    if (isOwn) throw new UserError(`the nodes have no image ${name}: scripts/nodes.ts gives them one`);
+    if (isOwn) {
+      throw new UserError(
+        `the nodes have no image ${name}, and ${ownRegistry} is no registry. Push it to one that this machine reaches, and use that name.\n${withoutImages}`,
+      );
+    }
     log(`pulling ${name}`);
     for (const [command = "", ...args] of commands) {
       try {
         execFileSync(command, [...args, "images", "pull", fullName(name)], { stdio: "pipe" });
       } catch (error) {
-        throw new UserError(
-          `${name} can't be pulled: ${messageOf(error)}\n${commandLine("up", { nodes: "simulated" })} needs no images.`,
-        );
+        throw new UserError(`${name} can't be pulled: ${messageOf(error)}\n${withoutImages}`);
       }
     }
   }

@@ -190,7 +190,11 @@ test("two teams can't have one path at a host, stack, name or client", async () 
 });
 
 test.each([
-  ["it is not there yet", undefined, '"other" has not been updated yet: do that first'],
+  [
+    "it is not there yet",
+    undefined,
+    '"other" has not been updated yet: do that first. For a plan or a rehearsal, run `omega-platform rehearse up` for it on this machine (docs/teams.md)',
+  ],
   ["it is older", { outputsVersion: 1 }, '"other" names no teams, or was updated by an older release'],
   ["it is newer", { outputsVersion: 2 }, '"other" was updated by a newer release of the platform'],
   ["it is destroyed", {}, '"other" runs nothing now'],
