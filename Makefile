@@ -19,7 +19,7 @@ export OMEGA_CHARTS := $(CHARTS)
 endif
 OMEGA := node bin/omega-platform.js
 
-.PHONY: shop shop-down assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-edge bench-plan bench-bulkhead bench-teams bench-failures
+.PHONY: node shop shop-down assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-edge bench-plan bench-bulkhead bench-teams bench-failures
 
 # MANIFESTS=<folder> also writes the Kubernetes objects there.
 plan doctor: node_modules
@@ -86,6 +86,10 @@ bench-teams: node_modules
 bench-failures: node_modules
 	@node --require tsx/cjs tests/bench/failures/failures.ts
 
-node_modules: package-lock.json
-	npm ci --loglevel=error
+node:
+	@command -v node >/dev/null || { echo "Node is missing. Install Node 24: https://nodejs.org/en/download" >&2; exit 1; }
+	@node bin/node-version.js
+
+node_modules: package-lock.json | node
+	@node bin/install.js
 	@touch node_modules

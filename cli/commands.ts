@@ -111,6 +111,15 @@ export const program: Command = {
   summary: "A platform on Kubernetes, described in one YAML file",
   options: { version: { type: "boolean", short: "v", summary: "Show the version" } },
   commands: {
+    init: command({
+      summary: "Make a project from a template: service (the default), region or team",
+      options: {
+        name: text("<name>", "The project's name. Default: that of its folder"),
+        dir: { ...text("<folder>", "Where to make it. Default: the current folder"), isPath: true },
+      },
+      further: "[template]",
+      run: async (values, further) => (await import("./init/init.js")).init(further, values),
+    }),
     plan: command({
       summary: "List what a stack would create, and what the policies say",
       options: {

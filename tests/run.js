@@ -39,7 +39,8 @@ for (const project of only.split(",")) {
       ...optionsOf(project),
       ...further,
     ],
-    { stdio: ["inherit", "ignore", "inherit"] },
+    // The folder also has what the tests of one run share.
+    { stdio: ["inherit", "ignore", "inherit"], env: { ...process.env, OMEGA_TEST_FOLDER: results } },
   );
   if (!existsSync(file)) {
     console.log(`Jest ended before its tests did, with ${signal ?? `exit code ${status}`}.`);

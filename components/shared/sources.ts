@@ -1,10 +1,12 @@
 import { basename, dirname, join } from "node:path";
 
-// The published package has these sources as they are and, in `dist`, the compiled ones.
 const above = dirname(dirname(__dirname));
 
-/** Root of this repository, or of the installed package. */
-export const packageRoot = basename(above) === "dist" ? dirname(above) : above;
+/** The package has its modules in `dist`, and no TypeScript sources. */
+export const isCompiled = basename(above) === "dist";
 
-/** Folder of the components' sources. It also has files that aren't compiled: schemas, and the sources for esbuild. */
+/** Root of this repository, or of the installed package. */
+export const packageRoot = isCompiled ? dirname(above) : above;
+
+/** Folder of the components' sources. In the package it has only the files that aren't compiled, such as schemas and charts. */
 export const sourceFolder = join(packageRoot, "components");

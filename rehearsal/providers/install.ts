@@ -1,9 +1,9 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { mkdirSync, readdirSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { buildSync } from "esbuild";
-import { writePrivateFile } from "../../plan/shared/files";
-import { packageRoot } from "../../plan/shared/paths";
+import { buildSync, type Metafile } from "esbuild";
+import { readFileIfExists, writePrivateFile } from "../../plan/shared/files";
+import { isClone, packageRoot } from "../../plan/shared/paths";
 import { policyPack } from "../../plan/policy-pack";
 
 const standInPackages = ["kubernetes", "aws", "cloudflare", "random"] as const;
@@ -44,7 +44,7 @@ export const compiledPolicyPack = compiled("policy-pack");
 /** Makes the engine find the stand-ins where it looks for plug-ins, so that it never downloads a real one. */
 export function installPlugins(pulumiHome: string): void {
   // The published package has them ready.
-  if (existsSync(join(packageRoot, "package-lock.json"))) compileStandIns();
+  if (isClone && readFileIfExists(sourceFile) !== String(lastChange())) compileStandIns();
   for (const packageName of standInPackages.filter(hasSdk)) {
     const argv = [compiled("stand-ins"), packageName, sdkVersion(packageName)];
     installCommand(pluginExecutable(pulumiHome, packageName), argv);
@@ -52,14 +52,17 @@ export function installPlugins(pulumiHome: string): void {
   installCommand(join(pulumiHome, "bin", "aws"), [compiled("aws")]);
 }
 
+/** Has the time of the sources that were compiled last. */
+const sourceFile = join(packageRoot, "dist/stand-ins.source");
+
 /**
- * Compiles the stand-ins, the `aws` command and the policy pack if something has changed since: the engine starts several at every
- * run, one after the other, and each of them would take seconds to load its packages.
+ * Compiles the stand-ins, the `aws` command and the policy pack. The engine starts several at every run, one after the other, and
+ * each of them would take seconds to load its packages.
+ *
+ * @returns what they are made of
  */
-export function compileStandIns(): void {
+export function compileStandIns(): Metafile {
   const source = String(lastChange());
-  const sourceFile = join(packageRoot, "dist/stand-ins.source");
-  if (existsSync(sourceFile) && readFileSync(sourceFile, "utf8") === source) return;
   mkdirSync(dirname(sourceFile), { recursive: true });
   const entryPoints = {
     aws: join(sources, "clouds/aws-command.ts"),
@@ -69,10 +72,12 @@ export function compileStandIns(): void {
   const noCompiler = join(sources, "no-compiler.ts");
   const alias = { typescript: noCompiler, "@npmcli/arborist": noCompiler };
   const format = { bundle: true, minifyWhitespace: true, platform: "node", target: "node20" } as const;
-  const options = { ...format, alias, outdir: dirname(sourceFile), write: false } as const;
+  const options = { ...format, alias, outdir: dirname(sourceFile), write: false, metafile: true } as const;
+  const { outputFiles, metafile } = buildSync({ ...options, entryPoints });
   // Another run may be starting the old ones right now.
-  for (const { path, text } of buildSync({ ...options, entryPoints }).outputFiles) writePrivateFile(path, text, 0o644);
+  for (const { path, text } of outputFiles) writePrivateFile(path, text, 0o644);
   writePrivateFile(sourceFile, source);
+  return metafile;
 }
 
 /** When the sources or the packages were changed last, in milliseconds since 1970. */

@@ -13,4 +13,7 @@ config:
 template:
   description: A platform in one AWS region, about 500 USD a month
   quickstart: |
+    Install the platform before `pulumi up`. `npm pack` in its repository makes the archive. Copy it here, commit it, and run:
+        npm install ./omega-platform-<version>.tgz
+        npx omega-platform plan
     The first `pulumi up` starts to cost about 500 USD a month. To destroy it: pulumi destroy

@@ -4,3 +4,7 @@ runtime: nodejs
 main: index.ts
 template:
   description: Services in a Kubernetes cluster that you have, from one YAML file
+  quickstart: |
+    Install the platform before `pulumi up`. `npm pack` in its repository makes the archive. Copy it here, commit it, and run:
+        npm install ./omega-platform-<version>.tgz
+        npx omega-platform plan

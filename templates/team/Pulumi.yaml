@@ -4,3 +4,7 @@ runtime: nodejs
 main: index.ts
 template:
   description: Services of one team, in a region that another project has made
+  quickstart: |
+    Install the platform before `pulumi up`. `npm pack` in its repository makes the archive. Copy it here, commit it, and run:
+        npm install ./omega-platform-<version>.tgz
+        npx omega-platform plan

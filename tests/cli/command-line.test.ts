@@ -1,4 +1,4 @@
-import { execFile } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { promisify } from "node:util";
 import { program } from "../../cli/commands";
 import { helpOf } from "../../cli/help";
@@ -41,7 +41,7 @@ test("a stack's full name means its file", async () => {
 });
 
 test("an empty value is the option's default, as a variable of make that isn't set", async () => {
-  const { stderr } = await omega("improve", "--stack", "none", "--days", "", "--prometheus", "");
+  const { stderr } = await omega("improve", "--stack", "none", "--days", "");
   expect(stderr).toMatch(/^there is no stack "none"/);
 });
 
@@ -70,4 +70,16 @@ test.each([
     stdout: "",
     stderr: `${message}\n${suggestion}\nUsage: ${usage}\n`,
   });
+});
+
+test.each([
+  ["18.20.8", 1],
+  ["20.9.0", 1],
+  ["20.19.0", 0],
+  ["100.0.0", 0],
+])("on Node %s the command ends with %d", (version, code) => {
+  const pretend = `Object.defineProperty(process.versions, "node", { value: "${version}" })`;
+  const script = `${pretend}; require("./bin/node-version")`;
+  const { status, stderr } = spawnSync(process.execPath, ["--eval", script], { cwd: projectRoot, encoding: "utf8" });
+  expect([status, stderr.includes(`This is Node ${version}`)]).toEqual([code, code === 1]);
 });

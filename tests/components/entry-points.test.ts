@@ -42,14 +42,17 @@ function packagesOf(file: string, seen = new Set<string>()): Set<string> {
 const peersOf = (entry: string) =>
   [...packagesOf(sourceOf(entry))].filter((name) => name.startsWith("@pulumi/")).sort();
 
+/** `@pulumi/policy` is for the policy pack alone. */
+const allSdks = Object.keys(manifest.peerDependencies).filter((name) => /^@pulumi\/(?!policy$)/.test(name));
+
 test.each([
   ["./edge", ["@pulumi/cloudflare", "@pulumi/pulumi"]],
   ["./service", ["@pulumi/kubernetes", "@pulumi/pulumi"]],
   ["./events", ["@pulumi/aws", "@pulumi/kubernetes", "@pulumi/pulumi", "@pulumi/random"]],
   ["./runtime", []],
   ["./runtime/events", []],
-  [".", Object.keys(manifest.peerDependencies).filter((name) => name.startsWith("@pulumi/"))],
-  ["./stack", Object.keys(manifest.peerDependencies).filter((name) => name.startsWith("@pulumi/"))],
+  [".", allSdks],
+  ["./stack", allSdks],
 ])("%s needs no other peers than docs/reuse.md says", (entry, peers) => {
   expect(peersOf(entry)).toEqual(peers);
   // What it says is missing at the start. The others are loaded when a component needs them.

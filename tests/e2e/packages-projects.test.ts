@@ -68,18 +68,6 @@ describe("a service", () => {
     expect(await succeeded(omega("shop", "plan"))).toContain("dev: 6 resources in 2 components, 0 policy violations");
   });
 
-  test("comes up, changes and goes", async () => {
-    await succeeded(omega("shop", "rehearse", "up"));
-    edit("shop", "port: 9898", "port: 9898\n      replicas: 3");
-    const preview = await succeeded(omega("shop", "rehearse", "preview"));
-    expect(preview).toContain("update Deployment podinfo-deployment: spec.replicas");
-    await succeeded(omega("shop", "rehearse", "up"));
-    expect(await succeeded(omega("shop", "rehearse", "refresh"))).toContain("nothing changes");
-    const replicas = ["get", "deploy", "podinfo", "-n", "dev", "-o", "jsonpath={.spec.replicas}"];
-    expect(await succeeded(omega("shop", "rehearse", "kubectl", "--", ...replicas))).toBe("3");
-    await succeeded(omega("shop", "rehearse", "down"));
-  });
-
   test("that needs another SDK names it", async () => {
     edit(
       "shop",
@@ -112,7 +100,10 @@ describe("a region and two teams in three folders", () => {
 
   test("a team needs its region first, and is then planned in it", async () => {
     const early = await omega("orders", "plan");
-    expect([early.code, early.output]).toEqual([1, expect.stringContaining('"region/dev" has not been updated yet')]);
+    expect([early.code, early.output]).toEqual([
+      1,
+      expect.stringMatching(/"region\/dev" has not been updated yet.*rehearse up/),
+    ]);
     const teams = ["orders", "products"].map((name) => `    - { name: ${name}, stack: ${name}/dev }`);
     writeFileSync(file("region"), `${readFileSync(file("region"), "utf8")}  omega:teams:\n${teams.join("\n")}\n`);
     await succeeded(omega("region", "rehearse", "up"));

@@ -31,6 +31,9 @@ test("the package builds itself when npm installs it from git, and names the SDK
   await succeeded(run("npm", ["run", "prepare"], { cwd: clone, env: { ...process.env, npm_package_resolved: clone } }));
   await succeeded(run("npm", ["pack", "--silent", "--ignore-scripts", "--pack-destination", folder], { cwd: clone }));
   await unpack(folder, "omega-platform");
+  const files = readdirSync(join(modules, "omega-platform"), { recursive: true, encoding: "utf8" });
+  const unwanted = /^(tests|scripts|examples)\b|\.map$|^(?!templates).*(?<!\.d)\.ts$/;
+  expect(files.filter((file) => unwanted.test(file))).toEqual([]);
   const load = 'try { require("omega-platform/edge"); } catch (error) { console.log(error.stack); }';
   expect(await evaluate(load)).toBe("omega-platform/edge needs @pulumi/pulumi: npm install @pulumi/pulumi");
 });

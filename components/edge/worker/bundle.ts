@@ -1,13 +1,17 @@
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
-import { packageRoot, sourceFolder } from "../../shared/sources";
+import { isCompiled, packageRoot, sourceFolder } from "../../shared/sources";
 import type { EdgeSettings } from "./bindings";
+
+/** Where the package has the Worker, ready-made. */
+export const packedWorker = join(packageRoot, "dist/worker.js");
 
 let bundled: string | undefined;
 
 /** The Worker as one module. The same sources give the same text. It takes about 50 ms, so it is made once in a process. */
 export function bundleWorker(): string {
-  bundled ??= bundle();
+  bundled ??= isCompiled ? readFileSync(packedWorker, "utf8") : bundle();
   return bundled;
 }
 

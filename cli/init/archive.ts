@@ -1,0 +1,36 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { UserError } from "../../plan/shared/errors";
+import { isClone, packageRoot } from "../../plan/shared/paths";
+import { ownManifest } from "../own-manifest";
+import { type Files, filesIn, jsonFile } from "./files";
+import { tarball } from "./tar";
+
+/** Fields of package.json for work on the repository. npm would ask to allow the script `prepare`, which only git URLs need. */
+const ofRepository = ["scripts", "devDependencies", "workspaces", "files"];
+
+/** This platform as an npm package. An installation doesn't keep the archive that it came from, so it is made again. */
+export function ownArchive(): Buffer {
+  const files = isClone ? builtFiles() : filesIn(packageRoot);
+  const fields = Object.entries(ownManifest()).filter(([field]) => !ofRepository.includes(field));
+  files.set("package.json", jsonFile(Object.fromEntries(fields)));
+  return tarball(new Map([...files].map(([path, content]) => [`package/${path}`, content])));
+}
+
+function builtFiles(): Files {
+  console.log(`Building the package in ${packageRoot}`);
+  npm("run", "build");
+  const [{ files }] = JSON.parse(npm("pack", "--dry-run", "--json", "--ignore-scripts")) as [
+    { files: { path: string }[] },
+  ];
+  return new Map(files.map(({ path }) => [path, readFileSync(join(packageRoot, path))]));
+}
+
+function npm(...argv: string[]): string {
+  const options = { cwd: packageRoot, encoding: "utf8", maxBuffer: Infinity } as const;
+  const { error, status, stdout, stderr } = spawnSync("npm", ["--silent", ...argv], options);
+  if (error !== undefined) throw new UserError("npm is not on PATH. A clone needs it to build the package");
+  if (status !== 0) throw new UserError(`npm ${argv.join(" ")} failed in ${packageRoot}:\n${stdout}${stderr}`);
+  return stdout;
+}

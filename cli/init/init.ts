@@ -1,0 +1,55 @@
+import { appendFileSync, lstatSync, mkdirSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, relative } from "node:path";
+import { UserError } from "../../plan/shared/errors";
+import { readFileIfExists } from "../../plan/shared/files";
+import { start } from "../help";
+import { ownManifest } from "../own-manifest";
+import { ownArchive } from "./archive";
+import { ignored, projectFrom } from "./template";
+
+interface Options {
+  name: string | undefined;
+  /** An absolute path. */
+  dir: string | undefined;
+}
+
+/** Makes a project that has the platform's archive, so that it installs anywhere. It replaces no file. */
+export function init([template = "service", ...others]: string[], { name: given, dir = process.cwd() }: Options): void {
+  if (others.length > 0) throw new UserError(`unexpected argument "${others[0]}". --dir names the folder`);
+  const name = given ?? basename(dir).replace(/[^\w.-]+/g, "-");
+  if (!/^[\w.-]{1,100}$/.test(name)) {
+    throw new UserError(`--name: "${name}" must be 1 to 100 letters, digits, hyphens, underscores or periods`);
+  }
+  const archive = `${ownManifest().name}-${ownManifest().version}.tgz`;
+  const { files, description } = projectFrom(template, { name, archive, node: parseInt(process.versions.node, 10) });
+  refuseExisting(dir, [...files.keys(), archive]);
+
+  files.set(archive, ownArchive());
+  for (const [path, content] of files) {
+    mkdirSync(dirname(join(dir, path)), { recursive: true });
+    writeFileSync(join(dir, path), content, { flag: "wx" });
+  }
+  addLines(join(dir, ".gitignore"), ignored);
+
+  const way = relative(process.cwd(), dir);
+  const next = [...(way === "" ? [] : [`cd ${quoted(way)}`]), "npm install", `${start} plan`];
+  console.log(`Made the project ${name} in ${dir}\n${description}. Its stack is Pulumi.dev.yaml.`);
+  console.log(`Commit ${archive} too: CI installs the platform from it.\n\nNext:\n  ${next.join("\n  ")}`);
+}
+
+function refuseExisting(folder: string, paths: string[]): void {
+  const existing = paths.filter((path) => lstatSync(join(folder, path), { throwIfNoEntry: false }) !== undefined);
+  if (existing.length === 0) return;
+  const fix = "Nothing was changed. Move them away, or choose another folder with --dir.";
+  throw new UserError([`${folder} has these files already:`, ...existing.map((path) => `  ${path}`), fix].join("\n"));
+}
+
+/** A new repository often has a .gitignore. It gets the lines that it lacks. */
+function addLines(file: string, lines: string[]): void {
+  const present = readFileIfExists(file) ?? "";
+  const missing = lines.filter((line) => !present.split(/\r?\n/).includes(line));
+  const separator = present === "" || present.endsWith("\n") ? "" : "\n";
+  if (missing.length > 0) appendFileSync(file, `${separator}${missing.join("\n")}\n`);
+}
+
+const quoted = (path: string): string => (/^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`);

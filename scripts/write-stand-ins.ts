@@ -1,3 +1,0 @@
-import { compileStandIns } from "../rehearsal/providers/install";
-
-compileStandIns();

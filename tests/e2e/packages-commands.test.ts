@@ -1,0 +1,140 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { program } from "../../cli/commands";
+import { currentSdk } from "../../cli/init/template";
+import { peerDependencies } from "../../package.json";
+import { stopControlPlanes } from "../../rehearsal/cluster";
+import { rehearsalPaths } from "../../rehearsal/shared/paths";
+import { provideTools } from "../harness/tools";
+import { install, installedModules, pack } from "./packed";
+import { type Outcome, run, succeeded } from "./support";
+
+jest.setTimeout(900_000);
+
+const folder = mkdtempSync(join(tmpdir(), "omega-commands-"));
+let archive = "";
+/** The command of an installation without any SDK, as `npx --package` or `npm install --global` makes one. */
+let globalCommand = "";
+
+beforeAll(async () => {
+  archive = await pack(folder);
+  globalCommand = join(await installedModules(archive), "omega-platform/bin/omega-platform.js");
+});
+afterAll(async () => {
+  await run("chmod", ["-R", "u+w", folder]);
+  rmSync(folder, { recursive: true, force: true });
+});
+
+/** The table's commands. The package doesn't have the shop. */
+const commands = Object.entries(program.commands ?? {})
+  .flatMap(([name, { commands: inner }]) => (inner ? Object.keys(inner).map((each) => `${name} ${each}`) : [name]))
+  .filter((name) => name !== "rehearse shop");
+
+/** Root ignores the modes of files, unless it gives up the right to. */
+const asUser = process.getuid?.() === 0 ? ["setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"] : [];
+
+async function installReadOnly(project: string, env: NodeJS.ProcessEnv): Promise<void> {
+  const manifest = join(project, "package.json");
+  writeFileSync(manifest, readFileSync(manifest, "utf8").replace(`^${currentSdk.version}`, currentSdk.version));
+  const { pnpm } = await provideTools(["pnpm"]);
+  const registry = (await succeeded(run("npm", ["config", "get", "registry", "--loglevel=error"]))).trim();
+  // Without hoisting, a package finds only what it has declared.
+  const options = ["--ignore-scripts", "--config.hoist=false", `--registry=${registry}`];
+  await succeeded(run(pnpm, ["install", ...options, "--store-dir", join(folder, "store")], { cwd: project, env }));
+  await succeeded(run("chmod", ["-R", "a-w", join(project, "node_modules")]));
+}
+
+describe.each([
+  { node: "node-20", sdk: peerDependencies["@pulumi/pulumi"].slice(1), manager: "npm" },
+  { node: "node-24", sdk: currentSdk.version, manager: "pnpm, read-only" },
+] as const)("on $node with the SDK $sdk, installed by $manager", ({ node, sdk, manager }) => {
+  const project = join(folder, node);
+  const programs = join(folder, `${node}-programs`);
+  const env = {
+    ...process.env,
+    PATH: `${programs}:${process.env.PATH}`,
+    KUBECONFIG: join(folder, "no-kubeconfig"),
+    OMEGA_REHEARSAL_DIR: undefined,
+  };
+  const read = (file: string) => readFileSync(join(project, file), "utf8");
+
+  beforeAll(async () => {
+    for (const each of [project, programs]) mkdirSync(each);
+    symlinkSync((await provideTools([node]))[node], join(programs, "node"));
+  });
+  afterAll(() => stopControlPlanes(rehearsalPaths(join(project, ".rehearsal"))));
+
+  function start(file: string, argv: string[]): Promise<Outcome> {
+    const [first = "", ...rest] = [...(manager === "npm" ? [] : asUser), file, ...argv];
+    return run(first, rest, { cwd: project, env });
+  }
+  const omega = (...argv: string[]) => start(join(project, "node_modules/.bin/omega-platform"), argv);
+  const says = async (text: string, ...argv: string[]) => expect(await succeeded(omega(...argv))).toContain(text);
+  const refuses = async (text: string, ...argv: string[]) =>
+    expect(await omega(...argv)).toEqual({ code: 1, output: expect.stringContaining(text) });
+
+  /** In the order in which they run. */
+  const uses: Record<string, () => Promise<void>> = {
+    init: async () => {
+      await succeeded(start(globalCommand, ["init"]));
+      const unpacked = (file: string) => gunzipSync(readFileSync(file));
+      expect(unpacked(join(project, basename(archive))).equals(unpacked(archive))).toBe(true);
+      expect(read("package.json")).toMatch(new RegExp(`"@pulumi/pulumi": "[~^]${sdk}"`));
+      await (manager === "npm" ? install(archive, project) : installReadOnly(project, env));
+      expect(JSON.parse(read("node_modules/@pulumi/pulumi/package.json"))).toMatchObject({ version: sdk });
+      await succeeded(omega("init", "team", "--dir", join(folder, `${node}-team`)));
+    },
+    plan: async () => {
+      await says("in 2 components, 0 policy violations", "plan", "--manifests", "out");
+      expect(readdirSync(join(project, "out"))).not.toEqual([]);
+      expect(existsSync(join(project, "node_modules/.cache/omega-platform"))).toBe(manager === "npm");
+      expect(await succeeded(start(globalCommand, ["plan"]))).toContain("0 policy violations");
+    },
+    assess: () => says("dist/assess/dev.html", "assess"),
+    improve: async () => {
+      const prometheus = createServer((_, response) => response.end('{ "status": "error", "error": "by the test" }'));
+      await new Promise<void>((resolve) => prometheus.listen(0, "127.0.0.1", resolve));
+      const address = `http://127.0.0.1:${(prometheus.address() as AddressInfo).port}`;
+      await refuses("refuses a query: by the test", "improve", "--prometheus", address).finally(() =>
+        prometheus.close(),
+      );
+    },
+    "rehearse setup": () => says("kwok", "rehearse", "setup"),
+    doctor: () => says("kube-apiserver", "doctor"),
+    "rehearse up": () => says("Deployment podinfo-deployment", "rehearse", "up"),
+    "rehearse preview": async () => {
+      const changed = read("Pulumi.dev.yaml").replace("port: 9898", "port: 9898\n      replicas: 3");
+      writeFileSync(join(project, "Pulumi.dev.yaml"), changed);
+      await says("update Deployment podinfo-deployment: spec.replicas", "rehearse", "preview");
+    },
+    "rehearse refresh": () => says("nothing changes", "rehearse", "refresh"),
+    "rehearse kubectl": () => says("podinfo", "rehearse", "kubectl", "--", "get", "deployments", "-n", "dev"),
+    "rehearse env": () => says("export PULUMI_BACKEND_URL=", "rehearse", "env"),
+    // These three end when they have loaded their code: they need real nodes, or several regions.
+    "rehearse operate": () => refuses("no kubeconfig has been provided", "rehearse", "operate", "127.0.0.1/32"),
+    "rehearse evacuate": () => refuses("no stack that regions share", "rehearse", "evacuate", "--region", "east"),
+    "rehearse readmit": () => refuses("no stack that regions share", "rehearse", "readmit", "--region", "east"),
+    "rehearse down": () => says("delete: ", "rehearse", "down"),
+    "rehearse stop": () => says("Stopped", "rehearse", "stop"),
+    "rehearse reset": () => says("is gone", "rehearse", "reset"),
+  };
+
+  test("each command of the table is used below", () => {
+    expect(Object.keys(uses).sort()).toEqual([...commands].sort());
+  });
+
+  test.each(Object.entries(uses))("%s", (_, use) => use());
+});
