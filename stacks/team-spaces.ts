@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type MeshNamespace, TeamSpace } from "../components";
 import { isWithin } from "../components/gateway/authentication";
-import { teamNamespace } from "./configuration/isolation";
+import { teamNamespace, hasDedicatedNodes } from "./configuration/isolation";
 import type { PlatformConfig } from "./configuration/platform-config";
 import type { RegionCloud } from "./foundation/cluster";
 import type { RegionSection } from "./schema";
@@ -15,7 +15,7 @@ export function buildTeamSpaces(
 ): ReadonlyMap<string, MeshNamespace> {
   const { teams, gateway, services, namespace, imageRegistry } = config;
   const taken = [...teams, ...services].flatMap(({ name, routes }) => routes.map(({ path }) => ({ name, path })));
-  const spaces = teams.map(({ name, quota, routes, awsRole }) => {
+  const spaces = teams.map(({ name, quota, routes, bulkheads, restricted, awsRole }) => {
     const own = teamNamespace(namespace, name);
     const space = new TeamSpace(
       own,
@@ -23,6 +23,9 @@ export function buildTeamSpaces(
         team: name,
         namespace: own,
         quota,
+        bulkheads,
+        restricted,
+        hasDedicatedNodes: hasDedicatedNodes(config),
         routes: routes.map(({ path, hosts = gateway?.hosts ?? [] }) => ({
           path,
           hosts,

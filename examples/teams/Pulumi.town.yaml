@@ -18,6 +18,8 @@ config:
       callers: [{ team: ordering, service: order }]
   omega:teams:
     - name: assortment
+      restricted: true
       routes: [{ path: /products, isPublic: true }]
     - name: ordering
+      restricted: true
       routes: [{ path: /orders }]

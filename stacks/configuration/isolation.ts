@@ -1,6 +1,7 @@
 import { DatabaseEngine, Isolation } from "../../components";
+import { fieldsOntoDedicatedNodes } from "../../components/service/isolation";
 import type { ConfigurationError } from "./configuration-error";
-import type { PlatformSections, Workload } from "../schema";
+import { ClusterSource, type PlatformSections, type Workload } from "../schema";
 
 type IsolatedService = Pick<Workload, "name" | "isolation" | "ofTeam">;
 
@@ -9,6 +10,25 @@ export const isDedicated = ({ isolation }: Pick<Workload, "isolation">): boolean
 /** Services with a namespace, nodes and a database cluster of their own. */
 export const dedicatedServices = <Service extends IsolatedService>(services: readonly Service[]): Service[] =>
   services.filter(isDedicated);
+
+/** Whether the cluster has nodes that take only the pods of a dedicated service. */
+export const hasDedicatedNodes = ({ services, cluster }: Pick<PlatformSections, "services" | "cluster">): boolean =>
+  services.some(isDedicated) && (cluster.source === ClusterSource.Eks || cluster.dedicatedNodes);
+
+/** What in the services' `pod` would let them onto the nodes of a dedicated service. */
+export const placementErrors = (services: readonly Workload[]): ConfigurationError[] =>
+  services.flatMap((service, index) =>
+    // A pool has the pod of its service.
+    service.pool !== undefined
+      ? []
+      : fieldsOntoDedicatedNodes(service.pod?.spec ?? {}, isDedicated(service) ? service.name : undefined).map(
+          (field) => ({
+            path: `services[${index}].pod.spec.${field}`,
+            reason:
+              "lets the pod onto the nodes of a dedicated service, which take no others: choose nodes by nodeSelector, and tolerate only their own taints",
+          }),
+        ),
+  );
 
 /**
  * Namespace of a dedicated service.
@@ -44,7 +64,7 @@ export const namespacesElsewhere = (config: {
 /** Settings that a dedicated service can't have, because it would share something. */
 export function isolationErrors(sections: PlatformSections): ConfigurationError[] {
   const { services, namespace, database, chaos } = sections;
-  const errors: ConfigurationError[] = [];
+  const errors = hasDedicatedNodes(sections) ? placementErrors(services) : [];
   const report = (path: string, reason: string) => errors.push({ path, reason });
   const dedicated = new Set(dedicatedServices(services).map(({ name }) => name));
   services.forEach((service, index) => {

@@ -83,6 +83,8 @@ export const platformSchema = z.object({
   hasImageRegistry: z.boolean(),
   /** Whether images must be named by digest. */
   needsDigests: z.boolean(),
+  /** Left out if it has none. */
+  hasDedicatedNodes: z.boolean().exactOptional(),
   teams: z.record(z.string(), team),
 });
 export type PlatformOutput = z.output<typeof platformSchema>;

@@ -41,6 +41,12 @@ export const teamsSchema = z
         .min(1)
         .default([Bulkhead.Standard, Bulkhead.Background])
         .describe("Classes that its services and their calls may have"),
+      restricted: z
+        .boolean()
+        .default(false)
+        .describe(
+          "Whether the cluster refuses it Services of type LoadBalancer or NodePort, and Prometheus rules for other namespaces",
+        ),
       clients: z
         .array(
           z.strictObject({

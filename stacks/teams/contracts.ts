@@ -6,7 +6,7 @@ import { collectorHost, otlpPort } from "../../components/shared/collector-addre
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { Contracts, PlatformOutput, PublishedService } from "../configuration/stack-outputs";
 import { type PlatformSections, Scope, type Workload, type TeamSection } from "../schema";
-import { namespaceOf, teamNamespace } from "../configuration/isolation";
+import { namespaceOf, teamNamespace, hasDedicatedNodes } from "../configuration/isolation";
 import { isServing } from "../configuration/job-sections";
 import type { RegionStores } from "../stores";
 import { clientsOf } from "../configuration/team-clients";
@@ -27,6 +27,7 @@ export function platformOutput(
     region,
     hasImageRegistry: config.imageRegistry !== undefined,
     needsDigests: config.scope === Scope.Region,
+    ...(hasDedicatedNodes(config) ? { hasDedicatedNodes: true } : {}),
     ...(gateway === undefined ? {} : { gateway: { namespace: gateway.namespace, hosts: gateway.hosts } }),
     ...(observability === undefined
       ? {}

@@ -1,4 +1,5 @@
 import { RouteKind } from "../../components";
+import { outrankingPrefixes } from "../../components/foundation/team-guard";
 import { routeProblems } from "../../components/gateway/route-problems";
 import { isSingle } from "../../components/service/autoscaling";
 import { podsInRollout } from "../../components/service/availability";
@@ -9,7 +10,7 @@ import type { JoinedRegion, RelatedStacks } from "../configuration/platform-conf
 import type { PlatformOutput, PublishedRoute } from "../configuration/stack-outputs";
 import { backendErrors, gatewayName, placesOfRoutes, routesOf } from "../gateway";
 import type { PlatformSections, Workload } from "../schema";
-import { isDedicated } from "../configuration/isolation";
+import { isDedicated, placementErrors } from "../configuration/isolation";
 import { isJob } from "../configuration/job-sections";
 import { routeRefusal } from "./boundaries";
 import { ofRegion } from "./related-stacks";
@@ -56,10 +57,21 @@ export function membershipErrors(
           ]
         : [],
     ),
+    ...priorityErrors(services, grant.bulkheads, where),
+    ...(joined.platform.hasDedicatedNodes === true ? placementErrors(services) : []),
     ...clientErrors(sections, grant.clients, where),
     ...routeErrors(sections, joined, contracts[ofRegion]?.routes ?? [], where),
     ...quotaErrors(sections, grant.quota, where),
   ];
+}
+
+function priorityErrors(services: readonly Workload[], given: Grant["bulkheads"], where: string): ConfigurationError[] {
+  return services.flatMap(({ pod }, index) => {
+    const name: unknown = pod?.spec?.priorityClassName;
+    if (typeof name !== "string" || !outrankingPrefixes(given).some((prefix) => name.startsWith(prefix))) return [];
+    const reason = `is ${name}, which outranks the classes that ${where} gives: remove it, and set bulkhead`;
+    return [{ path: `services[${index}].pod.spec.priorityClassName`, reason }];
+  });
 }
 
 /** What a service uses of the region's stores is said there, once. */

@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { objectiveGroups } from "../../../components/observability/recording-rules";
 import { definitionsOf } from "../../../rehearsal/cluster/definitions";
 import type { PlannedResource } from "../../../plan/plan";
 import { kubectlCommand } from "../../../rehearsal/cluster";
@@ -26,7 +27,11 @@ beforeAll(async () => {
   const town = new Town();
   const [ofAssortment, ofOrdering] = region.teams;
   const nested = { ...ofAssortment, routes: [...(ofAssortment?.routes ?? []), { path: "/orders/gifts" }] };
-  const { resources } = await town.update("town", { ...region, teams: [nested, ofOrdering] });
+  const vault = { name: "vault", image: "registry.example.com/vault:1.0.0", isolation: "dedicated" };
+  const { resources } = await town.update("town", {
+    ...{ ...region, teams: [nested, ofOrdering] },
+    ...{ services: [...region.services, vault], cluster: { source: "existing", dedicatedNodes: true } },
+  });
   await town.update("town-assortment", assortment);
   own = objectsOf((await town.update("town-ordering", ordering)).resources, /./);
   const options = await clusters.startClusters(
@@ -100,4 +105,51 @@ test("nor can it answer for others at the gateway", async () => {
 test("nor can it open what is closed by default", async () => {
   const { code, output } = await asOrdering(["-n", "shop-ordering", "delete", "networkpolicy", "default-deny"]);
   expect([code, output]).toEqual([1, expect.stringContaining("default-deny belongs to the region's stack")]);
+});
+
+/** What the API server says to an object in the team's namespace. */
+async function answerTo(apiVersion: string, kind: string, spec: object, name = "trial"): Promise<string> {
+  const object = { apiVersion, kind, metadata: { name, namespace: "shop-ordering" }, spec };
+  return (await asOrdering([...apply, "--dry-run=server"], [object])).output;
+}
+
+test.each<[object, string]>([
+  [{ priorityClassName: "system-cluster-critical" }, "priorityClassName outranks"],
+  [{ priorityClassName: "omega-critical" }, "priorityClassName outranks"],
+  [{ tolerations: [{ operator: "Exists" }] }, "nodes of dedicated services"],
+  [{ tolerations: [{ key: "omega-platform/dedicated-to", value: "vault" }] }, "nodes of dedicated services"],
+  [{ nodeName: "one" }, "nodes of dedicated services"],
+  [{ priorityClassName: "omega-standard", tolerations: [{ key: "gpu", operator: "Exists" }] }, "serverside-applied"],
+])("each kind of workload with %j gets: %s", async (fields, answer) => {
+  const labels = { app: "trial" };
+  const pod = (restartPolicy: string) => ({
+    metadata: { labels },
+    spec: { ...fields, restartPolicy, containers: [{ name: "trial", image: "trial" }] },
+  });
+  const job = { template: pod("Never") };
+  const answers = await Promise.all([
+    answerTo("apps/v1", "Deployment", { selector: { matchLabels: labels }, template: pod("Always") }),
+    answerTo("batch/v1", "Job", job),
+    answerTo("batch/v1", "CronJob", { schedule: "0 3 * * *", jobTemplate: { spec: job } }),
+  ]);
+  expect(answers).toEqual(Array(3).fill(expect.stringContaining(answer)));
+});
+
+test("nor can it bypass the gateway, take others' connections, or record their series", async () => {
+  const ports = [{ port: 80 }];
+  for (const type of ["LoadBalancer", "NodePort"]) {
+    expect(await answerTo("v1", "Service", { type, ports })).toContain("exceeded quota");
+  }
+  expect(await answerTo("v1", "Service", { externalIPs: ["192.0.2.1"], ports })).toContain("externalIPs must be empty");
+  expect(await answerTo("networking.istio.io/v1alpha3", "EnvoyFilter", {}, "load-balancing")).toContain(
+    "load-balancing belongs to the region's stack",
+  );
+  const recorded = (rules: object[]) =>
+    answerTo("monitoring.coreos.com/v1", "PrometheusRule", { groups: [{ name: "trial", rules }] });
+  const rule = { record: "trial", expr: "vector(1)" };
+  for (const labels of [undefined, { namespace: "shop-assortment" }]) {
+    expect(await recorded([{ ...rule, labels }])).toContain("each rule must have the label namespace");
+  }
+  const ofItsStack = objectiveGroups([{ service: "order", namespace: "shop-ordering" }]).flatMap(({ rules }) => rules);
+  expect(await recorded(ofItsStack)).toContain("serverside-applied");
 });

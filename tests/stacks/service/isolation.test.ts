@@ -144,3 +144,20 @@ test("callers of another namespace are named with theirs", () => {
     { service: "payment", namespace: "shop-payment" },
   ]);
 });
+
+test.each<[string, object, boolean]>([
+  ["catalog", { operator: "Exists" }, true],
+  ["catalog", { key: "omega-platform/dedicated-to", value: "payment" }, true],
+  ["catalog", { operator: "Exists", effect: "NoExecute" }, false],
+  ["catalog", { key: "gpu", operator: "Exists" }, false],
+  ["payment", { key: "omega-platform/dedicated-to", value: "payment" }, false],
+  ["payment", { key: "omega-platform/dedicated-to", operator: "Exists" }, true],
+])("%s with the toleration %j: refused for the dedicated nodes: %s", (name, toleration, isRefused) => {
+  const refusals = (dedicatedNodes: boolean) =>
+    problems(
+      name,
+      { pod: { spec: { tolerations: [toleration] } } },
+      { cluster: { source: "existing", dedicatedNodes } },
+    ).filter((line) => line.includes("pod.spec.tolerations[0]: lets the pod onto"));
+  expect([refusals(true).length, refusals(false).length]).toEqual([Number(isRefused), 0]);
+});

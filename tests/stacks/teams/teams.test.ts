@@ -106,6 +106,26 @@ test("everything beyond the team's boundaries is refused at once, with the setti
   ]);
 });
 
+test("a team's pods can't outrank its classes, or run on the nodes of a dedicated service", async () => {
+  const spec = {
+    priorityClassName: "system-cluster-critical",
+    nodeName: "a",
+    tolerations: [{ key: "gpu" }, { operator: "Exists" }],
+  };
+  const own = new Town();
+  const refused = async (sections: object) => {
+    await own.update("town", { ...region, services: [], teams: [{ name: "bakery" }], ...sections });
+    const services = [{ name: "bread", image: "registry.example.com/a:1.0.0", pod: { spec } }];
+    return (await own.refusal("town-bakery", { platform: "town", services })).map((line) => line.trim().split(":")[0]);
+  };
+  const at = (...fields: string[]) => fields.map((field) => `services[0].pod.spec.${field}`);
+  expect(await refused({})).toEqual(at("priorityClassName"));
+  const vault = { name: "vault", image: "registry.example.com/vault:1.0.0", isolation: "dedicated" };
+  expect(await refused({ services: [vault], cluster: { source: "existing", dedicatedNodes: true } })).toEqual(
+    at("priorityClassName", "nodeName", "tolerations[1]"),
+  );
+});
+
 test("a quota has room for the proxies, and for the pods that a rollout or a job adds", async () => {
   const small = new Town();
   const image = "registry.example.com/a:1.0.0";
