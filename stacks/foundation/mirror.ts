@@ -12,6 +12,8 @@ export function throughMirror(mirror: string, configuration: object): pulumi.Res
   const moved = (image: string): string => (image.includes("/") && !given.has(image) ? `${mirror}/${image}` : image);
   return ({ type, props, opts }) => {
     if (type === "kubernetes:helm.sh/v3:Release") return { props: releaseFrom(mirror, props), opts };
+    // The keys of their data are names of users' files and variables.
+    if (/:(ConfigMap|Secret)$/.test(type)) return undefined;
     return type.startsWith("kubernetes:") ? { props: fieldsWithImages(props, moved), opts } : undefined;
   };
 }

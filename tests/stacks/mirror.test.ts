@@ -43,6 +43,19 @@ test("images that the stack file names stay as they are", () => {
   expect(text).not.toContain(mirror);
 });
 
+test("Istio's images are those of Docker Hub, the only place that has them since 1.31", () => {
+  const istiod = resources.find(({ props }) => String(props.chart).endsWith("/istiod"));
+  expect(istiod?.props.values).toMatchObject({ global: { hub: `${mirror}/docker.io/istio` } });
+});
+
+test("a file whose name has the word image keeps its text", async () => {
+  const files = [{ path: "/etc/app/image-sizes.conf", text: "root /srv/data" }];
+  const services = [{ name: "app", image: "registry.example.com/app:1", files }];
+  const plan = await planned("hello", { "omega:mirror": mirror, "omega:services": services });
+  const texts = plan.resources.flatMap(({ props }) => Object.values(props.data ?? {}));
+  expect(texts).toContain("root /srv/data");
+});
+
 test("an address with a protocol is refused", async () => {
   const refused = planned("dev", { "omega:mirror": `https://${mirror}` });
   await expect(refused).rejects.toThrow(
