@@ -46,6 +46,9 @@ export function connectionBudget({
 
 /** All problems of a database's arguments, in their order. */
 export function databaseProblems(args: DatabaseShape): ArgumentProblem[] {
+  // All other rules depend on the engine.
+  const engines = Object.values(DatabaseEngine);
+  if (!engines.includes(args.engine)) return [{ path: "engine", reason: `must be one of ${engines.join(", ")}` }];
   const capabilities = capabilitiesOf(args.engine, args.external?.product);
   const { clients } = withDefaults(args);
   const demands = clients.map(({ service, replicas, connectionsPerReplica }) => ({
