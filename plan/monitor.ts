@@ -34,6 +34,10 @@ export interface PlannedResource {
   isProtected: boolean;
   /** Whether it stays in the cloud when it is removed from the program. */
   isRetained: boolean;
+  /** Its options of these names. */
+  deleteBeforeReplace?: boolean;
+  replaceOnChanges?: string[];
+  ignoreChanges?: string[];
   /** URN of its provider. Empty: the default one. */
   provider: string;
   /** How long the provider waits for its creation, e.g. `90m`. Empty: the default. */
@@ -157,6 +161,9 @@ function plannedOf(request: RegisterResourceRequest, urn: string, formerUrns: st
     formerUrns,
     isProtected: request.getProtect() === true,
     isRetained: request.getRetainondelete() === true,
+    deleteBeforeReplace: request.getDeletebeforereplace(),
+    ignoreChanges: request.getIgnorechangesList(),
+    replaceOnChanges: request.getReplaceonchangesList(),
     provider: providerUrn(request.getProvider()),
     createTimeout: request.getCustomtimeouts()?.getCreate() ?? "",
     secretProperties: properties.filter(([, value]) => isRpcSecret(value)).map(([name]) => name),

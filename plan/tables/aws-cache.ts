@@ -92,8 +92,9 @@ export const cacheTypes: Record<string, ResourceType> = {
   },
   "aws:elasticache/serverlessCache:ServerlessCache": {
     inputs: {
-      ...replaces("kmsKeyId name networkType region snapshotArnsToRestores subnetIds"),
-      ...updates("cacheUsageLimits dailySnapshotTime description engine majorEngineVersion"),
+      // Only a change between redis and valkey is made in place, and the platform has valkey alone.
+      ...replaces("engine kmsKeyId name networkType region snapshotArnsToRestores subnetIds"),
+      ...updates("cacheUsageLimits dailySnapshotTime description majorEngineVersion"),
       ...updates("securityGroupIds snapshotRetentionLimit tags userGroupId"),
     },
     required: ["engine"],

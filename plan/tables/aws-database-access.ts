@@ -22,8 +22,10 @@ export const databaseHost = (facts: Described, name: string): string =>
 export const databaseAccessTypes: Record<string, ResourceType> = {
   [proxy]: {
     inputs: {
-      ...replaces("engineFamily name region vpcSubnetIds"),
-      ...updates("auths debugLogging defaultAuthScheme idleClientTimeout requireTls roleArn tags vpcSecurityGroupIds"),
+      ...replaces("engineFamily region vpcSubnetIds"),
+      ...updates(
+        "auths debugLogging defaultAuthScheme idleClientTimeout name requireTls roleArn tags vpcSecurityGroupIds",
+      ),
     },
     required: ["engineFamily", "roleArn", "vpcSubnetIds"],
     defaults: regional,

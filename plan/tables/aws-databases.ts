@@ -147,7 +147,8 @@ export const databaseTypes: Record<string, ResourceType> = {
   },
   [instance]: {
     inputs: {
-      ...replaces("clusterIdentifier dbSubnetGroupName engine identifier publiclyAccessible region"),
+      ...replaces("clusterIdentifier dbSubnetGroupName engine identifier region"),
+      ...updates("publiclyAccessible"),
       ...updates("applyImmediately autoMinorVersionUpgrade caCertIdentifier copyTagsToSnapshot instanceClass"),
       ...updates(
         "performanceInsightsEnabled performanceInsightsKmsKeyId preferredMaintenanceWindow promotionTier tags",

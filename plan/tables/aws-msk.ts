@@ -5,6 +5,7 @@ import { atLeast, between, jsonObject, matches, oneOf } from "./checks";
 import { type Described, type Facts, type ExistingResources, replaces, type ResourceType, updates } from "./table";
 
 const cluster = "aws:msk/cluster:Cluster";
+const replicator = "aws:msk/replicator:Replicator";
 const subnet = "aws:ec2/subnet:Subnet";
 
 const clusterArn = matches(/^arn:[\w-]+:kafka:[\w-]+:\d{12}:cluster\/[^/]+\/[\w-]+$/, "the ARN of an MSK cluster");
@@ -62,6 +63,7 @@ export const mskTypes: Record<string, ResourceType> = {
       ...replaces("clusterName region"),
       ...replaces("brokerNodeGroupInfo.azDistribution brokerNodeGroupInfo.clientSubnets"),
       ...replaces("brokerNodeGroupInfo.securityGroups encryptionInfo"),
+      ...updates("encryptionInfo.encryptionInTransit.clientBroker"),
       ...updates("brokerNodeGroupInfo clientAuthentication configurationInfo enhancedMonitoring kafkaVersion"),
       ...updates("loggingInfo numberOfBrokerNodes openMonitoring rebalancing storageMode tags"),
     },
@@ -123,7 +125,7 @@ export const mskTypes: Record<string, ResourceType> = {
     },
   },
   "aws:msk/clusterPolicy:ClusterPolicy": {
-    inputs: { ...replaces("clusterArn region"), ...updates("policy") },
+    inputs: { ...replaces("region"), ...updates("clusterArn policy") },
     required: ["clusterArn", "policy"],
     defaults: regional,
     checks: { clusterArn, policy: jsonObject },
@@ -131,10 +133,17 @@ export const mskTypes: Record<string, ResourceType> = {
     refuses: known(cluster, "clusterArn"),
     outputs: { currentVersion: ({ id }: Described) => `K${digest(id, 12).toUpperCase()}` },
   },
-  "aws:msk/replicator:Replicator": {
+  [replicator]: {
     inputs: {
-      ...replaces("description kafkaClusters region replicatorName serviceExecutionRoleArn"),
-      ...updates("logDelivery replicationInfoList tags"),
+      ...replaces("kafkaClusters[0].vpcConfig.subnetIds kafkaClusters[1].vpcConfig.subnetIds region"),
+      ...replaces("replicationInfoList.sourceKafkaClusterArn replicationInfoList.targetKafkaClusterArn"),
+      ...replaces(
+        "replicationInfoList.targetCompressionType replicationInfoList.topicReplications[0].startingPosition",
+      ),
+      ...replaces("replicationInfoList.topicReplications[0].topicNameConfiguration"),
+      ...updates(
+        "description kafkaClusters logDelivery replicationInfoList replicatorName serviceExecutionRoleArn tags",
+      ),
     },
     required: ["kafkaClusters", "replicationInfoList", "replicatorName", "serviceExecutionRoleArn"],
     defaults: regional,
@@ -148,6 +157,9 @@ export const mskTypes: Record<string, ResourceType> = {
     },
     id: (facts, hex) => arn("kafka", facts, `replicator/${String(facts.inputs.replicatorName)}/${hex(32)}`),
     refuses: ({ inputs }, existing) => {
+      if (existing(replicator).some(({ properties }) => properties.replicatorName === inputs.replicatorName)) {
+        return `ConflictException: a replicator with the name ${String(inputs.replicatorName)} already exists`;
+      }
       const target = valueAtPath(inputs, "replicationInfoList.targetKafkaClusterArn");
       return known(cluster, "target")({ inputs: { target }, settings: {} }, existing);
     },

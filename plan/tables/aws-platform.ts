@@ -149,7 +149,7 @@ export const platformTypes: Record<string, ResourceType> = {
     inputs: {
       ...replaces("bootstrapSelfManagedAddons name region roleArn"),
       ...replaces("accessConfig.bootstrapClusterCreatorAdminPermissions"),
-      ...replaces("encryptionConfig.provider.keyArn encryptionConfig.resources"),
+      ...replaces("computeConfig.nodeRoleArn"),
       ...replaces("kubernetesNetworkConfig.ipFamily kubernetesNetworkConfig.serviceIpv4Cidr"),
       ...updates("accessConfig computeConfig deletionProtection enabledClusterLogTypes encryptionConfig"),
       ...updates("kubernetesNetworkConfig storageConfig tags upgradePolicy version vpcConfig zonalShiftConfig"),

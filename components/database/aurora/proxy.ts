@@ -96,7 +96,8 @@ export class DatabaseProxy extends pulumi.ComponentResource {
         vpcSubnetIds: placement.subnetIds,
         vpcSecurityGroupIds: [groups.proxy.id],
       },
-      child,
+      // Other subnets replace it, and two can't have one name.
+      { ...child, deleteBeforeReplace: true },
     );
     this.writerHost = proxy.endpoint;
     this.readerHost = readers.endpoint;
