@@ -41,6 +41,7 @@ export class ServiceMesh extends pulumi.ComponentResource {
 
   constructor(name: string, args: ServiceMeshArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:ServiceMesh", name, {}, options);
+    // renovate: datasource=github-releases depName=istio/istio
     const { version = "1.31.4", highlyAvailable = true, closed = true } = args;
 
     const namespace = new kubernetes.core.v1.Namespace(

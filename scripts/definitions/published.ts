@@ -45,6 +45,7 @@ export const publishedDefinitions = {
   ]),
   strimzi: published(
     "io.strimzi:api",
+    // renovate: datasource=maven depName=io.strimzi:api
     "1.2.0",
     strimziDefinitions([
       "kafka.Kafka",

@@ -18,7 +18,9 @@ import type { Tool } from "../../rehearsal/toolchain/tool";
 import { npmBrotli, npmLibrary, npmProgram } from "./npm";
 
 /** The newest that the platform supports: only for `make test-long`, because building it takes long. */
+// renovate: datasource=go depName=k8s.io/kubernetes
 const newestKubernetesVersion = "1.37.2";
+// renovate: datasource=go depName=github.com/chaos-mesh/chaos-mesh
 const chaosMeshVersion = "0.9.1-0.20260902003049-47411975a8cb";
 
 function newestKubernetes(name: string, diskMegabytes: number): Tool {
@@ -37,6 +39,7 @@ function prometheus(program: string, diskMegabytes: number): Tool {
     },
   };
   const options = { package: `cmd/${program}`, tags: "remove_all_sd", changes };
+  // renovate: datasource=go depName=github.com/prometheus/prometheus
   return { version: "0.316.0", sources: [goProgram("github.com/prometheus/prometheus", options)], diskMegabytes };
 }
 
@@ -56,6 +59,7 @@ export const catalog = {
   "cert-manager-chart": charts(certManagerVersion, "github.com/cert-manager/cert-manager", "deploy/charts"),
   "chaos-mesh-chart": charts(chaosMeshVersion, "github.com/chaos-mesh/chaos-mesh", "helm"),
   "kube-score": {
+    // renovate: datasource=go depName=github.com/zegl/kube-score
     version: "1.20.0",
     // With its own versions of modules, because it reads kinds that Kubernetes' newer ones have dropped.
     sources: [goProgram("github.com/zegl/kube-score", { package: "cmd/kube-score", replacements: {} })],
@@ -65,12 +69,14 @@ export const catalog = {
   promtool: prometheus("promtool", 89),
   prometheus: prometheus("prometheus", 105),
   "apicurio-registry": {
+    // renovate: datasource=maven depName=io.apicurio:apicurio-registry-app
     version: "3.3.3",
     sources: [mavenArchive("io.apicurio:apicurio-registry-app", "all")],
     files: true,
     diskMegabytes: 168,
   },
   postgres: {
+    // renovate: datasource=conda depName=conda-forge/postgresql
     version: "17.10",
     sources: [condaProgram("postgresql", ["bin/initdb", "bin/postgres", "lib", "share"])],
     program: "bin/postgres",
@@ -85,6 +91,7 @@ export const catalog = {
   pnpm: { version: "12.30.1", sources: [npmProgram("@pnpm/exe.linux-x64", "pnpm")], diskMegabytes: 40 },
   // A headless build without fonts. It is a folder, because it comes with its libraries.
   chromium: {
+    // renovate: datasource=npm depName=@sparticuz/chromium
     version: "147.0.0",
     sources: [npmBrotli("@sparticuz/chromium", "bin/chromium.br", "bin/al2023.tar.br")],
     files: true,
@@ -105,28 +112,33 @@ export const catalog = {
     sources: [
       goProgram("github.com/chaos-mesh/chaos-mesh", {
         package: "cmd/chaos-controller-manager",
+        // renovate: datasource=go depName=github.com/chaos-mesh/chaos-mesh/api
         replacements: { "github.com/chaos-mesh/chaos-mesh/api": "v0.0.0-20260906172039-d70b66ad97ac" },
       }),
     ],
     diskMegabytes: 79,
   },
   "pulumi-resource-kubernetes": {
+    // renovate: datasource=go depName=github.com/pulumi/pulumi-kubernetes/provider/v4
     version: "4.0.0-20260115033456-f47bc2d6f199",
     sources: [
       goProgram("github.com/pulumi/pulumi-kubernetes/provider/v4", {
         main: readFileSync(join(__dirname, "pulumi-resource-kubernetes.go"), "utf8"),
         versionVariable: "github.com/pulumi/pulumi-kubernetes/provider/v4/pkg/version.Version",
+        // renovate: datasource=go depName=github.com/pulumi/pulumi-kubernetes/sdk/v4
         replacements: { "github.com/pulumi/pulumi-kubernetes/sdk/v4": "v4.22.2" },
       }),
     ],
     diskMegabytes: 162,
   },
   "keda-operator": {
+    // renovate: datasource=go depName=github.com/kedacore/keda/v2
     version: "2.21.0",
     sources: [goProgram("github.com/kedacore/keda/v2", { package: "cmd/operator", replacements: {} })],
     diskMegabytes: 178,
   },
   "rollouts-controller": {
+    // renovate: datasource=go depName=github.com/argoproj/argo-rollouts
     version: "1.10.1",
     sources: [goProgram("github.com/argoproj/argo-rollouts", { package: "cmd/rollouts-controller", replacements: {} })],
     diskMegabytes: 110,

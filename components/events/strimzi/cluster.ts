@@ -18,6 +18,7 @@ export const brokerLabels = { ...clusterLabel, "strimzi.io/broker-role": "true" 
 export const secretPrefix = "kafka-";
 /** An object's conditions say when Strimzi has done its work, or why it can't. */
 export const whenReady = { "pulumi.com/waitFor": "condition=Ready" };
+// renovate: datasource=maven depName=org.apache.kafka:kafka_2.13
 export const kafkaVersion = "4.3.1";
 
 export const restrictedContainer: ContainerTemplate = {

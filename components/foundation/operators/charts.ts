@@ -19,6 +19,7 @@ export const charts = {
   // Secret of a Helm release.
   gatewayApi: {
     chart: "gateway-api-crds",
+    // renovate: datasource=go depName=sigs.k8s.io/gateway-api
     version: "1.6.1",
     namespace: "gateway-api",
     podSecurity: "restricted",

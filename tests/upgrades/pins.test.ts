@@ -1,0 +1,69 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { images } from "../../components/shared/images";
+import { projectRoot } from "../../plan/shared/paths";
+import { catalog } from "../../rehearsal/toolchain/catalog";
+import renovate from "../../renovate.json";
+import { publishedDefinitions } from "../../scripts/definitions/published";
+import { planned } from "../stacks/planned";
+
+const read = (file: string) => readFileSync(join(projectRoot, file), "utf8");
+const filesOf = (...globs: string[]) =>
+  execFileSync("git", ["ls-files", "--", ...globs.map((glob) => `:(glob)${glob}`)], {
+    cwd: projectRoot,
+    encoding: "utf8",
+  })
+    .split("\n")
+    .filter((file) => file !== "");
+
+/** What Renovate's custom managers extract, each with the place at which its version ends. */
+const found = renovate.customManagers.flatMap(({ managerFilePatterns, matchStrings }) =>
+  filesOf(...managerFilePatterns).flatMap((file) =>
+    matchStrings.flatMap((pattern) =>
+      [...read(file).matchAll(new RegExp(pattern, "dg"))].map(({ groups = {}, indices }) => ({
+        name: groups.depName,
+        version: groups.currentValue,
+        place: `${file}:${indices?.groups?.currentValue?.[1]}`,
+      })),
+    ),
+  ),
+);
+
+/** Lines in which a pattern's group is a version that Renovate doesn't find. */
+const unwatched = (files: string[], pattern: RegExp): string[] =>
+  files.flatMap((file) =>
+    [...read(file).matchAll(pattern)]
+      .filter(({ indices }) => !found.some(({ place }) => place === `${file}:${indices?.[1]?.[1]}`))
+      .map(
+        ({ index, input }) => `${file}: ${input.slice(input.lastIndexOf("\n", index) + 1, input.indexOf("\n", index))}`,
+      ),
+  );
+
+test("Renovate finds each image: the platform's are in components/shared/images.ts", () => {
+  const files = filesOf("components/**/*.ts", "stacks/**/*.ts", "templates/**/*.yaml", "Pulumi.*.yaml");
+  expect(unwatched(files, /\w\.(?:io|aws)\/[\w./-]+:(v?\d[\w.-]*)/dg)).toEqual([]);
+  expect(found.map(({ name, version }) => `${name}:${version}`)).toEqual(expect.arrayContaining(Object.values(images)));
+});
+
+test("and each chart and tool: a new one may need `// renovate: datasource=… depName=…` above its version", () => {
+  const files = [
+    "components/foundation/operators/charts.ts",
+    "rehearsal/toolchain/catalog.ts",
+    "scripts/definitions/published.ts",
+    "tests/harness/tools.ts",
+  ];
+  expect(unwatched(files, /"v?(\d+\.\d[^"]*)"/dg)).toEqual([]);
+  expect(unwatched(filesOf("**/.github/workflows/*.yml"), /(?:pulumi-version: |go install \S+@v)(\S+)/dg)).toEqual([]);
+  const versions = new Set([...found.map(({ version }) => version), "system"]);
+  expect(Object.entries(catalog).filter(([, { version }]) => !versions.has(version))).toEqual([]);
+});
+
+test("stacks install no chart that it misses, and tests have the CRDs of the Istio that they install", async () => {
+  const releases = (await planned("dev")).resources.filter(({ type }) => type.endsWith("v3:Release"));
+  expect(found.map(({ version }) => version)).toEqual(
+    expect.arrayContaining(releases.map(({ props }) => props.version)),
+  );
+  const istiod = releases.find(({ props }) => String(props.chart).endsWith("istiod"));
+  expect(istiod?.props.version).toBe(publishedDefinitions.istio.version);
+});
