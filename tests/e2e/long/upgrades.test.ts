@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
@@ -7,21 +7,26 @@ import { regionalStacks } from "../../../plan/stack-file";
 import { storedResources } from "../../../plan/stored-state";
 import { projectRoot } from "../../../plan/shared/paths";
 import { rehearsalPaths } from "../../../rehearsal/shared/paths";
+import { releases } from "../../../scripts/upgrades/releases";
 import { ProjectCopy, run, succeeded } from "../support";
 
 jest.setTimeout(3_600_000);
 
-/** The commit of the last release. */
-const released = "a1d2663";
+/** A released program, with its own packages and stack files. */
+const folder = mkdtempSync(join(tmpdir(), "omega-released-"));
+afterAll(() => rmSync(folder, { recursive: true }));
 
-/** The released program, with its own packages and stack files. */
-const former = mkdtempSync(join(tmpdir(), "omega-released-"));
-beforeAll(async () => {
-  const archive = execFileSync("git", ["archive", released], { cwd: projectRoot, maxBuffer: 2 ** 30 });
-  execFileSync("tar", ["-x", "-C", former], { input: archive });
-  await succeeded(run("npm", ["ci", "--loglevel=error"], { cwd: former }));
-});
-afterAll(() => rmSync(former, { recursive: true }));
+async function installed(release: string): Promise<string> {
+  const tree = join(folder, release);
+  if (existsSync(tree)) return tree;
+  // The packages of one release at a time: they take a gigabyte.
+  for (const other of releases) rmSync(join(folder, other), { recursive: true, force: true });
+  mkdirSync(tree);
+  const archive = execFileSync("git", ["archive", release], { cwd: projectRoot, maxBuffer: 2 ** 30 });
+  execFileSync("tar", ["-x", "-C", tree], { input: archive });
+  await succeeded(run("npm", ["ci", "--loglevel=error"], { cwd: tree }));
+  return tree;
+}
 
 interface Production {
   "omega:regions": object[];
@@ -42,7 +47,9 @@ function withTwoRegions(config: Production): object {
   };
 }
 
-describe.each(["dev", "saas-dev", "prod"])("%s as the last release made it", (stack) => {
+const starts = releases.flatMap((release) => ["dev", "saas-dev", "prod"].map((stack) => [stack, release] as const));
+
+describe.each(starts)("%s as %s made it", (stack, release) => {
   const project = new ProjectCopy();
   afterAll(() => project.remove());
 
@@ -56,16 +63,17 @@ describe.each(["dev", "saas-dev", "prod"])("%s as the last release made it", (st
   let before: string[] = [];
 
   test("comes up by the released program", async () => {
+    const former = await installed(release);
     const file = `Pulumi.${stack}.yaml`;
     const { config } = parse(readFileSync(join(former, file), "utf8")) as { config: Production };
     // So that all that holds data is marked in the state.
     const text = stringify({
       config: { ...(stack === "prod" ? withTwoRegions(config) : config), "omega:allowDataDeletion": false },
     });
-    for (const folder of [former, project.root]) {
-      writeFileSync(join(folder, file), text);
+    for (const tree of [former, project.root]) {
+      writeFileSync(join(tree, file), text);
       for (const region of ["ap-south", "ap-north"]) {
-        rmSync(join(folder, `Pulumi.prod-${region}.yaml`), { force: true });
+        rmSync(join(tree, `Pulumi.prod-${region}.yaml`), { force: true });
       }
     }
     stacks = [stack, ...regionalStacks(project.root, stack).map((region) => region.stack)];
