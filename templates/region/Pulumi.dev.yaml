@@ -32,4 +32,5 @@ config:
     - name: podinfo
       image: ghcr.io/stefanprodan/podinfo:6.7.1
       port: 9898
-      routes: [{ path: /, isPublic: true }]
+      # Not /: podinfo's /env shows its variables, and /panic ends it.
+      routes: [{ path: /api/info, isPublic: true }]

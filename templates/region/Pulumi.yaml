@@ -3,7 +3,7 @@ description: ${DESCRIPTION}
 runtime: nodejs
 main: index.ts
 config:
-  # The deploying role may change only roles with these names.
+  # Roles begin with the stack's name, so that the deploying role can be limited to them: allow it role/dev-* for the stack dev.
   pulumi:autonaming:
     value:
       providers:

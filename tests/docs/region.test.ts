@@ -79,3 +79,16 @@ test("pull requests can't read the passwords that the drift check compares", () 
   expect(roleOf("preview")).not.toContain("AWS_DRIFT_ROLE");
   expect(roleOf("drift")).toContain("AWS_DRIFT_ROLE");
 });
+
+test("a team's preview role is its deploying role without writes, and its key's context names the project", () => {
+  const reading = statementsOf("omega-team")
+    .filter(({ Sid }) => Sid !== "WriteOwnState")
+    .map((each) => (each.Sid === "UseKeyOfOwnState" ? { ...each, Action: "kms:Decrypt" } : each));
+  expect(statementsOf("omega-team-preview")).toEqual(reading);
+  expect(
+    reading.flatMap(({ Action }) => Action).filter((action) => !/:(Get|List|Describe|Decrypt)/.test(action)),
+  ).toEqual([]);
+  expect(reading.at(-1)?.Condition.StringEquals).toEqual({
+    "kms:EncryptionContext:stack": "omega/prod-us-east-ordering",
+  });
+});

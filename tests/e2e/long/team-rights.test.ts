@@ -30,7 +30,7 @@ const readsRelatedStacks: PulumiFn = async () => {
 let pulumiCommand: PulumiCommand;
 
 function stackOf(stackName: string, program: PulumiFn): Promise<Stack> {
-  const secretsProvider = `awskms://alias/pulumi-prod?region=us-east-1&context_stack=${stackName}`;
+  const secretsProvider = `awskms://alias/pulumi-prod?region=us-east-1&context_stack=omega/${stackName}`;
   const workDir = join(folder, stackName);
   mkdirSync(workDir, { recursive: true });
   return LocalWorkspace.createOrSelectStack(
@@ -85,6 +85,15 @@ test("nor can it read another stack's secrets, or change its state", async () =>
   await expect(other.up()).rejects.toThrow(/AccessDenied/);
   account.role = administrator;
   expect(await other.outputs()).not.toHaveProperty("changed");
+});
+
+test("a team's preview role previews, decrypts nothing of others, and can't update", async () => {
+  account.role = documentedRole("omega-team-preview");
+  const stack = await stackOf(own, readsRelatedStacks);
+  await stack.preview();
+  expect(found).toMatchObject({ errors: [], contracts: theOther });
+  expect(new Set(account.refused.map((each) => each.split(" ")[0]))).toEqual(new Set(["kms:Decrypt"]));
+  await expect(stack.up()).rejects.toThrow(/AccessDenied/);
 });
 
 test("the roles of pull requests and of the drift check preview regions and teams, and can update neither", async () => {
