@@ -174,10 +174,8 @@ export const catalog = {
   kubelet: kubernetes("kubelet", "kubernetes-server", { diskMegabytes: 59, memoryMegabytes: 80 }),
   "kube-proxy": kubernetes("kube-proxy", "kubernetes-server", { diskMegabytes: 45, memoryMegabytes: 40 }),
   "kube-router": fromModule("2.1.0", "github.com/cloudnativelabs/kube-router/v2", "cmd/kube-router", 60),
-  // renovate: datasource=conda depName=conda-forge/coredns
   coredns: { version: "1.8.4", sources: [condaExecutable("coredns")], diskMegabytes: 44, memoryMegabytes: 30 },
   socat: {
-    // renovate: datasource=conda depName=conda-forge/socat
     version: "1.8.1.3",
     sources: [condaProgram("socat", ["bin/socat1", "lib"])],
     program: "bin/socat1",
@@ -202,14 +200,12 @@ export const catalog = {
   },
   // The service of the first steps, where its image can't be had.
   podinfo: {
-    // renovate: datasource=go depName=github.com/stefanprodan/podinfo
     version: "1.8.1-0.20250910200901-e86405a8674e",
     sources: [goProgram("github.com/stefanprodan/podinfo", { package: "cmd/podinfo" })],
     diskMegabytes: 40,
   },
   "metrics-server": fromModule("0.9.0", "sigs.k8s.io/metrics-server", "cmd/metrics-server", 60),
   valkey: {
-    // renovate: datasource=conda depName=conda-forge/valkey-server
     version: "9.1.0",
     sources: [condaProgram("valkey-server", ["bin/valkey-cli", "bin/valkey-server", "lib"])],
     program: "bin/valkey-server",
@@ -234,7 +230,6 @@ export const catalog = {
     24,
   ),
   "redis-server": {
-    // renovate: datasource=conda depName=conda-forge/redis-server
     version: "8.8.0",
     sources: [condaProgram("redis-server", ["bin/redis-server", "lib"])],
     program: "bin/redis-server",
@@ -267,7 +262,6 @@ export const catalog = {
   vtctldclient: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/vtctldclient", 65),
   // Vitess' tablets store their rows in it.
   mysqld: {
-    // renovate: datasource=conda depName=conda-forge/mysql-server
     version: "8.4.2",
     sources: [condaProgram("mysql-server", ["bin/mysqld", "lib", "share/mysql"])],
     program: "bin/mysqld",

@@ -39,7 +39,6 @@ function prometheus(program: string, diskMegabytes: number): Tool {
     },
   };
   const options = { package: `cmd/${program}`, tags: "remove_all_sd", changes };
-  // renovate: datasource=go depName=github.com/prometheus/prometheus
   return { version: "0.316.0", sources: [goProgram("github.com/prometheus/prometheus", options)], diskMegabytes };
 }
 
@@ -76,7 +75,6 @@ export const catalog = {
     diskMegabytes: 168,
   },
   postgres: {
-    // renovate: datasource=conda depName=conda-forge/postgresql
     version: "17.10",
     sources: [condaProgram("postgresql", ["bin/initdb", "bin/postgres", "lib", "share"])],
     program: "bin/postgres",
@@ -91,7 +89,6 @@ export const catalog = {
   pnpm: { version: "12.30.1", sources: [npmProgram("@pnpm/exe.linux-x64", "pnpm")], diskMegabytes: 40 },
   // A headless build without fonts. It is a folder, because it comes with its libraries.
   chromium: {
-    // renovate: datasource=npm depName=@sparticuz/chromium
     version: "147.0.0",
     sources: [npmBrotli("@sparticuz/chromium", "bin/chromium.br", "bin/al2023.tar.br")],
     files: true,
@@ -119,7 +116,6 @@ export const catalog = {
     diskMegabytes: 79,
   },
   "pulumi-resource-kubernetes": {
-    // renovate: datasource=go depName=github.com/pulumi/pulumi-kubernetes/provider/v4
     version: "4.0.0-20260115033456-f47bc2d6f199",
     sources: [
       goProgram("github.com/pulumi/pulumi-kubernetes/provider/v4", {
@@ -132,13 +128,11 @@ export const catalog = {
     diskMegabytes: 162,
   },
   "keda-operator": {
-    // renovate: datasource=go depName=github.com/kedacore/keda/v2
     version: "2.21.0",
     sources: [goProgram("github.com/kedacore/keda/v2", { package: "cmd/operator", replacements: {} })],
     diskMegabytes: 178,
   },
   "rollouts-controller": {
-    // renovate: datasource=go depName=github.com/argoproj/argo-rollouts
     version: "1.10.1",
     sources: [goProgram("github.com/argoproj/argo-rollouts", { package: "cmd/rollouts-controller", replacements: {} })],
     diskMegabytes: 110,

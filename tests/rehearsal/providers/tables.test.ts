@@ -58,7 +58,7 @@ describe("tables", () => {
       .map((module) => `node_modules/@pulumi/${table.package}/${module}.d.ts`)
       .find(existsSync);
     const declaration = readFileSync(file ?? "", "utf8").split(`export interface ${name}Args {`)[1] ?? "";
-    for (const input of Object.keys(type.inputs).map((path) => path.split(".")[0])) {
+    for (const input of Object.keys(type.inputs).map((path) => path.split(/[.[]/)[0])) {
       expect(declaration).toMatch(new RegExp(`^    ${input}\\??: (pulumi|any)`, "m"));
     }
     for (const input of [
