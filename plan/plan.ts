@@ -96,5 +96,7 @@ function disabledDefaults(config: StackFile["config"]): string[] {
 }
 
 function encode(value: unknown): string {
+  // As the engine passes a key without a value.
+  if (value === null) return "";
   return typeof value === "string" ? value : JSON.stringify(value);
 }

@@ -138,8 +138,7 @@ class Reader {
     return Object.fromEntries([...entries].sort(([one], [other]) => (one < other ? -1 : 1)));
   }
 
-  private scalar({ value, type, tag }: Scalar, path: string): unknown {
-    const text = String(value ?? "");
+  private scalar({ source: text = "", type, tag }: Scalar, path: string): unknown {
     this.size.characters += text.length;
     const isResolved =
       tag === undefined || tag === "!" ? type === "PLAIN" : /:(int|float|bool|null|timestamp)$/.test(tag);
