@@ -48,7 +48,7 @@ export async function planProgram(
   outputsOf: (stack: string) => Record<string, unknown> | undefined = () => undefined,
   areAnswersMadeUp = true,
 ): Promise<Plan> {
-  const madeUp = (path: string) => madeUpSecret(path, withInherited(projectRoot, config), () => "1".repeat(32));
+  const madeUp = (path: string) => madeUpSecret(path, withInherited(projectRoot, config), placeholder);
   const values = Object.entries(withMadeUpSecrets(config, madeUp)).map(([key, value]) => [key, encode(value)]);
   pulumi.runtime.setAllConfig(Object.fromEntries(values) as Record<string, string>, secrets);
 
@@ -72,6 +72,9 @@ export async function planProgram(
   if (problems.length > 0) throw new UserError(problems.sort().join("\n"));
   return { resources, outputs, unchecked, fingerprint: () => fingerprintOf(monitor, outputs) };
 }
+
+/** The platform's secrets are texts. A program may read its own as numbers or as JSON too. */
+const placeholder = (path: string): string => (path.startsWith("omega:") ? "rehearsed" : "1".repeat(32));
 
 /** A program may fail on a result that its provider would have given. */
 function possibleCauses(unchecked: Unchecked[]): string[] {

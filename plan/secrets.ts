@@ -29,17 +29,17 @@ export function withMadeUpSecrets(config: Config, madeUp: (path: string) => unkn
 
 /**
  * A made-up secret in the form of the real one. That of `omega:serviceSecrets` is JSON with each Secret and key that a service
- * names. Others are digits, which a program can read as a text, as a number and as JSON.
+ * names.
  *
  * @param sections the configuration with what it inherits
- * @param digits of one value, by its path
+ * @param text of one value, by its path
  */
-export function madeUpSecret(path: string, sections: Config, digits: (path: string) => string): string {
-  if (path !== "omega:serviceSecrets") return digits(path);
+export function madeUpSecret(path: string, sections: Config, text: (path: string) => string): string {
+  if (path !== "omega:serviceSecrets") return text(path);
   const secrets = new Map<string, Record<string, string>>();
   for (const { secretName, key } of namedSecrets(sections)) {
     if (typeof secretName !== "string" || typeof key !== "string") continue;
-    secrets.set(secretName, { ...secrets.get(secretName), [key]: digits(`${path}.${secretName}.${key}`) });
+    secrets.set(secretName, { ...secrets.get(secretName), [key]: text(`${path}.${secretName}.${key}`) });
   }
   return JSON.stringify(Object.fromEntries(secrets));
 }

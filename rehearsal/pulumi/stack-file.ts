@@ -16,6 +16,7 @@ import { yamlText } from "../../plan/yaml";
 export function writeStackFile(file: string, stack: string, passphrase: string): Map<string, string> {
   const { config } = readStackFile(projectRoot, stack);
   const previous = parse(readFileIfExists(file) ?? "") as { config?: Record<string, unknown> } | null;
+  // A program can read them as a text, as a number and as JSON.
   const digits = (path: string): string =>
     BigInt(`0x1${createHmac("sha256", passphrase).update(`${stack} ${path}`).digest("hex").slice(0, 32)}`).toString();
   const missing = new Map<string, string>();
