@@ -7,7 +7,7 @@ import { checkStackFiles } from "../plan/stack-checks";
 import { configurationLines } from "../plan/stack-file";
 import { warnAbout } from "../plan/shared/errors";
 import { projectRoot } from "../plan/shared/paths";
-import { loadPureRules } from "../plan/policy-pack";
+import { loadPureRules, readPolicyConfig } from "../plan/policy-pack";
 
 /**
  * Shows what a stack would create, in seconds and with only Node. Exit code 1 if the pack's rules find a mandatory violation.
@@ -21,7 +21,9 @@ export async function plan(stack: string, [folder]: string[] = []): Promise<void
   const planned = await planStack(projectRoot, stack, folder === undefined);
   warnAbout(assertObjects(planned.resources, workloads, projectRoot));
   const rules = await loadPureRules();
-  const verdicts = rules.evaluate(planned.resources);
+  // Baselines name resources by the engine's URNs.
+  const resources = planned.resources.map((resource) => ({ ...resource, urn: resource.engineUrn }));
+  const verdicts = rules.evaluate(resources, await readPolicyConfig(projectRoot, rules));
   const judgement = { verdicts, policies: rules.policies.length, unseen: rules.notChecked(planned.resources) };
   console.log(planReport(stack, planned, configurationLines(projectRoot, stack), judgement));
   if (verdicts.some(isMandatory)) process.exitCode = 1;

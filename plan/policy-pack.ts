@@ -1,5 +1,7 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { loadAnew } from "./load";
+import { UserError } from "./shared/errors";
 import { isClone, packageRoot } from "./shared/paths";
 
 /** The policy pack for all stacks here. */
@@ -7,7 +9,9 @@ export const policyPack = join(packageRoot, "policies");
 
 export interface PureRules {
   policies: object[];
-  evaluate(resources: object[]): { message: string; level: string }[];
+  evaluate(resources: object[], config?: object): { message: string; level: string }[];
+  readConfig(file: string): object;
+  engineConfig(config: object): object;
   notChecked(resources: object[]): string[];
 }
 
@@ -16,4 +20,16 @@ export async function loadPureRules(): Promise<PureRules> {
   if (isClone) return (await loadAnew(join(policyPack, "rules.ts"))) as PureRules;
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- the path is known only at run time
   return require(join(policyPack, "bin/rules.js")) as PureRules;
+}
+
+/** The project's own configuration of the pack, if it has one, in the form that the engine takes. */
+export async function readPolicyConfig(directory: string, loaded?: PureRules): Promise<object | undefined> {
+  const file = join(directory, "omega-policies.json");
+  if (!existsSync(file)) return undefined;
+  const rules = loaded ?? (await loadPureRules());
+  try {
+    return rules.engineConfig(rules.readConfig(file));
+  } catch (error) {
+    throw new UserError(error instanceof Error ? error.message : String(error));
+  }
 }

@@ -3,16 +3,15 @@ import { statSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { renewBaseline, violationsIn, withBaseline } from "./baseline";
 import { check, type Report } from "./check";
-import { isDate, type PackConfig } from "./pack/config";
+import { isDate } from "./pack/config";
 import { stackIn } from "./pack/input";
-import { readJson } from "./pack/json-file";
-import { expandedConfig } from "./pack/levels";
+import { about, messageOf, readJson } from "./pack/json-file";
 import { type Project, readProject } from "./pack/locations";
 import { stackOf } from "./pack/policy";
 import { describeUnchecked, uncheckedIn } from "./pack/unchecked";
 import { githubReport, markdownReport, textReport } from "./report";
 import { count, printable } from "./resources/values";
-import { evaluate, policies, unreadTypes } from "./rules";
+import { engineConfig, readConfig, unreadTypes } from "./rules";
 import { sarifReport } from "./sarif";
 
 const usage = `omega-policies check FILE [--config FILE] [--details] [--format FORMAT] [--outputs] [--project FOLDER]
@@ -58,7 +57,7 @@ function main(): void {
     throw new Error(`no such command: ${command}\n${usage}`);
   }
   if (file === undefined || others.length > 0) throw new Error(`one command and one file are needed\n${usage}`);
-  if (command === "config") return console.log(json(expandedConfig(configIn(file), policies)));
+  if (command === "config") return console.log(json(engineConfig(readConfig(file))));
   const { until: expires = "", reason = "", project: folder = "." } = values;
   const format = formats.get(values.format ?? (values.markdown ? "markdown" : "text"));
   const errors = [
@@ -69,7 +68,7 @@ function main(): void {
     command === "renew" && values.config === undefined && "--config must name the file with the baseline",
   ].filter(Boolean);
   if (errors.length > 0 || format === undefined) throw new Error(errors.join("\n"));
-  const config = values.config === undefined ? {} : configIn(values.config);
+  const config = values.config === undefined ? {} : readConfig(values.config);
   const content = about(file, () => stackIn(readJson(file)));
   const project = readProject(folder, stackOf(content.inputs[0] ?? { urn: "" }));
   const stack = { ...content, environment: content.environment ?? project.environment };
@@ -92,30 +91,6 @@ function main(): void {
   }
   for (const line of describeUnchecked({ ...unchecked, helmReleases: [] }, printable)) console.error(line);
 }
-
-function configIn(file: string): PackConfig {
-  return about(file, () => {
-    const config = readJson(file);
-    if (typeof config !== "object" || config === null || Array.isArray(config)) {
-      throw new Error('must be an object. Fix: write e.g. { "all": "advisory" }');
-    }
-    // Reports invalid names, levels and settings.
-    evaluate([], { ...config });
-    return { ...config };
-  });
-}
-
-/** Names the file in each error about it. */
-function about<T>(file: string, read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    const name = file === "-" ? "the standard input" : file;
-    throw new Error(messageOf(error).replace(/^/gm, `${name}: `), { cause: error });
-  }
-}
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 try {
   main();

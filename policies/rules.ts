@@ -1,6 +1,7 @@
 import type { Level, PackConfig } from "./pack/config";
 import { needsPolicy } from "./pack/ignored-types";
-import { assertLevels, levelOf, packSettingsIn, settingsOf } from "./pack/levels";
+import { about, readJson } from "./pack/json-file";
+import { assertLevels, expandedConfig, levelOf, packSettingsIn, settingsOf } from "./pack/levels";
 import { isEnforced } from "./pack/pack-settings";
 import { type Policy, type ResourceUnderTest, type Violation, withoutDuplicates } from "./pack/policy";
 import { inProduction, productionsOf } from "./pack/production";
@@ -73,6 +74,22 @@ export function evaluate(
     }));
   });
 }
+
+/** Reads a configuration from a JSON file. Throws with the file's name if it is invalid. */
+export function readConfig(file: string): PackConfig {
+  return about(file, () => {
+    const config = readJson(file);
+    if (typeof config !== "object" || config === null || Array.isArray(config)) {
+      throw new Error('must be an object. Fix: write e.g. { "all": "advisory" }');
+    }
+    // Reports invalid names, levels and settings.
+    evaluate([], { ...config });
+    return { ...config };
+  });
+}
+
+/** A configuration as `--policy-pack-config` takes it: without families and severities. */
+export const engineConfig = (config: PackConfig): PackConfig => expandedConfig(config, policies);
 
 /** Types of resources that no policy checks. */
 export function unreadTypes(resources: readonly ResourceUnderTest[]): string[] {

@@ -72,7 +72,8 @@ function checkStatements(resource: Resource, path: string, statements: readonly 
       resources: oneOrMore(at(statement, "Resource")).filter(isWildcardResource),
       except: ["NotAction", "NotResource"].flatMap((key) => oneOrMore(at(statement, key))),
     };
-    return [{ resource, path, reason, fix: namedActions(path), evidence }];
+    const since = oneOrMore(at(statement, "Resource")).includes("*") ? undefined : "0.2.0";
+    return [{ resource, path, reason, fix: namedActions(path), evidence, since }];
   });
 }
 

@@ -31,3 +31,15 @@ function decode(bytes: Buffer): string {
   const isUtf16 = first === 0xff && second === 0xfe;
   return new TextDecoder(isUtf16 ? "utf-16le" : "utf-8").decode(bytes);
 }
+
+/** Names the file in each error about it. */
+export function about<T>(file: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    const name = file === "-" ? "the standard input" : file;
+    throw new Error(messageOf(error).replace(/^/gm, `${name}: `), { cause: error });
+  }
+}
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -64,7 +64,7 @@ function checkSpread(
   if (mayBeSoft || !isInStacks(workload, stacks)) return [];
   const reason = `only asks for ${topologyKey}, so the scheduler may put all pods into one${hint}`;
   return isSpreadBy(bindingSpreadRules(pod).filter(counts), workload, topologyKey) === false
-    ? [{ resource: workload, path, reason }]
+    ? [{ resource: workload, path, reason, since: "0.2.0" }]
     : [];
 }
 

@@ -19,8 +19,10 @@ type Run = (options: {
  * @param expected approximate number of the stack's resources, here and below
  */
 export function preview(session: Session, expected: number): Promise<Observation> {
-  const { stack, policyPack } = session;
-  return follow(session, "preview", expected, (options) => stack.preview({ ...options, policyPacks: [policyPack] }));
+  const { stack, policyPack, policyPackConfigs } = session;
+  return follow(session, "preview", expected, (options) =>
+    stack.preview({ ...options, policyPacks: [policyPack], policyPackConfigs }),
+  );
 }
 
 /**
@@ -29,9 +31,9 @@ export function preview(session: Session, expected: number): Promise<Observation
  * @param isChecked whether the policy pack has seen all values. After a preview with changes some were unknown
  */
 export function update(session: Session, expected: number, isChecked: boolean): Promise<Observation> {
-  const { stack, policyPack } = session;
-  const policyPacks = isChecked ? [] : [policyPack];
-  return follow(session, "update", expected, (options) => stack.up({ ...options, policyPacks }));
+  const { stack, policyPack, policyPackConfigs } = session;
+  const policies = isChecked ? {} : { policyPacks: [policyPack], policyPackConfigs };
+  return follow(session, "update", expected, (options) => stack.up({ ...options, ...policies }));
 }
 
 /** Reads what exists. Changes are differences from the state. */

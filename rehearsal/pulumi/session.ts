@@ -6,7 +6,7 @@ import { version } from "@pulumi/pulumi/version";
 import { createOnce, replaceLink, writePrivateFile } from "../../plan/shared/files";
 import { projectRoot } from "../../plan/shared/paths";
 import { type RehearsalPaths, workFolder } from "../shared/paths";
-import { policyPack } from "../../plan/policy-pack";
+import { policyPack, readPolicyConfig } from "../../plan/policy-pack";
 import { compiledPolicyPack, installPlugins } from "../providers/install";
 import { runWithInput } from "./command";
 import { connectBeforePrograms } from "./connection";
@@ -41,6 +41,8 @@ export interface Session {
   environment: Record<string, string>;
   pulumi: string;
   policyPack: string;
+  /** Empty if the project doesn't configure the pack. */
+  policyPackConfigs: string[];
 }
 
 /** Folder of the language host, in the PATH of a CLI in the user's shell. */
@@ -101,7 +103,10 @@ export async function openSession(paths: RehearsalPaths, tools: EngineTools, sta
     const argv = ["config", "set", "--secret", "--path", "--stack", stackName, path];
     await runWithInput(tools.pulumi, argv, workDirectory, environment, value);
   }
-  return { stack, workDirectory, environment, pulumi: tools.pulumi, policyPack };
+  const policyConfig = await readPolicyConfig(projectRoot);
+  const policyPackConfigs = policyConfig === undefined ? [] : [join(workDirectory, "policy-config.json")];
+  for (const path of policyPackConfigs) writePrivateFile(path, JSON.stringify(policyConfig));
+  return { stack, workDirectory, environment, pulumi: tools.pulumi, policyPack, policyPackConfigs };
 }
 
 /** The SDK's own way starts the CLI to ask for its version, which the toolchain has checked. It is at least the SDK's. */

@@ -57,3 +57,20 @@ test("a wrong setting is refused", () => {
     /enforceVersion must be one of 0.1.0, 0.2.0, latest; production must be a list/,
   );
 });
+
+test("rules that early builds of 0.1.0 lacked are advisory until the version is enforced", () => {
+  const policy = JSON.stringify({ Statement: [{ Effect: "Allow", Action: "logs:*", Resource: "arn:aws:logs:*:*:*" }] });
+  const wish = { topologyKey: "topology.kubernetes.io/zone", whenUnsatisfiable: "ScheduleAnyway", labelSelector: {} };
+  const stack = [
+    inStack("prod", "aws:iam/rolePolicy:RolePolicy", { policy }),
+    inStack("prod", "kubernetes:apps/v1:Deployment", {
+      spec: { replicas: 3, template: { spec: { topologySpreadConstraints: [wish] } } },
+    }),
+  ];
+  const two: PackConfig = { all: "disabled", "bounded-roles": "mandatory", "zone-spread": "mandatory" };
+  const levels = (config: PackConfig) => evaluate(stack, { ...two, ...config }).map(({ level }) => level);
+  expect([levels({}), levels(current)]).toEqual([
+    ["advisory", "advisory"],
+    ["mandatory", "mandatory"],
+  ]);
+});

@@ -1,15 +1,18 @@
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
 import type { Plan } from "../../plan/plan";
+import { type PureRules, readPolicyConfig } from "../../plan/policy-pack";
+import { UserError } from "../../plan/shared/errors";
 import { productionsOf } from "../../policies/pack/production";
-import { evaluate, type PackConfig, unreadTypes } from "../../policies/rules";
+import * as rules from "../../policies/rules";
 import { versions } from "../../policies/resources/resource";
 import { Town } from "../stacks/teams/town";
 
 const read = (template: string, file: string): string =>
   readFileSync(join(__dirname, "../../templates", template, file), "utf8");
-const configOf = (template: string) => JSON.parse(read(template, "omega-policies.json")) as PackConfig;
+const configOf = (template: string) => JSON.parse(read(template, "omega-policies.json")) as rules.PackConfig;
 
 function sectionsOf(template: string): Record<string, unknown> {
   const { config } = parse(read(template, "Pulumi.dev.yaml")) as { config: object };
@@ -18,8 +21,8 @@ function sectionsOf(template: string): Record<string, unknown> {
 }
 
 const findings = (template: string, { resources }: Plan): string[] => [
-  ...evaluate(resources, configOf(template)).map(({ message }) => message),
-  ...unreadTypes(resources),
+  ...rules.evaluate(resources, configOf(template)).map(({ message }) => message),
+  ...rules.unreadTypes(resources),
 ];
 
 const isProduction = ({ resources }: Plan) =>
@@ -44,6 +47,19 @@ test.each(["dev", "prod"])(
     expect([region, team].flatMap(isProduction)).toEqual([environment === "prod", environment === "prod"]);
   },
 );
+
+test("plan and rehearse read a project's omega-policies.json, and name a mistake in it", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "omega-project-"));
+  const readWith = (text?: string) => {
+    if (text !== undefined) writeFileSync(join(folder, "omega-policies.json"), text);
+    return readPolicyConfig(folder, rules as unknown as PureRules);
+  };
+  expect(await readWith()).toBeUndefined();
+  expect(await readWith('{ "family:data": "advisory" }')).toMatchObject({ "kept-data": "advisory" });
+  await expect(readWith('{ "kept-dta": "advisory" }')).rejects.toThrow(UserError);
+  await expect(readWith()).rejects.toThrow("omega-policies.json: no such policy: kept-dta");
+  rmSync(folder, { recursive: true });
+});
 
 describe("networkPolicy", () => {
   const policiesOf = async (sections: object) =>

@@ -33,7 +33,7 @@ const inputs: Record<string, string[]> = {
   "actions/upload-artifact": ["name", "path"],
   "aws-actions/configure-aws-credentials": ["role-to-assume", "aws-region", "role-duration-seconds"],
   "pulumi/actions": [
-    ...["pulumi-version", "command", "stack-name", "cloud-url", "policyPacks", "diff"],
+    ...["pulumi-version", "command", "stack-name", "cloud-url", "policyPacks", "policyPackConfigs", "diff"],
     ...["comment-on-pr", "always-include-summary"],
   ],
 };
@@ -82,6 +82,7 @@ test.each(ofTemplates)(
     expect(other.steps.at(-1)?.with).toMatchObject({
       command: "preview",
       policyPacks: "node_modules/omega-platform/policies",
+      policyPackConfigs: "omega-policies.json",
     });
   },
 );

@@ -40,6 +40,7 @@ jobs:
           stack-name: dev
           cloud-url: ${{ vars.PULUMI_BACKEND_URL }}
           policyPacks: node_modules/omega-platform/policies
+          policyPackConfigs: omega-policies.json
           diff: true
           comment-on-pr: true
           always-include-summary: true
