@@ -119,24 +119,45 @@ function lowerCase(text: Value): string {
  */
 function checkPrivacy(resource: Resource, { rule, path }: RulesetRule, credentials: readonly string[]): Finding[] {
   if (at(rule, "actionParameters", "edgeTtl", "mode") !== "override_origin") return [];
-  const reason = (header: string): string =>
-    `is override_origin, which also caches private responses, and no expression excludes requests with ${header}`;
-  return credentials
-    .filter((header) => isGuarded(resource, rule, header) === false)
-    .map((header) => ({
-      resource,
-      path: `${path}.actionParameters.edgeTtl.mode`,
-      reason: reason(header),
-      fix: `exclude requests with the header ${header} in ${path}.expression`,
-    }));
+  const place = `${path}.actionParameters.edgeTtl.mode`;
+  return credentials.flatMap((header): Finding[] => {
+    const cachesPrivate = "is override_origin, which also caches private responses";
+    if (isGuarded(resource, rule, header, (expression) => expression) === false) {
+      const reason = `${cachesPrivate}, and no expression excludes requests with ${header}`;
+      return [
+        { resource, path: place, reason, fix: `exclude requests with the header ${header} in ${path}.expression` },
+      ];
+    }
+    if (isGuarded(resource, rule, header, withoutCaseSensitiveTests) !== false) return [];
+    const reason = `${cachesPrivate}, and the test for the header ${header} is case-sensitive, so it misses some requests`;
+    const fix = `use any(lower(http.request.headers.names[*])[*] eq "${header.toLowerCase()}") in ${path}.expression`;
+    return [{ resource, path: place, reason, fix, since: "0.2.0" }];
+  });
 }
 
-/** Whether the rule's expression or cache key uses the header, or a later rule bypasses the cache for it: the last rule wins. */
-function isGuarded(resource: Resource, rule: Value, header: string): Answer {
+/**
+ * Tests that miss a header. The list `http.request.headers.names` keeps the sender's case. The keys of the map
+ * `http.request.headers` are in lower case, as is the result of `lower`.
+ */
+const caseSensitiveTests = [
+  /headers\.names\[\*\]\s*(eq|==|ne|!=|contains|in|strict wildcard|matches|~)\s*(r?"(?!\(\?i\))[^"]*"|\{[^}]*\})/g,
+  /has_value\(\s*http\.request\.headers\.names\s*,\s*"[^"]*"/g,
+  /(headers\[|has_key\(\s*http\.request\.headers\s*,|lower\([^()]*\)\[\*\]\s*(eq|==))\s*"[^"A-Z]*[A-Z][^"]*"/g,
+];
+
+const withoutCaseSensitiveTests = (expression: string): string =>
+  caseSensitiveTests.reduce((rest, test) => rest.replace(test, ""), expression);
+
+/**
+ * Whether the rule's expression or cache key uses the header, or a later rule bypasses the cache for it: the last rule wins.
+ *
+ * @param counted the part of an expression that counts
+ */
+function isGuarded(resource: Resource, rule: Value, header: string, counted: (expression: string) => string): Answer {
   const rules = rulesOfPhase(resource, phase).map((each) => each.rule);
   const usesHeader = (each: Value): Answer => {
     const expression = at(each, "expression");
-    return expression === unknown ? unknown : lowerCase(expression).includes(header.toLowerCase());
+    return expression === unknown ? unknown : lowerCase(counted(textOf(expression))).includes(header.toLowerCase());
   };
   const later = rules.slice(rules.indexOf(rule) + 1);
   return some([

@@ -2,6 +2,7 @@ import * as fc from "fast-check";
 import { cyclesIn } from "../../policies/resources/cycles";
 import { evaluate as evaluateByDefault, type PackConfig, type ResourceUnderTest } from "../../policies/rules";
 import { one } from "./defects";
+import { edgeObjects } from "./edge-fixture";
 import { evaluate } from "./evaluate";
 import { leaves, mutant } from "./fixture";
 import {
@@ -567,6 +568,25 @@ test("a Rollout may take its pods from a Deployment", () => {
   );
   team.good(web, tolerations, all);
   team.accepts("an isolated service whose pool is in another stack", without("NodePool/payment", dedicated));
+}
+
+{
+  const caching = tables("safe-edge-caching", edgeObjects);
+  const expression = (text: string): Change => ["Ruleset/cache", "rules[0].expression", `not ${text}`];
+  for (const text of [
+    'any(http.request.headers.names[*] eq "authorization")',
+    'any(http.request.headers.names[*] in {"Authorization" "authorization"})',
+    'any(lower(http.request.headers.names[*])[*] eq "Authorization")',
+    'len(http.request.headers["Authorization"]) > 0',
+  ]) {
+    caching.badAt("Ruleset/cache rules[0].actionParameters.edgeTtl.mode", expression(text));
+  }
+  for (const text of [
+    'has_key(http.request.headers, "authorization")',
+    'any(http.request.headers.names[*] matches "(?i)^authorization$")',
+  ]) {
+    caching.goodWith(expression(text));
+  }
 }
 
 describe("sealed-bindings", () => {
