@@ -12,7 +12,7 @@ const ignoredTypes = [
   "kubernetes:core/*:Secret",
   "kubernetes:core/*:ServiceAccount",
   "kubernetes:core/*:PersistentVolumeClaim",
-  "kubernetes:argoproj.io/*AnalysisTemplate",
+  "kubernetes:argoproj.io/*",
   "kubernetes:cert-manager.io/*",
   "kubernetes:chaos-mesh.org/*:StatusCheck",
   "kubernetes:eks.amazonaws.com/*",
