@@ -178,7 +178,10 @@ function toStack(resources: readonly Delivered[]): readonly ResourceUnderTest[] 
   const subjects = resources.map(toResourceUnderTest);
   const isLatest =
     subjects.length === latest.subjects.length && subjects.every((each, index) => each === latest.subjects[index]);
-  if (!isLatest) latest = { subjects, stack: withGivenNames(subjects, givenNames) };
+  if (!isLatest) {
+    const stack = withGivenNames(subjects, givenNames).map((each) => ({ ...each, declared: inputs.get(each.urn) }));
+    latest = { subjects, stack };
+  }
   return latest.stack;
 }
 

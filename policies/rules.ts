@@ -38,7 +38,8 @@ export function evaluate(
   assertLevels(config, policies);
   // The policies share caches for this list, and the caller may change its own.
   const resources = [...given];
-  const whole = outputs === undefined ? resources : [...outputs];
+  const inputs = new Map(resources.map((each) => [each.urn, each]));
+  const whole = outputs?.map((each) => ({ ...each, declared: inputs.get(each.urn) })) ?? resources;
   const errors: string[] = [];
   const configured = policies.map((policy) => {
     const settings = settingsOf(config, policy.metadata.name);

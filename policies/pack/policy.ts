@@ -44,6 +44,8 @@ export interface ResourceUnderTest {
   props: Record<string, unknown>;
   /** Whether the option `protect` is on. Leave it out if you don't know. */
   isProtected?: boolean;
+  /** The same resource with its inputs, if `props` are its outputs. */
+  declared?: ResourceUnderTest;
 }
 
 /** Marks findings of a check that this version added. */
@@ -147,7 +149,8 @@ function toResource(subject: ResourceUnderTest): Resource {
   // If its cluster doesn't exist yet, an object has no outputs: all of its properties are unknown.
   const given = toValue(props);
   const known = isRecord(given) && Object.keys(given).length > 0 ? given : unknown;
-  const resource: Resource = { type, name, urn, props: known, isProtected };
+  const declared = subject.declared && toResource(subject.declared);
+  const resource: Resource = { type, name, urn, props: known, isProtected, declared };
   converted.set(subject, resource);
   return resource;
 }

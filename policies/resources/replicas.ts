@@ -1,6 +1,6 @@
 import type { Resource } from "../pack/policy";
 import { autoscalers, kindOf, minReplicasOf, namespaceOf, objectName, ofKind, perList, rollout } from "./kubernetes";
-import { append, at, equal, every, isMissing, isRecord, list, type Unknown, unknown, type Value } from "./values";
+import { append, at, equal, every, isMissing, isRecord, type Unknown, unknown, type Value } from "./values";
 
 /** Finds the object that refers to a workload. It is unknown if one may do so. */
 type Referrer = (workload: Resource, kinds: readonly string[]) => Resource | Unknown | undefined;
@@ -66,10 +66,9 @@ export function replicasOf(workload: Resource, resources: readonly Resource[]): 
 /** Whether the properties come from the API server. They then include its default of one replica, or the autoscaler's number. */
 export const isStored = ({ props }: Resource): boolean => !isMissing(at(props, "metadata", "uid"));
 
-/** The number of replicas that the program sets. The API server lists the fields that were applied in `managedFields`. */
-export function declaredReplicas(workload: Resource): Value {
-  const isApplied = (entry: Value): boolean =>
-    at(entry, "operation") === "Apply" && isRecord(at(entry, "fieldsV1", "f:spec", "f:replicas"));
-  const isDeclared = !isStored(workload) || list(at(workload.props, "metadata", "managedFields")).some(isApplied);
-  return isDeclared ? (at(workload.props, "spec", "replicas") ?? undefined) : undefined;
-}
+/** The number of replicas that the program sets. Outputs don't show it. */
+export const declaredReplicas = (workload: Resource): Value =>
+  isStored(workload) ? undefined : (at(workload.props, "spec", "replicas") ?? undefined);
+
+/** The stack with the inputs of its resources, where they are known, for rules about what the program sets or leaves out. */
+export const asDeclared = perList((resources) => resources.map((resource) => resource.declared ?? resource));

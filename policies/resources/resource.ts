@@ -7,6 +7,8 @@ export interface Resource {
   urn: string;
   props: Value;
   isProtected: Answer;
+  /** The same resource with its inputs, if `props` are its outputs. */
+  declared?: Resource;
 }
 
 /** A property of a resource that breaks a rule. */

@@ -8,7 +8,7 @@ import {
   ofKind,
   replicatedWorkloads,
 } from "../resources/kubernetes";
-import { autoscalerOf, controllerOf, declaredReplicas, isStored } from "../resources/replicas";
+import { asDeclared, autoscalerOf, controllerOf, declaredReplicas, isStored } from "../resources/replicas";
 import { checkRequirements, isAtLeast, isMissingOr, isSet } from "../resources/requirements";
 import { at, isMissing, unknown } from "../resources/values";
 
@@ -63,8 +63,11 @@ export const minimumReplicas = definePolicy<ReplicasConfig>({
   stack: (resources, { minReplicas }) =>
     replicatedWorkloads(resources).flatMap((workload) => {
       const resource = controllerOf(workload, resources);
+      const declared = workload.declared ?? workload;
+      if (mayBeTemplate(declared) && controllerOf(declared, asDeclared(resources)) === declared) {
+        return checkReplicas(declared, minReplicas);
+      }
       if (resource === unknown) return [];
-      if (resource === workload && mayBeTemplate(workload)) return checkReplicas(workload, minReplicas);
       if (isSingleReplica(workload) !== false || isSingleReplica(resource) !== false) return [];
       if (autoscalerOf(workload, resources) !== undefined) return [];
       if (!isMissing(at(resource.props, ...replicasPath))) return checkReplicas(resource, minReplicas);

@@ -1,6 +1,6 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
 import { hasReason, isSingleReplica, ofKind, replicatedWorkloads, rollout } from "../resources/kubernetes";
-import { autoscalerOf, controllerOf, declaredReplicas, replicasOf } from "../resources/replicas";
+import { asDeclared, autoscalerOf, controllerOf, declaredReplicas, replicasOf } from "../resources/replicas";
 import { at, textOf, unknown, type Value } from "../resources/values";
 
 export const rollingUpdates = definePolicy<object>({
@@ -14,10 +14,11 @@ export const rollingUpdates = definePolicy<object>({
   fix: "use the strategy RollingUpdate with maxUnavailable: 0; if two versions must never run together, say why in the annotation omega-policies/recreate",
   url: "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy",
   settings: {},
-  stack: (resources) =>
-    [...new Set([...replicatedWorkloads(resources), ...ofKind(resources, "apps:DaemonSet", rollout)])].flatMap(
-      (workload) => [...checkStrategy(workload, resources), ...checkReplicas(workload, resources)],
-    ),
+  stack: (outputs) => {
+    const resources = asDeclared(outputs);
+    const workloads = new Set([...replicatedWorkloads(resources), ...ofKind(resources, "apps:DaemonSet", rollout)]);
+    return [...workloads].flatMap((each) => [...checkStrategy(each, resources), ...checkReplicas(each, resources)]);
+  },
 });
 
 /** Where Deployments, StatefulSets, DaemonSets and Rollouts say how many pods an update may stop. */

@@ -2,7 +2,7 @@ import { stacksSetting, topologyKeySetting } from "../pack/config";
 import { addedIn, definePolicy, isInStacks, type Finding, type Resource } from "../pack/policy";
 import { hasReason, isSingleReplica, namespaceOf, replicatedWorkloads, selects } from "../resources/kubernetes";
 import { bindingSpreadRules, spreadRules, spreadsOver } from "../resources/pods";
-import { autoscalerOf, declaredReplicas, replicasOf } from "../resources/replicas";
+import { asDeclared, autoscalerOf, declaredReplicas, replicasOf } from "../resources/replicas";
 import { type Answer, at, equal, every, isMissing, list, some, unknown, type Value } from "../resources/values";
 
 interface SpreadConfig {
@@ -29,8 +29,9 @@ export const zoneSpread = definePolicy<SpreadConfig>({
     replicatedWorkloads([resource])
       .filter((workload) => ![undefined, 1].some((replicas) => replicas === declaredReplicas(workload)))
       .flatMap((workload) => checkSpread(workload, config, () => true)),
-  stack: (resources, config) =>
-    replicatedWorkloads(resources).flatMap((workload) => {
+  stack: (outputs, config) => {
+    const resources = asDeclared(outputs);
+    return replicatedWorkloads(resources).flatMap((workload) => {
       const replicas = replicasOf(workload, resources);
       if (replicas === 1 && autoscalerOf(workload, resources) === undefined) return [];
       const findings = checkSpread(workload, config, () => true);
@@ -39,7 +40,8 @@ export const zoneSpread = definePolicy<SpreadConfig>({
         "0.2.0",
         checkSpread(workload, config, (rule) => hasEffect(rule, workload, replicas), ineffective),
       );
-    }),
+    });
+  },
 });
 
 const path = "spec.template.spec.topologySpreadConstraints";

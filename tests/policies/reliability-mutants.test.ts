@@ -323,9 +323,20 @@ test("a Rollout may take its pods from a Deployment", () => {
   updates.goodWith([web, "spec.strategy.type", "Recreate"], [web, why("recreate"), "its schema changes"]);
   updates.bad(web, "spec.replicas", 3);
   updates.goodWith([web, "spec.replicas", 3], [web, why("initial-replicas"), "ignoreChanges"]);
-  const applied = { manager: "pulumi-kubernetes", operation: "Apply", fieldsV1: { "f:spec": { "f:replicas": {} } } };
-  const live = changed([[web, "metadata.managedFields", [applied]]], shop.map(stored));
-  updates.catches("replicas that the API server has from the program", live, `${web} spec.replicas`);
+
+  test.each<[string, Change]>([
+    ["rolling-updates", [web, "spec.replicas", 3]],
+    ["minimum-replicas", [web, "spec.replicas", 0]],
+    ["zone-spread", [web, `${pod}.topologySpreadConstraints`, undefined]],
+  ])("%s reads the inputs, whatever the outputs are", (policy, change) => {
+    const inputs = changed([change]);
+    // The autoscaler's number, and nothing at all before the cluster exists.
+    const scaled = changed([[web, "spec.replicas", 7]], inputs).map(stored);
+    for (const outputs of [scaled, inputs.map((each) => ({ ...each, props: {} }))]) {
+      const found = evaluateByDefault(inputs, alone(policy), new Date(), { outputs });
+      expect(found.map(({ resource, path }) => [resource, path])).toEqual([["web", change[1]]]);
+    }
+  });
 
   const deadlines = tables("cronjob-deadlines");
   deadlines.bad(report, "spec.startingDeadlineSeconds", undefined, 5);
