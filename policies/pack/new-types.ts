@@ -1,5 +1,5 @@
 import { kindOf, perList, rollout } from "../resources/kubernetes";
-import type { Finding, Resource } from "./policy";
+import type { Finding, Resource } from "../resources/resource";
 
 /** Version 0.2.0 is the first that reads Argo Rollouts, in all policies for workloads. */
 const isNew = (resource: Resource): boolean => kindOf(resource) === rollout;

@@ -1,5 +1,5 @@
 // Controls of the Pod Security Standards for settings whose default is safe.
-import type { Finding, Resource } from "../pack/policy";
+import type { Finding, Resource } from "./resource";
 import { hasReason } from "./kubernetes";
 import { type Pod, podAndContainers } from "./pods";
 import { pathStep, valuesAt, withAlternative } from "./requirements";

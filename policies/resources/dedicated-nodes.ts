@@ -1,4 +1,4 @@
-import type { Finding, Resource } from "../pack/policy";
+import type { Finding, Resource } from "./resource";
 import { displayName, kindOf, namespaceOf, objectName, ofKind, perList } from "./kubernetes";
 import { podLabels, withPods } from "./lookup";
 import { type Pod, podOf } from "./pods";

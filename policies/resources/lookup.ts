@@ -1,5 +1,5 @@
 // Indexes for rules that compare objects, which would otherwise compare all with all.
-import type { Resource } from "../pack/policy";
+import type { Resource } from "./resource";
 import { namespaceOf, objectName, ofKind, perList, selects } from "./kubernetes";
 import { podOf } from "./pods";
 import { type Answer, append, at, equal, every, isRecord, textOf, type Unknown, unknown, type Value } from "./values";

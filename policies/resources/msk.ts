@@ -1,4 +1,4 @@
-import type { Resource } from "../pack/policy";
+import type { Resource } from "./resource";
 import { aws, oneOrMore, statementsIn } from "./aws";
 import { ofKind } from "./kubernetes";
 import { type Answer, append, at, matchesPattern, some, textOf, unknown, type Value } from "./values";

@@ -1,4 +1,4 @@
-import type { Finding, Resource } from "../pack/policy";
+import type { Finding, Resource } from "./resource";
 import { kindOf } from "./kubernetes";
 import { at, list, textOf, type Value } from "./values";
 

@@ -1,4 +1,4 @@
-import type { Resource } from "../pack/policy";
+import type { Resource } from "./resource";
 import { autoscalers, kindOf, minReplicasOf, namespaceOf, objectName, ofKind, perList, rollout } from "./kubernetes";
 import { append, at, equal, every, isMissing, isRecord, type Unknown, unknown, type Value } from "./values";
 

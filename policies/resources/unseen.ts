@@ -1,4 +1,4 @@
-import type { Resource } from "../pack/policy";
+import type { Resource } from "./resource";
 import { kindOf, namespaceOf, perList } from "./kubernetes";
 import { at, unknown, type Value } from "./values";
 
