@@ -1,3 +1,4 @@
+import { getStack } from "@pulumi/pulumi";
 import { fromHere } from "./project";
 import { declaredOutputs } from "./sdk-declarations";
 import { messageOf } from "./shared/errors";
@@ -10,6 +11,8 @@ export interface AnswerOptions {
   isPreview: boolean;
   /** False: what only a cloud knows, such as an address, is unknown, as in a preview of the engine. */
   areAnswersMadeUp: boolean;
+  /** Whether the stack is the one that regions share. */
+  isShared: boolean;
   /** Outputs of another stack. Undefined if it has none. */
   outputsOf(stack: string): Properties | undefined;
 }
@@ -58,11 +61,20 @@ export class Answers {
   }
 
   ofExisting(type: string, name: string, given: Properties): Properties {
-    if (type !== "pulumi:pulumi:StackReference") {
-      this.unchecked.push({ kind: "existing", token: type, name });
-      return given;
-    }
-    return this.options.areAnswersMadeUp ? mockResource(type, name, given).outputs : given;
+    const isStack = type === "pulumi:pulumi:StackReference";
+    const outputs = isStack ? this.ofStack(fromHere(String(given.name))) : undefined;
+    if (outputs !== undefined) return { ...given, outputs };
+    this.unchecked.push({ kind: "existing", token: type, name });
+    return isStack ? { ...given, outputs: UNKNOWN } : given;
+  }
+
+  /** Outputs for a StackReference. Undefined: they are unknown. */
+  private ofStack(stack: string): Properties | undefined {
+    // A plan takes its own stack never to have been updated.
+    if (stack === getStack()) return {};
+    // The stack that regions share can't be planned without their addresses.
+    const isRegion = this.options.isShared && stack.startsWith(`${getStack()}-`);
+    return isRegion ? { gateway: `gateway.${stack}.example` } : undefined;
   }
 
   ofFunction(token: string, given: Properties): Properties {

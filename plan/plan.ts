@@ -52,7 +52,8 @@ export async function planProgram(
   const values = Object.entries(withMadeUpSecrets(config, madeUp)).map(([key, value]) => [key, encode(value)]);
   pulumi.runtime.setAllConfig(Object.fromEntries(values) as Record<string, string>, secrets);
 
-  const answers = new Answers({ isPreview, areAnswersMadeUp, outputsOf });
+  const isShared = config["omega:scope"] === "global";
+  const answers = new Answers({ isPreview, areAnswersMadeUp, outputsOf, isShared });
   const monitor = new Monitor(answers, disabledDefaults(config));
   // The monitor's methods take the place of all that would call these.
   const unused = { newResource: () => ({ id: undefined, state: {} }), call: () => ({}) };

@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import * as pulumi from "@pulumi/pulumi";
 import {
   type CheckFailure,
   isSecret,
@@ -45,9 +44,6 @@ export interface Mocked {
 
 /** What a stand-in would make of a resource, without a process and the same every time. */
 export function mockResource(token: string, name: string, news: Properties, settings = mockSettings): Mocked {
-  if (token === "pulumi:pulumi:StackReference") {
-    return { id: name, outputs: { ...news, outputs: outputsOfStack(name) }, failures: [], isListed: true };
-  }
   const table = tableOf(token);
   const echo = { id: `${name}-id`, outputs: mockObject(token, name, news) };
   if (!table) return { ...echo, failures: [], isListed: /^(kubernetes|pulumi):/.test(token) };
@@ -79,12 +75,6 @@ export function mockResource(token: string, name: string, news: Properties, sett
   const given = Object.keys(news).filter((key) => key in outputs && containsSecret(news[key]));
   const marked = given.map((key) => [key, secret(outputs[key])] as const);
   return { id, outputs: { ...outputs, ...Object.fromEntries([...marked, ...secrets]) }, failures, isListed: true };
-}
-
-/** A plan takes its own stack never to have been updated, and others to have a gateway and a cluster. */
-function outputsOfStack(reference: string): Properties {
-  const stack = reference.split("/").at(-1) ?? "";
-  return stack === pulumi.getStack() ? {} : { gateway: `gateway.${stack}.example`, kubeconfig: "{}" };
 }
 
 export function mockCall(token: string, arguments_: Properties, settings = mockSettings): Properties {

@@ -25,6 +25,7 @@ export function unlistedType(token: string): ResourceType {
 
 /** What a rehearsal does with a part that its plan couldn't check. Undefined: nothing to tell. */
 export function inRehearsal({ kind, token, inputs = [] }: Unchecked): string | undefined {
+  if (token === "pulumi:pulumi:StackReference") return undefined;
   if (token.startsWith("kubernetes:")) {
     return kind === "children"
       ? "the simulated provider can't create its children, so the preview will fail"

@@ -61,6 +61,7 @@ test("no file has a value that only an update or a provider knows", async () => 
     settings("queue", { url: new aws.sqs.Queue("mails").url });
     settings("image", { id: aws.ec2.getAmiOutput({}).id });
     settings("account", { id: aws.getCallerIdentityOutput().accountId });
+    settings("other", { id: new pulumi.StackReference("acme/network/dev").requireOutput("vpc") });
     settings("known", { name: new aws.sqs.Queue("named", { name: "mails" }).name });
     new kubernetes.core.v1.ConfigMapPatch("patch", { metadata: { name: "other" } });
   }, false);
@@ -69,6 +70,7 @@ test("no file has a value that only an update or a provider knows", async () => 
   expect(leftOut).toEqual([
     "ConfigMap account: data.id is known only after an update",
     "ConfigMap image: data.id is known only after an update",
+    "ConfigMap other: data.id is known only after an update",
     "ConfigMap queue: data.url is known only after an update",
     "ConfigMapPatch patch: only Pulumi's provider can turn it into whole objects",
   ]);

@@ -4,9 +4,10 @@ import { planned } from "../planned";
 const stack = "organization/infrastructure/dev";
 
 test("a cluster that another stack made is reached by what that one gives out", async () => {
-  const { resources } = await planned("dev", { "omega:cluster": { source: "existing", stack } });
+  const { resources, unchecked } = await planned("dev", { "omega:cluster": { source: "existing", stack } });
   const provider = resources.find(({ type }) => type === "pulumi:providers:kubernetes");
-  expect(provider?.props.kubeconfig).toBe("{}");
+  expect(provider?.props.kubeconfig).toEqual({ __pulumiUnknown: true });
+  expect(unchecked).toEqual([{ kind: "existing", token: "pulumi:pulumi:StackReference", name: "cluster" }]);
 });
 
 test("another stack's cluster has a name, and is for those that make none", () => {
