@@ -5,6 +5,7 @@ const longest = [
   ...["recovery", "up", "changes", "saas", "stacks", "rate-limit", "dead-letters", "data-safety"],
   ...[
     "kubernetes-provider",
+    "manifests",
     "examples",
     "production",
     "contract",
