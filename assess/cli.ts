@@ -49,8 +49,7 @@ async function assessOne({ subject, load }: Options, prices: PriceTable): Promis
     return assess({ design, statement: stated ?? readStatement({}, basename(state)), prices });
   }
   // Loaded only here: an exported state needs no engine.
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- an import() would need another loader for TypeScript
-  const { planDesign } = require("./stack") as typeof import("./stack");
+  const { planDesign } = await import("./stack.js");
   const { stack } = subject;
   const { design, sections, ...planned } = await planDesign(stack);
   return assess({

@@ -6,6 +6,7 @@ const longest = [
   ...[
     "kubernetes-provider",
     "manifests",
+    "packages-commands",
     "examples",
     "production",
     "contract",
