@@ -122,6 +122,10 @@ export const packPolicy: StackValidationPolicy = {
  */
 export function readConfiguration(): void {
   const { configure } = AnalyzerService;
+  if (typeof configure?.requestDeserialize !== "function") {
+    console.error(`omega-policies: with this version of Pulumi's SDK the settings under "${packName}" aren't read.`);
+    return;
+  }
   const { requestDeserialize } = configure;
   configure.requestDeserialize = (bytes) => {
     const request = requestDeserialize(bytes);

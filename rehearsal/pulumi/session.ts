@@ -109,7 +109,7 @@ export async function openSession(paths: RehearsalPaths, tools: EngineTools, sta
   return { stack, workDirectory, environment, pulumi: tools.pulumi, policyPack, policyPackConfigs };
 }
 
-/** The SDK's own way starts the CLI to ask for its version, which the toolchain has checked. It is at least the SDK's. */
+/** The SDK's own way starts the CLI to ask for its version, which the toolchain has checked. It would also refuse a CLI that is older than itself. */
 const commandAt = (command: string): PulumiCommand =>
   Object.assign(Object.create(PulumiCommand.prototype) as PulumiCommand, { command, version });
 

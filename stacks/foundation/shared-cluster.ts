@@ -25,7 +25,7 @@ function modest(value: unknown): unknown {
 }
 
 function modestObject(value: object): Record<string, unknown> {
-  const own = Object.entries(value).filter(([key]) => key !== "priorityClassName");
-  const changed: Record<string, unknown> = Object.fromEntries(own.map(([key, inner]) => [key, modest(inner)]));
+  const changed: Record<string, unknown> = {};
+  for (const [key, inner] of Object.entries(value)) if (key !== "priorityClassName") changed[key] = modest(inner);
   return changed.whenUnsatisfiable === undefined ? changed : { ...changed, whenUnsatisfiable: "ScheduleAnyway" };
 }
