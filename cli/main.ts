@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { suggestion } from "../components/shared/suggestion";
 import { loadCompilerOnDemand } from "../plan/light-sdk";
-import { fail, messageOf, UserError } from "../plan/shared/errors";
+import { fail, messageOf, missingPackage, UserError } from "../plan/shared/errors";
 import { formatStacksWithMessages } from "../plan/stack-traces";
 import { type AnyValues, type Command, listedOptions, type Option, type Options, optionsOf } from "./command";
 import { program } from "./commands";
@@ -93,10 +93,6 @@ function valueOf(option: Option, given: unknown): AnyValues[string] {
   if (typeof given !== "string" || given === "") return option.default;
   return option.isPath ? resolve(given) : given;
 }
-
-/** Of a package that only some commands need, and that a project installs itself. */
-const missingPackage = (error: unknown): string | undefined =>
-  /^Cannot find (?:module|package) '((?:@[^/']+\/)?[^/']+)/.exec(messageOf(error))?.[1];
 
 main(process.argv.slice(2)).catch((error: unknown) => {
   const missing = missingPackage(error);

@@ -21,9 +21,7 @@ export async function plan(stack: string, [folder]: string[] = []): Promise<void
   const planned = await planStack(projectRoot, stack, folder === undefined);
   warnAbout(assertObjects(planned.resources, workloads, projectRoot));
   const rules = await loadPureRules();
-  // Baselines name resources by the engine's URNs.
-  const resources = planned.resources.map((resource) => ({ ...resource, urn: resource.engineUrn }));
-  const verdicts = rules.evaluate(resources, await readPolicyConfig(projectRoot, rules));
+  const verdicts = rules.evaluate(planned.resources, await readPolicyConfig(projectRoot, rules));
   const judgement = { verdicts, policies: rules.policies.length, unseen: rules.notChecked(planned.resources) };
   console.log(planReport(stack, planned, configurationLines(projectRoot, stack), judgement));
   if (verdicts.some(isMandatory)) process.exitCode = 1;
@@ -31,4 +29,6 @@ export async function plan(stack: string, [folder]: string[] = []): Promise<void
   const manifests = manifestsOf(planned.resources);
   const notes = writeManifests(folder, manifests);
   console.log([`\n${counted(manifests.files.size, "file")} in ${folder}`, ...notes].join("\n"));
+  if (verdicts.some(isMandatory))
+    console.error("\nThe plan has policy violations, listed above. Mend them before you apply these files.");
 }

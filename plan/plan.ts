@@ -6,7 +6,7 @@ import { Monitor, type PlannedResource } from "./monitor";
 import { loadProgram } from "./program";
 import { readProject } from "./project";
 import { withQuickMocks } from "./quick-mocks";
-import { runProgram } from "./run-program";
+import { type Outputs, runProgram } from "./run-program";
 import { madeUpSecret, withMadeUpSecrets } from "./secrets";
 import { messageOf, UserError } from "./shared/errors";
 import { backendIn, projectRoot, rehearsalFolder } from "./shared/paths";
@@ -15,9 +15,8 @@ import { storedOutputs } from "./stored-state";
 
 export type { PlannedResource };
 
-export interface Plan {
+export interface Plan extends Outputs {
   resources: PlannedResource[];
-  outputs: Record<string, unknown>;
   unchecked: Unchecked[];
   /** The same for two programs that register the same, with the same options and outputs. */
   fingerprint(): string;
@@ -62,7 +61,7 @@ export async function planProgram(
   const { resources, problems } = monitor;
   const { unchecked } = answers;
   const folder = process.cwd();
-  const outputs = await withQuickMocks(() => runProgram(program))
+  const { outputs, shownOutputs } = await withQuickMocks(() => runProgram(program))
     .catch((error: unknown) => {
       throw new UserError([...problems.sort(), messageOf(error), ...possibleCauses(unchecked)].join("\n"));
     })
@@ -71,7 +70,7 @@ export async function planProgram(
       process.chdir(folder);
     });
   if (problems.length > 0) throw new UserError(problems.sort().join("\n"));
-  return { resources, outputs, unchecked, fingerprint: () => fingerprintOf(monitor, outputs) };
+  return { resources, outputs, shownOutputs, unchecked, fingerprint: () => fingerprintOf(monitor, outputs) };
 }
 
 /** The platform's secrets are texts. A program may read its own as numbers or as JSON too. */

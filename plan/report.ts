@@ -37,7 +37,7 @@ const unreported = new Set(["gateway", "kubeconfig", "msk", "platform", "contrac
 /** The resource tree by component, the lines it took, the verdicts and the outputs, as plain text. */
 export function planReport(
   stack: string,
-  { resources: all, outputs, unchecked }: Pick<Plan, "resources" | "outputs" | "unchecked">,
+  { resources: all, shownOutputs: outputs, unchecked }: Pick<Plan, "resources" | "shownOutputs" | "unchecked">,
   lines: Lines,
   { verdicts, policies, unseen }: Judgement,
 ): string {

@@ -1,18 +1,25 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { PulumiFn } from "@pulumi/pulumi/automation";
-import { UserError } from "./shared/errors";
+import { missingPackage, UserError } from "./shared/errors";
 import { isRecord } from "./shared/records";
+
+export interface Outputs {
+  /** Those that are known. */
+  outputs: Record<string, unknown>;
+  /** For people and logs: with `[secret]` and `[unknown]`, as Pulumi prints them. */
+  shownOutputs: Record<string, unknown>;
+}
 
 const othersMilliseconds = 500;
 /** Stops listening for late failures of the last plan. */
 let endLast: () => void = () => undefined;
 
 /**
- * Runs a program until all its resources are registered, and returns its known outputs.
+ * Runs a program until all its resources are registered, and returns its outputs.
  *
  * @throws UserError with every failure
  */
-export async function runProgram(program: PulumiFn): Promise<Record<string, unknown>> {
+export async function runProgram(program: PulumiFn): Promise<Outputs> {
   const failures = new Set<unknown>();
   let conclude: () => void = () => undefined;
   // Resources that depend on a failed one wait forever. Other failures have this long to arrive.
@@ -29,7 +36,7 @@ export async function runProgram(program: PulumiFn): Promise<Record<string, unkn
   const ended = pulumi.runtime.runInPulumiStack(async () => {
     try {
       const exported = await program();
-      outputs = pulumi.Output.isInstance(exported) ? { ...((await valueOf(exported)) as object) } : { ...exported };
+      outputs = pulumi.Output.isInstance(exported) ? await fieldsOf(exported) : { ...exported };
       return outputs;
     } catch (failure) {
       // If it were thrown, each output that depends on the program's would repeat it.
@@ -42,7 +49,8 @@ export async function runProgram(program: PulumiFn): Promise<Record<string, unkn
   await new Promise((next) => setImmediate(next));
   // Without a listener, Node would end the process for a late rejection.
   setTimeout(endLast, othersMilliseconds).unref();
-  if (failures.size === 0) return resolve(outputs);
+  if (failures.size === 0)
+    return { outputs: await resolve(outputs, valueOf), shownOutputs: await resolve(outputs, shown) };
   const messages = [...failures].map((each) =>
     pulumi.RunError.isInstance(each) || each instanceof UserError ? each.message : detailed(each),
   );
@@ -51,18 +59,36 @@ export async function runProgram(program: PulumiFn): Promise<Record<string, unkn
 
 /** This is an error in the program, not in its configuration, so the stack trace helps. */
 function detailed(failure: unknown): string {
+  const missing = missingPackage(failure);
+  if (missing !== undefined) return `the program imports ${missing}, which isn't installed: npm install ${missing}`;
   return failure instanceof Error ? (failure.stack ?? failure.message) : String(failure);
 }
 
 const valueOf = (input: unknown): Promise<unknown> =>
   (pulumi.output(input) as unknown as { promise(): Promise<unknown> }).promise();
 
+/** Each as secret as the whole. */
+async function fieldsOf(output: pulumi.Output<unknown>): Promise<Record<string, unknown>> {
+  const fields = Object.entries((await valueOf(output)) ?? {});
+  return Object.fromEntries(fields.map(([name, value]: [string, unknown]) => [name, output.apply(() => value)]));
+}
+
+async function shown(input: unknown): Promise<unknown> {
+  if (input === undefined) return undefined;
+  const output = pulumi.output(input);
+  if (await pulumi.isSecret(output)) return "[secret]";
+  return (await (output as unknown as { isKnown: Promise<boolean> }).isKnown) ? valueOf(output) : "[unknown]";
+}
+
 /** One by one, because an unknown value would make all of them unknown. */
-async function resolve(outputs: Record<string, unknown>): Promise<Record<string, unknown>> {
+async function resolve(
+  outputs: Record<string, unknown>,
+  read: (input: unknown) => Promise<unknown>,
+): Promise<Record<string, unknown>> {
   const known = Object.entries(outputs).map(async ([name, given]): Promise<[string, unknown]> => {
     const value = await given;
     const isPlain = isRecord(value) && Object.getPrototypeOf(value) === Object.prototype && given instanceof Promise;
-    return [name, isPlain ? await resolve(value) : await valueOf(value)];
+    return [name, isPlain ? await resolve(value, read) : await read(value)];
   });
   return Object.fromEntries((await Promise.all(known)).filter(([, value]) => value !== undefined));
 }

@@ -68,6 +68,9 @@ function main(): void {
     command === "renew" && values.config === undefined && "--config must name the file with the baseline",
   ].filter(Boolean);
   if (errors.length > 0 || format === undefined) throw new Error(errors.join("\n"));
+  if (command === "baseline" && expires < new Date().toISOString().slice(0, 10)) {
+    console.error(`Warning: ${expires} has passed, so this baseline exempts nothing. Give --until a later day.`);
+  }
   const config = values.config === undefined ? {} : readConfig(values.config);
   const content = about(file, () => stackIn(readJson(file)));
   const project = readProject(folder, stackOf(content.inputs[0] ?? { urn: "" }));
@@ -95,6 +98,6 @@ function main(): void {
 try {
   main();
 } catch (error) {
-  console.error(`omega-policies: ${messageOf(error)}`);
+  console.error(`omega-policies: ${messageOf(error).replace(/^(Unknown option '[^']*').*/, `$1\n${usage}`)}`);
   process.exitCode = 1;
 }

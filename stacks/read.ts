@@ -55,7 +55,7 @@ export function readConfiguration(
   errors.push(...found, ...misplaced);
   if (sections === undefined || errors.length > 0) {
     const asWritten = errors.map(({ path, reason }) => ({ path: overridden.writtenPath(path), reason }));
-    throw refusal(asWritten, own, inherited);
+    throw refusal(asWritten, own, inherited, projectDirectory);
   }
   const { scope } = sections;
   const engineWarnings = () => [
@@ -97,11 +97,16 @@ function refusal(
   errors: ConfigurationError[],
   own: ReadonlyMap<string, unknown>,
   inherited: Record<string, unknown>,
+  directory: string,
 ): pulumi.RunError {
+  const projectFile = join(directory, "Pulumi.yaml");
+  const ofProject = existsSync(projectFile) ? sectionsOf(projectFile) : {};
   const lines = errors.map(({ path, reason }) => {
     const section = path.replace(/[.[].*/, "");
     const isInherited = section in inherited && !own.has(section);
-    return `  ${path}: ${reason}${isInherited ? ` (in Pulumi.${String(own.get("inherits"))}.yaml)` : ""}`;
+    if (isInherited) return `  ${path}: ${reason} (in Pulumi.${String(own.get("inherits"))}.yaml)`;
+    const isOfProject = section in ofProject && stackFiles(directory)[pulumi.getStack()]?.[section] === undefined;
+    return `  ${path}: ${reason}${isOfProject ? " (in Pulumi.yaml)" : ""}`;
   });
   return new pulumi.RunError(
     `Pulumi.${pulumi.getStack()}.yaml has ${count(errors.length, "error")}:\n${lines.join("\n")}`,
@@ -129,7 +134,7 @@ function ownSections(projectDirectory: string): Map<string, unknown> {
     }),
     ...Object.entries(inherited).flatMap(([key, value]) => (own.has(key) ? [] : encryptedPaths(value, key))),
   ];
-  if (paths.length > 0) throw refusal(paths.map(misplacedSecret), own, inherited);
+  if (paths.length > 0) throw refusal(paths.map(misplacedSecret), own, inherited, projectDirectory);
   return own;
 }
 

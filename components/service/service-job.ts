@@ -138,6 +138,8 @@ export class ServiceJob extends pulumi.ComponentResource {
             timeZone: "Etc/UTC",
             // A run that takes longer than its interval doesn't overlap with the next one.
             concurrencyPolicy: "Forbid",
+            // A run that couldn't start on time is made up for within a day.
+            startingDeadlineSeconds: 86_400,
             jobTemplate: { metadata: { labels }, spec },
           },
         },

@@ -14,3 +14,7 @@ export function fail(error: unknown): void {
 export function warnAbout(warnings: readonly string[]): void {
   for (const warning of warnings) console.warn(`warning: ${warning}`);
 }
+
+/** Name of the package that Node couldn't find. */
+export const missingPackage = (error: unknown): string | undefined =>
+  /^(?:Error: )?Cannot find (?:module|package) '((?:@[^/']+\/)?\w[^/']*)/.exec(messageOf(error))?.[1];

@@ -6,9 +6,11 @@ export function readJson(file: string): unknown {
   if (text.trim() === "") throw new Error("is empty, so the command that wrote it failed. Fix: run that command again");
   try {
     return JSON.parse(text);
-  } catch {
+  } catch (error) {
     // The parser's own message can quote a secret of the file.
-    throw new Error("isn't valid JSON, or is cut off. Fix: write the file again");
+    const position = /at position (\d+)/.exec(String(error))?.[1];
+    const place = position === undefined ? "" : ` (line ${text.slice(0, Number(position)).split("\n").length})`;
+    throw new Error(`isn't valid JSON, or is cut off${place}. Fix: correct it, or write the file again`);
   }
 }
 

@@ -136,3 +136,19 @@ test("a report counts other programs' components, advisory findings and what was
   expect(report).toContain("  advisory: dead-letters: mails");
   expect(report).toContain("1 resource in 1 component, 0 policy violations, 1 advisory finding, 1 part not checked");
 });
+
+test.each([
+  ["one by one", () => ({ token: pulumi.secret("hunter2"), nested: { token: pulumi.secret("hunter2") } })],
+  ["in a promise", () => ({ all: Promise.resolve({ token: pulumi.secret("hunter2") }) })],
+  ["as a whole", () => pulumi.secret({ token: "hunter2" })],
+])("a report doesn't show outputs that are secret %s", async (_, program) => {
+  const planned = await planProgram(async () => program(), "dev", { config: {}, secrets: [] });
+  const report = planReport("dev", planned, { own: 0, inherited: 0 }, { verdicts: [], policies: 1, unseen: [] });
+  expect(report).toContain("token: [secret]");
+  expect(report).not.toContain("hunter2");
+});
+
+test("an output that only an update knows is shown as unknown", async () => {
+  const program = async () => ({ url: new aws.sqs.Queue("mails").url });
+  expect((await planProgram(program, "dev", { config: {}, secrets: [] })).shownOutputs).toEqual({ url: "[unknown]" });
+});

@@ -60,7 +60,7 @@ test("a report has a line for each item of an output, and leaves out what mocks 
   };
   const report = planReport(
     "dev",
-    { resources: [], outputs, unchecked: [] },
+    { resources: [], shownOutputs: outputs, unchecked: [] },
     { own: 3, inherited: 0 },
     { verdicts: [], policies: 1, unseen: [] },
   );

@@ -145,6 +145,7 @@ ${text}`,
 
   test.each([
     ["export default make;", /^index.ts: its default export is a function that Pulumi never calls/],
+    ['import "@pulumi/gcp";', /^the program imports @pulumi\/gcp, which isn't installed: npm install @pulumi\/gcp$/],
     ["const = 1;", /index.ts:4:7: Expected identifier[^\n]*$/],
   ])("with `%s` is refused without a stack trace", async (text, message) => {
     await expect(planned(text)).rejects.toThrow(message);

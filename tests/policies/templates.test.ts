@@ -36,6 +36,20 @@ test.each(["dev", "prod"])("a service's project has no finding under the name %s
   expect(findings("service", await new Town().plan(stack, sectionsOf("service")))).toEqual([]);
 });
 
+test("nor with jobs, a volume and files", async () => {
+  const image = `registry.example.com/shop@sha256:${"1".repeat(64)}`;
+  const services = [
+    { name: "web", image, port: 8080, files: [{ path: "/etc/web.conf", text: "a" }] },
+    { name: "db", image, port: 5432, protocol: "tcp", replicas: 1, volumes: [{ path: "/data", gibibytes: 1 }] },
+  ];
+  const jobs = ["before-update", "once", "0 3 * * *"].map((runs, index) => ({
+    name: `job-${index}`,
+    like: "web",
+    runs,
+  }));
+  expect(findings("service", await new Town().plan("dev", { ...sectionsOf("service"), services, jobs }))).toEqual([]);
+});
+
 test.each(["dev", "prod"])(
   "a region's project and a team's have no finding in the environment %s",
   async (environment) => {
