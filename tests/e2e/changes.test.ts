@@ -44,7 +44,7 @@ describe("the services of the dev stack", () => {
       '"app.kubernetes.io/name": contract.name }',
       '"app.kubernetes.io/name": contract.name, "app.kubernetes.io/component": "api" }',
     );
-    // With its preview, in which the provider reports another name for the new objects.
+    // With its preview, which the server can't try while the old objects exist.
     expect(await succeeded(project.omega("up"))).toMatch(/Deployment catalog-deployment/);
     const after = await uids();
     const gone = [...before].flatMap(([uid, object]) => (after.has(uid) ? [] : [object]));

@@ -62,8 +62,12 @@ function deployment(name: string, parent: k8s.Provider, cpu: string, annotations
  * What a Kubernetes provider must do, whichever it is.
  *
  * @param environment of the engine, for a folder of the rehearsal
+ * @param alwaysUpserts whether it is older than 4.29, and so takes over each object that exists already
  */
-export function testProvider(environment: (folder: string) => Promise<Record<string, string>>): void {
+export function testProvider(
+  environment: (folder: string) => Promise<Record<string, string>>,
+  alwaysUpserts = false,
+): void {
   const rehearsal = new TestRehearsal();
   const { paths } = rehearsal;
   const kubectl = (command: string) => rehearsal.kubectl(command);
@@ -149,8 +153,8 @@ export function testProvider(environment: (folder: string) => Promise<Record<str
       if (type.endsWith(":Deployment")) names.push(made?.outputs.metadata?.name);
     };
     await stack.preview({ program: program("b", 1), onEvent });
-    // The policy pack must cope with it.
-    expect(names).toContainEqual(expect.stringMatching(/^fixed[a-z0-9]{5}$/));
+    // The policy pack must cope with the name of an upsert's dry run.
+    expect(names).toContainEqual(expect.stringMatching(alwaysUpserts ? /^fixed[a-z0-9]{5}$/ : /^fixed$/));
     const replaced = await up(stack, program("b", 1));
     expect(replaced.summary).toMatchObject({ replace: 1 });
     expect(replaced.steps).toContain(
@@ -238,19 +242,43 @@ export function testProvider(environment: (folder: string) => Promise<Record<str
     expect(kubectl("get customresourcedefinitions -o name")).toContain("gateways.gateway.networking.k8s.io");
   });
 
-  test("what exists already is taken over, unless somebody has set a field to something else", async () => {
+  const taking =
+    (name: string, mode: string, args: k8s.ProviderArgs = {}): PulumiFn =>
+    async () => {
+      new k8s.core.v1.ConfigMap(name, { metadata: { name }, data: { mode } }, { provider: provider("one", args) });
+    };
+
+  // The real provider that can be built for `make test-long` is older than this refusal.
+  (alwaysUpserts ? test.skip : test)("what exists already is refused, but only by the update, and stays", async () => {
+    const stack = await openStack("refused");
+    kubectl("create configmap refused -n default --from-literal=mode=same");
+    expect((await preview(stack, taking("refused", "same"))).summary).toEqual({ create: 3 });
+    await expect(up(stack, taking("refused", "same"))).rejects.toThrow(/configmaps "refused" already exists/);
+    await stack.destroy();
+    expect(kubectl("get configmap refused -o jsonpath={.data.mode}")).toBe("same");
+  });
+
+  test("an upsert takes over what exists, unless somebody has set a field to something else", async () => {
     const stack = await openStack("taken");
     kubectl("create configmap taken -n default --from-literal=mode=theirs");
-    const program =
-      (mode: string): PulumiFn =>
-      async () => {
-        new k8s.core.v1.ConfigMap(
-          "taken",
-          { metadata: { name: "taken" }, data: { mode } },
-          { provider: provider("one") },
-        );
-      };
+    const program = (mode: string) => taking("taken", mode, alwaysUpserts ? {} : { upsertExistingObjects: true });
     await expect(up(stack, program("ours"))).rejects.toThrow(/conflict with "kubectl-create" using v1: \.data\.mode/);
     expect((await up(stack, program("theirs"))).summary).toMatchObject({ create: 1 });
+  });
+
+  test("the first update removes fields of the creation, and its preview still refuses what is invalid", async () => {
+    const stack = await openStack("first-update");
+    const program =
+      (port: number): PulumiFn =>
+      async () => {
+        const metadata = { name: "ports", annotations: { "pulumi.com/skipAwait": "true" } };
+        const spec = { ports: [{ name: "http", port }] };
+        new k8s.core.v1.Service("ports", { metadata, spec }, { provider: provider("one") });
+      };
+    await up(stack, program(80));
+    await expect(preview(stack, program(70_000))).rejects.toThrow(/must be between 1 and 65535/);
+    expect((await preview(stack, program(81))).summary).toMatchObject({ update: 1 });
+    await up(stack, program(81));
+    expect(kubectl("get service ports -o jsonpath={.spec.ports[*].port}")).toBe("81");
   });
 }

@@ -13,6 +13,8 @@ export function isNotFound(error: unknown): boolean {
   return error instanceof KindMissingError || (error instanceof ApiError && error.code === 404);
 }
 
+export const isExisting = (error: unknown): boolean => error instanceof ApiError && error.reason === "AlreadyExists";
+
 interface ResourceType {
   plural: string;
   namespaced: boolean;
@@ -45,6 +47,14 @@ export class KubernetesClient extends KubernetesApi {
     return listAt(answer, "items")
       .filter(isObject)
       .map((item) => ({ apiVersion, kind, ...item }));
+  }
+
+  /** Fails if the object exists. */
+  async create(object: Properties, fieldManager: string, options: Record<string, string> = {}): Promise<Properties> {
+    const namespace = stringAt(object, "metadata", "namespace");
+    const collection = await this.path(stringAt(object, "apiVersion"), stringAt(object, "kind"), namespace);
+    const query = { fieldManager, fieldValidation: "Strict", ...options };
+    return this.request(collection, { method: "POST", query, body: object, isIdempotent: "dryRun" in options });
   }
 
   /** Server-side apply. */

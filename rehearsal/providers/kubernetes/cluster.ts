@@ -4,10 +4,11 @@ import { ApiError } from "../../cluster/api/client";
 import { segments, withValueOf } from "../../../plan/shared/property-path";
 import type { Operation } from "../stand-in";
 import { type Properties, hasUnknown } from "../../../plan/shared/properties";
-import { explain, isNotFound, KindMissingError, type KubernetesClient } from "./client";
+import { explain, isExisting, isNotFound, KindMissingError, type KubernetesClient } from "./client";
+import type { Configuration } from "./configuration";
 import { withoutInvented } from "./difference";
 import { kindOf } from "./kinds";
-import { isObject, listAt, objectAt, stringAt, withMetadata } from "./objects";
+import { annotation, isObject, listAt, objectAt, stringAt, withMetadata } from "./objects";
 
 const dryRun = { dryRun: "All" };
 
@@ -30,25 +31,29 @@ function randomName(object: Properties): string {
   return stringAt(object, "metadata", "name").slice(0, 58) + addition.join("");
 }
 
-const isForbiddenChange = (error: unknown): boolean =>
-  error instanceof ApiError &&
-  error.reason === "Invalid" &&
-  /immutable|updates to .* are forbidden/i.test(error.message);
+const isInvalid = (error: unknown): error is ApiError => error instanceof ApiError && error.reason === "Invalid";
 
-/** Writes objects by server-side apply, and says what would become of them. */
+const isForbiddenChange = (error: unknown): boolean =>
+  isInvalid(error) && /immutable|updates to .* are forbidden/i.test(error.message);
+
+/** Owns an object's fields from its creation to its first update. */
+const creator = "pulumi-kubernetes";
+
+/**
+ * Creates objects, updates them by server-side apply, and says what would become of them:
+ * https://github.com/pulumi/pulumi-kubernetes/blob/master/provider/pkg/await/await.go
+ */
 export class Cluster {
   constructor(
     readonly client: KubernetesClient,
-    /** Take fields away from other managers. */
-    private readonly force: boolean,
+    private readonly settings: Pick<Configuration, "enablePatchForce" | "upsertExistingObjects">,
   ) {}
 
   /** A missing namespace or kind may be on its way: a CRD that an operator installs, say. */
   async create(object: Properties, fieldManager: string, operation: Operation): Promise<Properties> {
     for (let wait = 1; ; wait *= 2) {
       try {
-        // It takes over what exists already, as Pulumi's own provider does.
-        return await this.apply(object, fieldManager);
+        return await this.write(object, fieldManager);
       } catch (error) {
         if (!isNotFound(error) || wait > 16 || operation.signal.aborted) throw error;
         operation.report(`Retry: creation failed: ${explain(error, kindOf(object).kind)}`);
@@ -66,11 +71,13 @@ export class Cluster {
   async previewCreate(object: Properties, operation: Operation): Promise<Properties | undefined> {
     if (!(await this.canDryRun(object, operation))) return undefined;
     const create = async (wanted: Properties) =>
-      withoutInvented(await this.apply(wanted, "pulumi-kubernetes", { ...dryRun, force: "true" }), wanted);
+      withoutInvented(await this.write(wanted, creator, dryRun, true), wanted);
     try {
       return await create(object);
     } catch (error) {
-      // The server knows no dry run of a replacement. Pulumi's own provider tries another name too, and reports it.
+      // It may be a replacement, whose old object goes first. So a preview doesn't show that a name is taken.
+      if (isExisting(error)) return undefined;
+      // The server knows no dry run of an upsert that replaces. Pulumi's own provider tries another name too, and reports it.
       if (isForbiddenChange(error)) return create(withMetadata(object, { name: randomName(object) }));
       if (!isNotFound(error)) throw error;
       operation.report(`not validated: namespace ${stringAt(object, "metadata", "namespace")} doesn't exist yet`);
@@ -80,7 +87,17 @@ export class Cluster {
 
   async previewUpdate(object: Properties, fieldManager: string, operation: Operation): Promise<Properties | undefined> {
     if (!(await this.canDryRun(object, operation))) return undefined;
-    return this.apply(await this.withIgnored(object, operation), fieldManager, dryRun);
+    const managers = await this.managersOf(object);
+    const isFirst = managers.some(({ manager, operation: by }) => manager === creator && by === "Update");
+    try {
+      return await this.apply(await this.withIgnored(object, operation), fieldManager, dryRun, isFirst);
+    } catch (error) {
+      if (!isFirst || !isInvalid(error) || isForbiddenChange(error)) throw error;
+      // A dry run can't remove the creator's fields, such as a probe's old handler. So the new object is validated on its own.
+      await this.previewCreate(object, operation);
+      operation.report("valid, but Pulumi's own provider may refuse this preview: pulumi up --skip-preview");
+      return undefined;
+    }
   }
 
   private async canDryRun(object: Properties, operation: Operation): Promise<boolean> {
@@ -93,14 +110,26 @@ export class Cluster {
     return false;
   }
 
-  private async apply(object: Properties, fieldManager: string, options = {}): Promise<Properties> {
-    return this.client.apply(await this.scoped(object), fieldManager, { force: String(this.force), ...options });
+  /** A new object. */
+  private async write(object: Properties, fieldManager: string, options = {}, mustForce = false): Promise<Properties> {
+    if (this.settings.upsertExistingObjects) return this.apply(object, fieldManager, options, mustForce);
+    return this.client.create(await this.scoped(object), creator, options);
   }
 
-  /** Fields that somebody has set by kubectl become this provider's: what the program doesn't set, the next apply removes. */
+  /** @param mustForce whether it takes fields away from other managers, even if neither the provider nor the object asks for that */
+  private async apply(object: Properties, fieldManager: string, options = {}, mustForce = false): Promise<Properties> {
+    const force = mustForce || this.settings.enablePatchForce || annotation(object, "pulumi.com/patchForce") === "true";
+    return this.client.apply(await this.scoped(object), fieldManager, { force: String(force), ...options });
+  }
+
+  private async managersOf(object: Properties): Promise<Properties[]> {
+    const live = await this.client.request(await this.client.pathOf(object));
+    return listAt(live, "metadata", "managedFields").filter(isObject);
+  }
+
+  /** Fields of the creation, and those that somebody has set by kubectl, become this provider's: what the program doesn't set, the next apply removes. */
   private async takeOver(object: Properties, fieldManager: string): Promise<void> {
-    const path = await this.client.pathOf(object);
-    const entries = listAt(await this.client.request(path), "metadata", "managedFields").filter(isObject);
+    const entries = await this.managersOf(object);
     const isOwn = ({ manager, operation }: Properties) => manager === fieldManager && operation === "Apply";
     const isTaken = ({ manager, operation, subresource }: Properties) =>
       subresource === undefined && takenManagers[String(operation)]?.test(String(manager)) === true;
@@ -113,7 +142,7 @@ export class Cluster {
     );
     const own = { ...first, manager: fieldManager, operation: "Apply", fieldsV1 };
     const value = [...entries.filter((entry) => !isOwn(entry) && !taken.includes(entry)), own];
-    await this.client.request(path, {
+    await this.client.request(await this.client.pathOf(object), {
       method: "PATCH",
       contentType: "application/json-patch+json",
       body: [{ op: "replace", path: "/metadata/managedFields", value }],

@@ -14,6 +14,7 @@ export interface Configuration {
   deleteUnreachable: boolean;
   enablePatchForce: boolean;
   enableConfigMapMutable: boolean;
+  upsertExistingObjects: boolean;
 }
 
 /** Contents of a kubeconfig that is given as contents, as a path, or as an object. */
@@ -33,12 +34,13 @@ export function readConfiguration(given: Properties): Configuration {
     deleteUnreachable: flag("deleteUnreachable", "DELETE_UNREACHABLE"),
     enablePatchForce: flag("enablePatchForce", "ENABLE_PATCH_FORCE"),
     enableConfigMapMutable: flag("enableConfigMapMutable", "ENABLE_CONFIGMAP_MUTABLE"),
+    upsertExistingObjects: flag("upsertExistingObjects", "UPSERT_EXISTING_OBJECTS"),
   };
 }
 
 // Every provider resource also carries where its plug-in comes from.
 const knownArguments =
-  "kubeconfig context clusterIdentifier namespace deleteUnreachable enablePatchForce enableConfigMapMutable enableServerSideApply version pluginDownloadURL";
+  "kubeconfig context clusterIdentifier namespace deleteUnreachable enablePatchForce enableConfigMapMutable enableServerSideApply upsertExistingObjects version pluginDownloadURL";
 
 export function checkConfiguration(given: Properties): CheckFailure[] {
   const known = knownArguments.split(" ");

@@ -31,7 +31,7 @@ export function createStandIn(): StandIn {
   return new KubernetesStandIn();
 }
 
-/** The `kubernetes` provider against a real API server, with server-side apply as by default. */
+/** The `kubernetes` provider of version 4.29 and later, with its defaults, against a real API server. */
 class KubernetesStandIn implements StandIn {
   readonly package = "kubernetes";
   private configuration: Configuration = readConfiguration({});
@@ -59,7 +59,7 @@ class KubernetesStandIn implements StandIn {
       const kubeconfig = loadKubeconfig(this.configuration);
       const ambient = kubeconfig.getContextObject(kubeconfig.getCurrentContext())?.namespace;
       this.namespace = this.configuration.namespace || ambient || "default";
-      this.connected = new Cluster(await connect(kubeconfig), this.configuration.enablePatchForce);
+      this.connected = new Cluster(await connect(kubeconfig), this.configuration);
       this.helm = new HelmProgram(kubeconfig.exportConfig());
     } catch (error) {
       this.unreachable = explain(error, "");

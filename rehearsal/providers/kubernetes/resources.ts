@@ -1,5 +1,5 @@
 import { ApiError } from "../../cluster/api/client";
-import { KindMissingError, type KubernetesClient } from "./client";
+import { isExisting, KindMissingError, type KubernetesClient } from "./client";
 import { observedInputs, observedStringData } from "./difference";
 import { kindOfType } from "./kinds";
 import { objectAt, parseIdentifier, stringAt, withMetadata, without } from "./objects";
@@ -40,6 +40,9 @@ export function inputsOfImported(live: Properties): Properties {
 export function adviceFor(error: unknown): string {
   if (error instanceof KindMissingError) {
     return "the apiVersion does not exist; verify that any required CRDs have been created: ";
+  }
+  if (isExisting(error)) {
+    return "the object exists, but not in this stack; choose another name, or adopt it with PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true: ";
   }
   if (error instanceof ApiError && error.reason === "Conflict" && error.fields.length > 0) {
     return "somebody else changed and now owns these fields (server-side apply conflict): ignore them with ignoreChanges, or take them back with the provider's enablePatchForce: ";

@@ -112,7 +112,8 @@ describe("the dev stack by our stand-in and by Pulumi's real Kubernetes provider
   beforeAll(async () => {
     const folder = new ProjectCopy();
     ours = await follow({});
-    // The version that can be built is older than the setting `enablePatchForce` of our stacks.
+    // The version that can be built is older than the setting `enablePatchForce` of our stacks. It also creates by server-side apply,
+    // which takes over an existing object where the stand-in, like 4.29 and later, refuses it. No step here meets one.
     real = await follow({ ...(await realProvider(join(folder.root, "real"))), PULUMI_K8S_ENABLE_PATCH_FORCE: "true" });
     await folder.remove();
   });
