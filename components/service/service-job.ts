@@ -162,6 +162,8 @@ export class ServiceJob extends pulumi.ComponentResource {
         },
         {
           ...ready,
+          // Otherwise a failed update would leave the old Job, and a rollback couldn't create one with its name.
+          deleteBeforeReplace: true,
           ignoreChanges: args.runsOnce === true ? ["metadata", "spec"] : undefined,
           customTimeouts: { create: `${timeoutSeconds + 60}s` },
           ...explained(name, jobName),

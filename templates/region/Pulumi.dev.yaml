@@ -34,3 +34,5 @@ config:
       port: 9898
       # Not /: podinfo's /env shows its variables, and /panic ends it.
       routes: [{ path: /api/info, isPublic: true }]
+      # A release whose pods aren't ready after this time has failed.
+      rolloutSeconds: 300

@@ -6,3 +6,5 @@ config:
     - name: podinfo
       image: ghcr.io/stefanprodan/podinfo:6.7.1
       port: 9898
+      # A release whose pods aren't ready after this time has failed.
+      rolloutSeconds: 300
