@@ -29,8 +29,11 @@ export interface Plan extends Outputs {
  * @throws UserError if the program refuses its configuration
  */
 export function planStack(directory: string, stack: string, areAnswersMadeUp = true): Promise<Plan> {
-  // Outputs of other stacks, from their last update in this rehearsal.
-  const outputsOf = (other: string) => storedOutputs({ state: backendIn(rehearsalFolder()) }, other);
+  // Outputs of other stacks, from their last update in this rehearsal. How its data is divided is no limit for a plan.
+  const outputsOf = (other: string) => {
+    const outputs = storedOutputs({ state: backendIn(rehearsalFolder()) }, other);
+    return outputs && { ...outputs, layout: undefined };
+  };
   const file = readStackFile(directory, stack);
   return planProgram(loadProgram(directory), stack, file, true, outputsOf, areAnswersMadeUp);
 }

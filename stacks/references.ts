@@ -26,3 +26,18 @@ export function fullName(reference: string, from = ownName()): string {
 /** Whether two references in this stack's file are for the same stack. */
 export const isSameStack = (one: string, other: string): boolean =>
   one === other || (`${one}${other}`.includes("/") && fullName(one) === fullName(other));
+
+/**
+ * Outputs of a stack, without a resource in this one's state. Undefined where there is no such stack.
+ *
+ * @param name with organization and project
+ */
+export async function readOutputs(name: string): Promise<Record<string, unknown> | undefined> {
+  try {
+    const result: unknown = await pulumi.runtime.invoke("pulumi:pulumi:readStackOutputs", { name });
+    return z.object({ outputs: z.record(z.string(), z.unknown()) }).parse(result).outputs;
+  } catch (error) {
+    if (String(error).includes("unknown stack")) return undefined;
+    throw error;
+  }
+}

@@ -1,7 +1,7 @@
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
 import { TenantIsolation } from "../../components";
-import { ownName } from "../references";
+import { ownName, readOutputs } from "../references";
 
 /** Steps of a tenant that leaves. */
 export enum TenantStage {
@@ -59,9 +59,9 @@ export interface LayoutOutput extends Omit<DataLayout, "tenants"> {
 
 /**
  * The layout after this stack's last update, or an empty one. It is read before any resource is registered, also in previews, so
- * that impossible changes are reported together with all other errors.
+ * that impossible changes are reported together with all other errors. A `StackReference` would be in the state with the outputs of
+ * the update before, so the next refresh would report a change.
  */
 export async function previousLayout(): Promise<DataLayout> {
-  const { value } = await new pulumi.StackReference("previous", { name: ownName() }).getOutputDetails(layoutOutput);
-  return layoutSchema.parse(value);
+  return layoutSchema.parse((await readOutputs(ownName()))?.[layoutOutput]);
 }

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { JoinedRegion, RelatedStacks } from "../configuration/platform-config";
 import { contractsSchema, platformSchema } from "../configuration/stack-outputs";
 import { stackOfTeam } from "./contracts";
-import { fullName, ownName } from "../references";
+import { fullName, ownName, readOutputs } from "../references";
 import { plainOutputs } from "./plain-outputs";
 
 /** Of outputs, as this release reads them. */
@@ -32,10 +32,8 @@ const updatedByNewer = (stack: string): string =>
  */
 async function outputsOf(name: string): Promise<Outputs | undefined> {
   try {
-    const result: unknown = await pulumi.runtime.invoke("pulumi:pulumi:readStackOutputs", { name });
-    return z.object({ outputs: z.record(z.string(), z.unknown()) }).parse(result).outputs;
+    return await readOutputs(name);
   } catch (error) {
-    if (String(error).includes("unknown stack")) return undefined;
     // A team's role may not use the keys of others.
     if (String(error).includes("constructing secrets manager")) return plainOutputs(name);
     throw error;

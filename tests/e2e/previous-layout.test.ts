@@ -23,6 +23,9 @@ test("a stack knows what its last update made, in previews too, and nothing befo
   await stack.up();
   expect(seen).toEqual([nothing, nothing, six, six]);
 
+  const { changeSummary } = await stack.previewRefresh({ expectNoChanges: true });
+  expect(Object.keys(changeSummary)).toEqual(["same"]);
+
   await stack.destroy();
   await stack.preview();
   expect(seen.at(-1)).toEqual(nothing);
