@@ -87,6 +87,8 @@ export async function env(stack: string): Promise<void> {
   for (const [name, value] of Object.entries(variables)) {
     console.log(`export ${name}='${value.replaceAll("'", `'\\''`)}'`);
   }
+  // It would win over the rehearsal's file.
+  console.log("unset PULUMI_CONFIG_PASSPHRASE");
   console.error(commandsToType(stack, relative(projectRoot, join(paths.root, `${stack}.json`))));
 }
 

@@ -86,6 +86,8 @@ export async function openSession(paths: RehearsalPaths, tools: EngineTools, sta
   const environment = { ...engineEnvironment(paths, tools), PULUMI_OPTION_CONFIG_FILE: file };
   // The program runs in this process, where SDKs read variables that a language host would pass on, such as KUBECONFIG.
   Object.assign(process.env, environment);
+  // The passphrase of the user's real stacks would win over the rehearsal's file.
+  delete process.env.PULUMI_CONFIG_PASSPHRASE;
   connectBeforePrograms();
   const workspace = await LocalWorkspace.create({
     ...{ workDir: workDirectory, pulumiHome: paths.pulumiHome, envVars: environment },

@@ -57,7 +57,8 @@ describe("three lines, on a cluster without zones that has another application",
   beforeAll(async () => {
     writeFileSync(join(project.root, `Pulumi.${stack}.yaml`), stackFile);
     // It starts the cluster.
-    await succeeded(project.omega("env", { stack }));
+    // The later commands have no passphrase of the user's, and still open the stack.
+    await succeeded(project.omega("env", { stack, environment: { PULUMI_CONFIG_PASSPHRASE: "of other stacks" } }));
     await project.kubectl("label", "nodes", "--all", "topology.kubernetes.io/zone-", "topology.kubernetes.io/region-");
     const file = join(project.root, "billing.json");
     writeFileSync(file, JSON.stringify(application));
