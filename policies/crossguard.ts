@@ -161,7 +161,7 @@ function toResourceUnderTest({ type, name, urn, props, opts }: Delivered): Resou
   const properties = withoutProxy(props);
   const before = known.get(properties);
   if (before?.isProtected === opts.protect) return before;
-  const subject = { type, name, urn, props: properties, isProtected: opts.protect };
+  const subject = { type, name, urn, props: properties, isProtected: opts.protect, ignoreChanges: opts.ignoreChanges };
   known.set(properties, subject);
   return subject;
 }

@@ -9,6 +9,7 @@ interface Stored {
   inputs?: unknown;
   outputs?: unknown;
   protect?: unknown;
+  ignoreChanges?: string[];
   /** Whether the stack only reads it. */
   external?: unknown;
   /** Whether it is replaced, and will be deleted. */
@@ -110,9 +111,9 @@ function fromStates(states: readonly Stored[]): Omit<StackContent, "unchangedRes
   };
 }
 
-function toResource({ urn, type, protect }: Named, given: unknown): ResourceUnderTest {
+function toResource({ urn, type, protect, ignoreChanges }: Named, given: unknown): ResourceUnderTest {
   const props = typeof given === "object" && given !== null ? { ...given } : {};
-  return { type, name: urn.split("::").slice(3).join("::"), urn, props, isProtected: protect === true };
+  return { type, name: urn.split("::").slice(3).join("::"), urn, props, isProtected: protect === true, ignoreChanges };
 }
 
 function originOf(state: Stored): Origin {

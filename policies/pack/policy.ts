@@ -46,6 +46,8 @@ export interface ResourceUnderTest {
   isProtected?: boolean;
   /** The same resource with its inputs, if `props` are its outputs. */
   declared?: ResourceUnderTest;
+  /** Paths in the option `ignoreChanges`. */
+  ignoreChanges?: readonly string[];
 }
 
 /** Marks findings of a check that this version added. */
@@ -150,7 +152,15 @@ function toResource(subject: ResourceUnderTest): Resource {
   const given = toValue(props);
   const known = isRecord(given) && Object.keys(given).length > 0 ? given : unknown;
   const declared = subject.declared && toResource(subject.declared);
-  const resource: Resource = { type, name, urn, props: known, isProtected, declared };
+  const resource: Resource = {
+    type,
+    name,
+    urn,
+    props: known,
+    isProtected,
+    declared,
+    ignoreChanges: subject.ignoreChanges,
+  };
   converted.set(subject, resource);
   return resource;
 }

@@ -9,6 +9,8 @@ export interface Resource {
   isProtected: Answer;
   /** The same resource with its inputs, if `props` are its outputs. */
   declared?: Resource;
+  /** Paths in the option `ignoreChanges`. */
+  ignoreChanges?: readonly string[];
 }
 
 /** A property of a resource that breaks a rule. */

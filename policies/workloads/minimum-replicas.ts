@@ -17,9 +17,9 @@ interface ReplicasConfig {
 }
 
 /**
- * If a workload sets its own number, that number counts, even with an autoscaler: each update would set it again. Without a number, only the
- * rule for the stack can see whether an autoscaler targets the workload. That rule gets outputs, which include the API server's default of
- * one replica.
+ * If a workload sets its own number, that number counts, even with an autoscaler: each update would set it again. Without a number, or with
+ * an ignored one, only the rule for the stack can see whether an autoscaler targets the workload. That rule gets outputs, which include the
+ * API server's default of one replica.
  */
 export const minimumReplicas = definePolicy<ReplicasConfig>({
   name: "minimum-replicas",
@@ -37,6 +37,7 @@ export const minimumReplicas = definePolicy<ReplicasConfig>({
   resource: (resource, { minReplicas }) => [
     ...replicatedWorkloads([resource])
       .filter((workload) => !isStored(workload) && !mayBeTemplate(workload))
+      .filter((workload) => workload.ignoreChanges?.includes(replicasPath.join(".")) !== true)
       .flatMap((workload) => checkReplicas(workload, minReplicas)),
     ...autoscalers([resource]).flatMap((autoscaler) => {
       const { path, minimum } = minReplicasOf(autoscaler);
