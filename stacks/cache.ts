@@ -141,7 +141,7 @@ export function buildCaches(
     ? [
         new DataNamespace(
           section.namespace,
-          { name: section.namespace, labels, protectData: section.protectData },
+          { name: section.namespace, labels, protectData: section.protectData, retainOnDelete: section.protectData },
           inCluster,
         ),
         authority,
@@ -206,10 +206,9 @@ export function buildCaches(
           namespace: namespaceName,
           host: address.host,
           clients: { "app.kubernetes.io/name": limiterName },
-          // Twice the limiter's connections, for the time in which it renews them.
+          // Twice the limiter's connections, for the time in which it renews them. They have no maximum age, because each one that
+          // the proxy closes may fail a call. After a failover Dragonfly's operator closes those to the former primary.
           connectionsPerProxy: 2 * redisConnections,
-          // A former primary stays up as a replica and refuses to count, but the limiter keeps its connections to it.
-          connectionSeconds: 300,
         },
         options,
       );

@@ -17,7 +17,9 @@ import { originHost } from "../components/edge/region";
 import { gatewayProblems } from "../components/gateway/gateway-problems";
 import { isOpen } from "../components/gateway/internet";
 import { rateLimitProblems } from "../components/gateway/rate-limits";
+import { isLabel } from "../components/gateway/route-problems";
 import { allBackends } from "../components/gateway/routes";
+import { textDigest } from "../components/service/configuration-digest";
 import { listPlaces, placed } from "../components/shared/arguments";
 import type { RegionCaches } from "./cache";
 import { teamNamespace } from "./configuration/isolation";
@@ -41,10 +43,11 @@ export function routesOf(services: readonly RoutedService[]): GatewayRoute[] {
       const port = portOf(backend.service);
       return { ...backend, port };
     });
+  const taken = new Set<string>();
   const routes = services.flatMap((service) =>
     service.routes.map(({ backends = [{ service: service.name }], ...route }) => ({
       ...route,
-      name: route.name ?? defaultName(service.name, route),
+      name: route.name ?? defaultName(service.name, route, taken),
       backends,
     })),
   );
@@ -79,10 +82,27 @@ function tiersOf(
   return [...new Set(found)];
 }
 
-/** Doesn't depend on other routes, because a new name would replace the route. */
-function defaultName(service: string, { path, version }: { path: string; version?: string }): string {
+/**
+ * The service and the words of the path. A name that is too long, or that an earlier route has, ends with a digest. Otherwise it doesn't
+ * depend on other routes, because a new name would replace the route.
+ *
+ * @param taken default names so far, which get this one
+ */
+function defaultName(
+  service: string,
+  { path, version, hosts }: Pick<GatewayRoute, "path" | "version" | "hosts">,
+  taken: Set<string>,
+): string {
   const words = [service, ...path.toLowerCase().split(/[^a-z0-9]+/), ...(version === undefined ? [] : [`v${version}`])];
-  return words.filter((word, index) => word !== "" && word !== words[index - 1]).join("-");
+  const plain = words.filter((word, index) => word !== "" && word !== words[index - 1]).join("-");
+  const digest = textDigest(JSON.stringify([service, path, version, hosts])).slice(0, 8);
+  const start = plain
+    .toLowerCase()
+    .replace(/[^a-z0-9]/g, "-")
+    .slice(0, 54);
+  const name = isLabel(plain) && !taken.has(plain) ? plain : `${start}-${digest}`;
+  taken.add(name);
+  return name;
 }
 
 export const isRouted = (service: string, services: readonly RoutedService[]): boolean =>

@@ -18,6 +18,7 @@ import {
   namespacesElsewhere,
 } from "./configuration/isolation";
 import { hasMesh } from "./configuration/operator-needs";
+import { protectsData } from "./protection";
 import type { RegionSection, Workload } from "./schema";
 import { buildTeamSpaces } from "./team-spaces";
 
@@ -56,10 +57,15 @@ export function buildNamespaces(
 ): RegionNamespaces {
   const labels = { "omega-platform/environment": config.environment, "omega-platform/region": region.name };
   const registry = config.imageRegistry === undefined ? {} : { imageRegistry: config.imageRegistry };
+  const keepsVolumes = (namespace: string): boolean =>
+    protectsData(config) &&
+    config.services.some(({ name, volumes = [] }) => volumes.length > 0 && namespaceOf(name, config) === namespace);
   const shared = new MeshNamespace(
     config.namespace,
     {
       name: config.namespace,
+      createNamespace: config.createNamespace,
+      retainOnDelete: keepsVolumes(config.namespace),
       labels,
       inMesh: hasMesh(config),
       networkPolicy: config.networkPolicy,
@@ -73,7 +79,8 @@ export function buildNamespaces(
   for (const { name: service } of dedicatedServices(config.services)) {
     const name = dedicatedNamespace(config.namespace, service);
     const own = { ...labels, [isolationLabel]: Isolation.Dedicated };
-    dedicated.set(service, new MeshNamespace(name, { name, labels: own, ...registry }, options));
+    const args = { name, labels: own, retainOnDelete: keepsVolumes(name), ...registry };
+    dedicated.set(service, new MeshNamespace(name, args, options));
     const settings = cloud?.dedicatedNodes[service];
     if (settings !== undefined) nodes.push(new DedicatedNodes(name, { service, ...settings }, options));
   }

@@ -156,6 +156,8 @@ function reasonOf(issue: z.core.$ZodIssue): string {
       return `must be at most ${issue.maximum}`;
     case "invalid_value":
       return `${issue.input === undefined ? "is missing: " : ""}must be one of ${issue.values.join(", ")}`;
+    case "invalid_key":
+      return issue.issues.map(reasonOf).join(", ");
     default:
       return issue.message;
   }

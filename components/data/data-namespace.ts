@@ -18,6 +18,8 @@ export interface DataNamespaceArgs extends ProtectionArgs {
   podSecurity?: PodSecurity;
   /** Whether its pods reach hosts outside the cluster by HTTPS: object stores for backups, a cloud's API. Default false. */
   reachesOutside?: boolean;
+  /** Whether the namespace stays when it leaves the stack. Set it if it has protected stores, which would go with it. Default false. */
+  retainOnDelete?: boolean;
 }
 
 /**
@@ -43,7 +45,7 @@ export class DataNamespace extends pulumi.ComponentResource {
           labels: { ...args.labels, "pod-security.kubernetes.io/enforce": args.podSecurity ?? PodSecurity.Restricted },
         },
       },
-      { parent: this },
+      { parent: this, retainOnDelete: args.retainOnDelete },
     );
     this.namespaceName = namespace.metadata.name;
     const ownPods = { podSelector: {} };

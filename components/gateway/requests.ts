@@ -21,8 +21,9 @@ const withoutSession = `local path, query = headers:get(":path"):match("^([^?;]*
   end`;
 
 /**
- * Reads are also repeated when the connection breaks before the answer, or a proxy answers for a replica that is gone. Writes may
- * have been carried out then, so for them only the route's own conditions hold. Envoy removes the headers.
+ * Reads are also repeated when the connection breaks before the answer, or the answer is 502 to 504. That may be a proxy's for a
+ * replica that is gone, or the service's own, e.g. from a replica that is full. Writes may have been carried out then, so for them
+ * only the route's own conditions hold. Envoy removes the headers.
  */
 const repeatReads = `local method = headers:get(":method")
   if method == "GET" or method == "HEAD" then

@@ -61,7 +61,8 @@ export function routeProblems(routes: GatewayRoute[], hosts: string[]): Argument
 }
 
 function checkRoute(problems: Problems, route: GatewayRoute, path: string, hosts: string[]): void {
-  if (!isLabel(route.name)) problems.add(`${path}.name`, `"${route.name}" must be a DNS label such as "catalog"`);
+  if (!isLabel(route.name))
+    problems.add(`${path}.name`, `"${route.name}" must be a DNS label such as "catalog", of 63 characters at most`);
   if (!plainPath.test(route.path) || route.path.split("/").some((segment) => /^\.\.?$/.test(segment))) {
     problems.add(`${path}.path`, `"${route.path}" must be a plain path such as "/orders", without a slash at its end`);
   }

@@ -76,7 +76,7 @@ export function bulkheadExposure(bulkhead: Bulkhead, callers: ReplicaRange, call
   return {
     perProxy,
     allProxies: { fewest: times(callers.min), most: times(callers.max) },
-    perCalleeReplica: Math.ceil((perProxy.inFlight * callers.max) / callees.min),
+    perCalleeReplica: Math.ceil((perProxy.inFlight * callers.max) / Math.max(1, callees.min)),
   };
 }
 

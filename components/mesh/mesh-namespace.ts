@@ -6,6 +6,13 @@ import { AuthorizationPolicy, EnvoyFilter, MutualTlsMode, PeerAuthentication } f
 export interface MeshNamespaceArgs {
   /** The namespace's own name. */
   name: string;
+  /**
+   * False: the namespace exists, and is never changed or deleted. It gets no labels, so for a mesh it must have istio-injection
+   * already. Default true.
+   */
+  createNamespace?: boolean;
+  /** Whether the namespace stays when it leaves the stack. Set it if it has protected volumes, which would go with it. Default false. */
+  retainOnDelete?: boolean;
   /** Further labels, e.g. environment and owner. */
   labels?: Record<string, pulumi.Input<string>>;
   /**
@@ -57,22 +64,9 @@ export class MeshNamespace extends pulumi.ComponentResource {
     super("omega:index:MeshNamespace", name, {}, options);
     const { inMesh = true } = args;
 
-    const namespace = new kubernetes.core.v1.Namespace(
-      `${name}-namespace`,
-      {
-        metadata: {
-          name: args.name,
-          annotations: args.allowsExperiments === true ? { "chaos-mesh.org/inject": "enabled" } : undefined,
-          labels: {
-            ...args.labels,
-            ...(inMesh ? { "istio-injection": "enabled" } : {}),
-            "pod-security.kubernetes.io/enforce": "restricted",
-          },
-        },
-      },
-      { parent: this },
-    );
-    const inNamespace = { namespace: namespace.metadata.name };
+    const provide = args.createNamespace === false ? existingNamespace : newNamespace;
+    this.namespaceName = provide(`${name}-namespace`, { ...args, inMesh }, this);
+    const inNamespace = { namespace: this.namespaceName };
 
     if (inMesh) {
       new PeerAuthentication(
@@ -121,7 +115,6 @@ export class MeshNamespace extends pulumi.ComponentResource {
       ).metadata.name;
     }
 
-    this.namespaceName = namespace.metadata.name;
     this.registerOutputs({ namespaceName: this.namespaceName, imagePullSecretName: this.imagePullSecretName });
   }
 }
@@ -138,6 +131,34 @@ function ingressSpec({
     ...allowedCidrs.map((cidr) => ({ ipBlock: { cidr } })),
   ];
   return { podSelector: {}, policyTypes: ["Ingress"], ingress: [{ from }] };
+}
+
+function newNamespace(name: string, args: MeshNamespaceArgs, parent: pulumi.Resource): pulumi.Output<string> {
+  const metadata = {
+    name: args.name,
+    annotations: args.allowsExperiments === true ? { "chaos-mesh.org/inject": "enabled" } : undefined,
+    labels: {
+      ...args.labels,
+      ...(args.inMesh === true ? { "istio-injection": "enabled" } : {}),
+      "pod-security.kubernetes.io/enforce": "restricted",
+    },
+  };
+  const { retainOnDelete } = args;
+  return new kubernetes.core.v1.Namespace(name, { metadata }, { parent, retainOnDelete }).metadata.name;
+}
+
+/** It is read under the name of the one that would be created. So a stack that has created it lets go of it, and doesn't delete it. */
+function existingNamespace(name: string, args: MeshNamespaceArgs, parent: pulumi.Resource): pulumi.Output<string> {
+  const { metadata } = kubernetes.core.v1.Namespace.get(name, args.name, { parent });
+  return metadata.apply((found: { labels?: Record<string, string> } | undefined) => {
+    // Each namespace has labels. They are missing only under mocks.
+    const labels = found?.labels;
+    const hasSidecars = labels === undefined || labels["istio-injection"] === "enabled" || "istio.io/rev" in labels;
+    if (args.inMesh !== true || hasSidecars) return args.name;
+    throw new pulumi.RunError(
+      `Pods in the namespace "${args.name}" would get no sidecars: kubectl label namespace ${args.name} istio-injection=enabled`,
+    );
+  });
 }
 
 function dockerConfiguration({ server, username, password }: ImageRegistry): pulumi.Output<string> {

@@ -21,7 +21,7 @@ export interface AgenticServiceArgs extends WorkloadArgs {
   protocol?: Protocol;
   /** Further ports. */
   ports?: FurtherPort[];
-  /** Default 2 to 100. With exactly one, the old pod stops before the new one starts. */
+  /** Default 2 to 100. With exactly one, the old pod stops before the new one starts. 0 to 0 stops the service. */
   replicas?: Replicas;
   /** When the autoscaler adds replicas. */
   autoscaling?: Autoscaling;

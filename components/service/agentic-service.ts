@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { assertNoProblems } from "../shared/arguments";
 import type { AgenticServiceArgs } from "./agentic-service-args";
 import { argumentProblems } from "./argument-problems";
+import { isStopped } from "./autoscaling";
 import {
   createAddress,
   createAutoscaler,
@@ -13,6 +14,7 @@ import {
   serviceObjects,
 } from "./objects";
 import { withConnections } from "./outside";
+import { workloadParts } from "./workload";
 
 /**
  * "Agentic" means that the service looks after itself; no language model is involved. It publishes its contract, restarts when
@@ -45,10 +47,14 @@ export class AgenticService extends pulumi.ComponentResource {
     assertNoProblems(`AgenticService "${name}"`, argumentProblems(args));
     const service = serviceObjects(name, withConnections(args), this);
     const address = createAddress(service);
-    const deployment = createDeployment(service, address);
-    createRollout(service, deployment);
-    createAutoscaler(service, deployment);
-    createDisruptionBudget(service);
+    const parts = workloadParts(name, service, service.metadata, service.child);
+    // A Deployment with 0 replicas would never start again under an autoscaler, which leaves 0 alone.
+    if (!isStopped(service.replicas)) {
+      const deployment = createDeployment(service, parts, address);
+      createRollout(service, deployment);
+      createAutoscaler(service, deployment);
+      createDisruptionBudget(service);
+    }
     if (service.inMesh) {
       createNetworkPolicy(service);
       createTraffic(service);

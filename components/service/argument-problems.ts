@@ -2,7 +2,7 @@ import { breakerBounds } from "../mesh/breaker";
 import { type ArgumentProblem, boundsProblems } from "../shared/arguments";
 import { Protocol } from "../mesh/bulkheads";
 import { type AgenticServiceArgs, serviceBounds } from "./agentic-service-args";
-import { autoscalingBounds, consumerLagBounds, isSingle, maxReplicas, replicaProblems } from "./autoscaling";
+import { autoscalingBounds, consumerLagBounds, isSingle, isStopped, maxReplicas, replicaProblems } from "./autoscaling";
 import { contractProblems } from "./contract";
 import { noPort, portProblems, portsOf } from "./ports";
 import { releaseProblems } from "./release";
@@ -35,6 +35,7 @@ export function singleProblems({
   volumes = [],
   consumerLag,
 }: Pick<AgenticServiceArgs, "replicas" | "volumes"> & { consumerLag?: object }): ArgumentProblem[] {
+  if (replicas !== undefined && isStopped(replicas)) return [];
   const hasOneReplica = replicas !== undefined && isSingle(replicas);
   if (volumes.length > 0 && !hasOneReplica) {
     return [
@@ -51,7 +52,7 @@ export function argumentProblems(args: AgenticServiceArgs): ArgumentProblem[] {
   const problems = contractProblems(args.contract);
   problems.push(...portProblems(args), ...healthPortProblems(args));
   problems.push(...boundsProblems("", args, serviceBounds));
-  if (args.replicas !== undefined && !isSingle(args.replicas)) {
+  if (args.replicas !== undefined && !isSingle(args.replicas) && !isStopped(args.replicas)) {
     problems.push(...replicaProblems(args.replicas, maxReplicas));
   }
   problems.push(...singleProblems(args), ...releaseProblems(args));

@@ -3,7 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, boundsProblems } from "../shared/arguments";
 
 export interface Replicas {
-  /** Default 2. A single replica is a single point of failure, so 1 is only possible if `max` is 1 too. */
+  /** Default 2. A single replica is a single point of failure, so 1 is only possible if `max` is 1 too, and 0 if it is 0. */
   min: number;
   /** Default 100. */
   max: number;
@@ -11,6 +11,9 @@ export interface Replicas {
 
 /** Whether there is exactly one replica at any time: no autoscaler, and no overlap in a rollout. */
 export const isSingle = ({ min, max }: Replicas): boolean => min === 1 && max === 1;
+
+/** Whether it has no pods, and keeps its address and volumes. */
+export const isStopped = ({ min, max }: Replicas): boolean => min === 0 && max === 0;
 
 export const defaultReplicas: Replicas = { min: 2, max: 100 };
 /** Without an autoscaler, for clusters that may not measure their pods. */

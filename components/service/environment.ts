@@ -13,6 +13,10 @@ export function referencesIn(text: string): string[] {
   return [...text.matchAll(/\$(?:\$|\(([^)]*)\))/g)].flatMap(([, name]) => name ?? []);
 }
 
+/** In a ConfigMap Kubernetes leaves `$$(NAME)` as it is. Other dollar signs stay, as in a password's hash. */
+const unescaped = (text: string): string =>
+  text.replace(/\$\$(\([^)]*\))?/g, (both, name?: string) => (name === undefined ? both : `$${name}`));
+
 /** @param given names of the container's other variables, which can't be replaced */
 export function environmentOf(configuration: Readonly<Record<string, string>>, given: readonly string[]): Environment {
   const known = new Set([...given, ...Object.keys(configuration)]);
@@ -30,7 +34,9 @@ export function environmentOf(configuration: Readonly<Record<string, string>>, g
   };
   for (const name of composed.keys()) add(name, []);
   return {
-    plain: Object.fromEntries(entries.filter((entry) => !isComposed(entry))),
+    plain: Object.fromEntries(
+      entries.filter((entry) => !isComposed(entry)).map(([name, text]) => [name, unescaped(text)]),
+    ),
     composed: [...ordered]
       .filter((name) => !given.includes(name))
       .map((name) => ({ name, value: composed.get(name) ?? "" })),

@@ -16,12 +16,14 @@ export interface ServiceFile {
 
 /** Disk that outlives the pod. */
 export interface ServiceVolume {
-  /** Path in the container. A new path gets a new, empty volume. */
+  /** Path in the container. A new path gets a new, empty volume, unless claimName names the old one. */
   path: string;
   /** Size in GiB. You can raise it later, but not lower it. From 1 to 65,536. */
   gibibytes: number;
   /** StorageClass of the volume. Default: the cluster's default. */
   storageClassName?: string;
+  /** Name of its PersistentVolumeClaim. Set it to keep the data of a renamed service. Default: the service's name and the path, e.g. db-var-lib. */
+  claimName?: string;
 }
 
 /** Volumes and mounts of a container. */
@@ -76,14 +78,17 @@ export const volumeName = ({ path }: ServiceVolume): string =>
     .filter((word) => word !== "")
     .join("-");
 
+export const claimNameOf = (service: string, volume: ServiceVolume): string =>
+  volume.claimName ?? `${service}-${volumeName(volume)}`;
+
 export function volumeMounts(
   volumes: readonly ServiceVolume[],
-  claimNameOf: (volume: ServiceVolume) => pulumi.Input<string>,
+  claimOf: (volume: ServiceVolume) => pulumi.Input<string>,
 ): Mounts {
   return {
     volumes: volumes.map((volume) => ({
       name: `volume-${volumeName(volume)}`,
-      persistentVolumeClaim: { claimName: claimNameOf(volume) },
+      persistentVolumeClaim: { claimName: claimOf(volume) },
     })),
     volumeMounts: volumes.map((volume) => ({ name: `volume-${volumeName(volume)}`, mountPath: volume.path })),
   };

@@ -23,7 +23,7 @@ import { patched } from "./pod-patch";
 import { containerPorts, noPort, portsOf, servicePorts } from "./ports";
 import { Rollout, rolloutKind, rolloutSpec } from "./release";
 import { storeEgress } from "./stores";
-import { workloadParts } from "./workload";
+import type { WorkloadParts } from "./workload";
 
 /** A service's arguments with their defaults, and what its objects have in common. */
 export type ServiceObjects = ReturnType<typeof serviceObjects>;
@@ -66,10 +66,22 @@ export function createAddress({ name, contract, ports, selector, metadata, child
   return [new kubernetes.core.v1.Service(`${name}-service`, { metadata: { ...metadata, annotations }, spec }, child)];
 }
 
-export function createDeployment(service: ServiceObjects, address: pulumi.Resource[]): kubernetes.apps.v1.Deployment {
+/**
+ * Who sets `spec.replicas`. While an autoscaler or a Rollout does, updates leave the field as it is: a number would undo their work,
+ * and removing it would drop a running service to one pod. A fixed number takes the field back. Its annotation also causes that
+ * update if the state still has the same number from before.
+ */
+function replicaOwnership(isFixed: boolean): { annotations?: Record<string, string>; ignoreChanges?: string[] } {
+  return isFixed ? { annotations: { "pulumi.com/patchForce": "true" } } : { ignoreChanges: ["spec.replicas"] };
+}
+
+export function createDeployment(
+  service: ServiceObjects,
+  parts: WorkloadParts,
+  address: pulumi.Resource[],
+): kubernetes.apps.v1.Deployment {
   const { name, contract, protocol, ports, selector, metadata, replicas, rolloutSeconds, child } = service;
   const [port = noPort] = ports.map(({ targetPort }) => targetPort);
-  const parts = workloadParts(name, service, metadata, child);
   // Prometheus speaks HTTP/1.1. A port with another protocol would log an error for each of its requests.
   const metricsPort = contract.health?.port ?? (protocol === Protocol.Http1 ? port : noPort);
   const isProbed = "livenessProbe" in probes({ contract, port, portName: protocol });
@@ -101,8 +113,8 @@ export function createDeployment(service: ServiceObjects, address: pulumi.Resour
       isSingle: service.isSingle,
     }),
   };
-  // An autoscaler or a Rollout sets the number of replicas. With a number here, each update would undo that.
   const isFixed = service.release === undefined && (service.isSingle || !service.isAutoscaled);
+  const { annotations, ignoreChanges } = replicaOwnership(isFixed);
   return new kubernetes.apps.v1.Deployment(
     `${name}-deployment`,
     {
@@ -110,6 +122,7 @@ export function createDeployment(service: ServiceObjects, address: pulumi.Resour
         ...metadata,
         annotations: {
           ...contractAnnotations(contract),
+          ...annotations,
           ...(service.isSingle ? { "omega-policies/single-replica": "its configuration says exactly one" } : {}),
           ...(isProbed ? {} : { "omega-policies/unprobed": "it has no port, and its configuration no command" }),
         },
@@ -125,6 +138,7 @@ export function createDeployment(service: ServiceObjects, address: pulumi.Resour
     {
       ...child,
       dependsOn: address,
+      ignoreChanges,
       customTimeouts: { create: `${rolloutSeconds}s`, update: `${rolloutSeconds}s` },
     },
   );
@@ -138,8 +152,8 @@ export function createRollout(service: ServiceObjects, deployment: kubernetes.ap
   // It is deleted with the Deployment. If only `release` is removed, it stays, because it has the pods.
   const ownerReferences = [{ apiVersion: "apps/v1", kind: "Deployment", name: contract.name, uid }];
   const spec = rolloutSpec({ name: contract.name, namespace, replicas, rolloutSeconds, release });
-  const ignoreChanges = isAutoscaled ? ["spec.replicas"] : [];
-  const annotations = isAutoscaled ? { "omega-policies/initial-replicas": "Pulumi ignores its changes" } : undefined;
+  const { annotations: ofFixed, ignoreChanges } = replicaOwnership(!isAutoscaled);
+  const annotations = ofFixed ?? { "omega-policies/initial-replicas": "Pulumi ignores its changes" };
   new Rollout(
     `${name}-rollout`,
     { metadata: { ...metadata, annotations, ownerReferences }, spec },

@@ -7,6 +7,7 @@ import type { SecretVariable, StoreConnection } from "../shared/store-connection
 import { configurationDigest } from "./configuration-digest";
 import { environmentOf } from "./environment";
 import {
+  claimNameOf,
   fileMounts,
   fileTexts,
   mountProblems,
@@ -177,20 +178,28 @@ function claim(
   child: pulumi.CustomResourceOptions,
 ): kubernetes.core.v1.PersistentVolumeClaim {
   const { gibibytes, storageClassName } = volume;
-  const suffix = volumeName(volume);
+  const claimName = claimNameOf(metadata.name, volume);
+  // A component that is named after its service is renamed with it. Its claim must stay the same resource.
+  const outlivesName = volume.claimName !== undefined && name === metadata.name;
   return new kubernetes.core.v1.PersistentVolumeClaim(
-    `${name}-volume-${suffix}`,
+    outlivesName ? `${claimName}-claim` : `${name}-volume-${volumeName(volume)}`,
     {
-      metadata: { ...metadata, name: `${metadata.name}-${suffix}`, annotations: deletableAnnotations(args) },
+      metadata: { ...metadata, name: claimName, annotations: deletableAnnotations(args) },
       spec: {
         accessModes: ["ReadWriteOnce"],
         resources: { requests: { storage: `${gibibytes}Gi` } },
         storageClassName,
       },
     },
-    { ...child, ...dataOptions(args) },
+    { ...child, ...dataOptions(args), aliases: outlivesName ? defaultNames(claimName) : undefined },
   );
 }
+
+/** Names in the stack of all claims that have this name by default: any of its dashes may be the end of the service's name. */
+const defaultNames = (claimName: string): pulumi.Alias[] =>
+  [...claimName.matchAll(/-/g)].map(({ index }) => ({
+    name: `${claimName.slice(0, index)}-volume${claimName.slice(index)}`,
+  }));
 
 const sorted = (texts: Record<string, string>): string =>
   JSON.stringify(Object.entries(texts).sort(([left], [right]) => (left < right ? -1 : 1)));

@@ -9,9 +9,9 @@ export interface ProtectionArgs {
   protectData?: boolean;
 }
 
-/** Options of a resource with data. */
+/** Options of a resource with data. Without protection they are unset, so that those of a parent count. */
 export function dataOptions({ protectData = true }: ProtectionArgs): pulumi.CustomResourceOptions {
-  return { protect: protectData, retainOnDelete: protectData };
+  return protectData ? { protect: true, retainOnDelete: true } : {};
 }
 
 /** AWS deletes only empty buckets and vaults. With this input the provider empties them first. */

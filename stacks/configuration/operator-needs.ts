@@ -26,11 +26,9 @@ type Sections = Pick<
   "scope" | "platform" | "operators" | "services" | "gateway" | "events" | "database" | "cache" | "chaos"
 >;
 
-/** Whether a service has an autoscaler. On a cluster of the platform's own it always has one. */
-export const isAutoscaled = (
-  { replicas, consumerLag }: Pick<Workload, "replicas" | "consumerLag">,
-  { scope }: Pick<PlatformSections, "scope">,
-): boolean => scope !== Scope.Services || consumerLag !== undefined || replicas.min < replicas.max;
+/** Whether a service has an autoscaler. */
+export const isAutoscaled = ({ replicas, consumerLag }: Pick<Workload, "replicas" | "consumerLag">): boolean =>
+  consumerLag !== undefined || replicas.min < replicas.max;
 
 /** Why an operator is needed, as the end of a sentence with "because". Undefined if it isn't. */
 function reasonFor(operator: OperatorName, sections: Sections): string | undefined {
@@ -61,7 +59,7 @@ function reasonFor(operator: OperatorName, sections: Sections): string | undefin
     case "prometheus":
       return section("chaos") ?? (database?.engine === DatabaseEngine.Vitess ? "database.engine is vitess" : undefined);
     case "metricsServer":
-      return section("gateway") ?? service((each) => isAutoscaled(each, sections), "has an autoscaler");
+      return section("gateway") ?? service(isAutoscaled, "has an autoscaler");
     case "keda":
       return service(({ consumerLag }) => consumerLag !== undefined, "scales by consumerLag");
     case "chaosMesh":

@@ -301,6 +301,7 @@ function buildDatabase(
       name: section.namespace,
       labels,
       protectData,
+      retainOnDelete: protectData && section.engine === DatabaseEngine.Vitess,
       reachesOutside: section.engine !== DatabaseEngine.External,
       // The operator sets only the user of its pods, and nothing else that "restricted" requires.
       podSecurity: section.engine === DatabaseEngine.Vitess ? PodSecurity.Baseline : undefined,

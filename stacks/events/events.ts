@@ -197,7 +197,13 @@ export function buildEvents(
   const remoteStorage = archive?.remoteStorage;
   const namespace = new DataNamespace(
     section.namespace,
-    { name: section.namespace, labels, protectData, reachesOutside: remoteStorage !== undefined },
+    {
+      name: section.namespace,
+      labels,
+      protectData,
+      reachesOutside: remoteStorage !== undefined,
+      retainOnDelete: protectData && section.engine === EventBusEngine.Strimzi,
+    },
     inCluster,
   );
   const needed = [namespace, ...dependencies(inCluster), ...operators, ...(archive?.dependsOn ?? [])];

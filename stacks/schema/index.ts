@@ -90,8 +90,15 @@ export const sections = {
   region: dnsLabel.optional().describe("Name of the stack's region. Required if scope is region"),
   namespace: dnsLabel
     .default("shop")
-    .describe("Kubernetes namespace of the services. Use a new name, because deleting the stack deletes the namespace")
+    .describe("Kubernetes namespace of the services")
     .register(servicesDefaults, { inServices: "the stack's name" }),
+  createNamespace: z
+    .boolean()
+    .exactOptional()
+    .meta({ default: true })
+    .describe(
+      "false: the namespace exists, and the stack never changes or deletes it. true: deleting the stack deletes the namespace",
+    ),
   networkPolicy: argumentsOf("NamespaceNetworkPolicy", {
     enabled: z.boolean(),
     allowedNamespaces: z.array(dnsLabel).exactOptional(),

@@ -56,7 +56,10 @@ const text = z
 
 const variable = z
   .string()
-  .regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "must be a name of an environment variable")
+  .regex(
+    /^[A-Za-z_][\w.-]*$/,
+    "must be the name of an environment variable: letters, digits, _ . and -, with a letter or _ first",
+  )
   .describe("Name of the environment variable");
 
 const replicaNumber = whole([1, maxReplicas]);
@@ -64,7 +67,7 @@ const replicaNumber = whole([1, maxReplicas]);
 const replicas = z
   .union(
     [
-      replicaNumber,
+      whole([0, maxReplicas]),
       z.strictObject({
         min: replicaNumber.default(defaultReplicas.min).describe("Fewest replicas: at least 2, or 1 if max is 1 too"),
         max: replicaNumber.default(defaultReplicas.max).describe("Most replicas"),
@@ -205,7 +208,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
   replicas: replicas
     .prefault({ ...defaultReplicas })
     .describe(
-      "Number of replicas, or bounds of the autoscaler. 1: there are never two at a time, also during an update",
+      "Number of replicas, or bounds of the autoscaler. 1: there are never two at a time, also during an update. 0 stops the service, and keeps its volumes",
     )
     .register(servicesDefaults, { inServices: `${fixedReplicas.min}, unless autoscaling or consumerLag is set` }),
   ...workloadKeys,
@@ -227,6 +230,11 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
         path: path,
         gibibytes: whole(volumeBounds),
         storageClassName: storageClassName,
+        claimName: z
+          .string()
+          .max(253)
+          .regex(/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/, "must be the name of a claim, such as db-data")
+          .exactOptional(),
       }),
     )
     .exactOptional(),

@@ -2,9 +2,11 @@ import { portProblems } from "../../components/service/ports";
 import { releaseProblems } from "../../components/service/release";
 import { singleProblems } from "../../components/service/argument-problems";
 import { isSingle } from "../../components/service/autoscaling";
+import { claimNameOf } from "../../components/service/files";
 import { workloadProblems } from "../../components/service/workload";
 import { placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
+import { namespaceOf } from "../configuration/isolation";
 import { isJob, isServing } from "../configuration/job-sections";
 import { ClusterSource, type PlatformSections, type Workload } from "../schema";
 
@@ -13,8 +15,10 @@ export function workloadErrors({
   services,
   cluster,
   observability,
-}: Pick<PlatformSections, "services" | "cluster" | "observability">): ConfigurationError[] {
+  namespace,
+}: Pick<PlatformSections, "services" | "cluster" | "observability" | "namespace">): ConfigurationError[] {
   const workers = services.filter((service) => !isServing(service)).map(({ name }) => name);
+  const claims = new Map<string, string>();
   return services.flatMap((service, index) => {
     const { awsPolicies, dependencies, routes } = service;
     const errors = [...(isJob(service) ? [] : problemsOf(service)), ...tierPoolProblems(service)];
@@ -24,6 +28,17 @@ export function workloadErrors({
     if (service.release !== undefined && observability === undefined) {
       errors.push({ path: "release", reason: "needs the section observability, which measures errors" });
     }
+    // A pool has the volumes of its service.
+    (service.pool === undefined ? (service.volumes ?? []) : []).forEach((volume, position) => {
+      const claim = `${namespaceOf(service.name, { namespace, services })}/${claimNameOf(service.name, volume)}`;
+      const first = claims.get(claim);
+      if (first === undefined) claims.set(claim, `services[${index}].volumes[${position}]`);
+      else
+        errors.push({
+          path: `volumes[${position}]`,
+          reason: `would share the claim ${claim} with ${first}: set another claimName`,
+        });
+    });
     const isCalled = (path: string, name: string) => {
       if (workers.includes(name))
         errors.push({

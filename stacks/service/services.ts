@@ -105,7 +105,7 @@ function serviceArgs(
     ...workload,
     stores: [...(workload.stores ?? []), ...settingsOf(service, contractOf(service), config)],
     tier: pool?.tier,
-    isAutoscaled: isAutoscaled(service, config),
+    isAutoscaled: isAutoscaled(service),
     consumerLag: lag,
     protectData: protectsData(config),
     contract: contractOf(service),

@@ -32,6 +32,7 @@ export function serviceWarnings(
       ...variableWarnings(service, [...given, ...Object.keys(sagaEnvironment(config, service.name))]),
       ...(hasMesh(config) ? callWarnings(service, services) : []),
       ...eventWarnings(service, config),
+      ...volumeWarnings(service, services.slice(0, index)),
       ...(isReachable(service, config)
         ? []
         : [
@@ -111,6 +112,20 @@ const eventWarnings = (service: Workload, { events }: PlatformConfig): Configura
     : (["publishes", "consumes"] as const)
         .filter((key) => service[key].length > 0)
         .map((key) => ({ path: key, reason: "does nothing without the section events" }));
+
+/** In Compose a worker often shares a folder with its web service. Two copies of one program, such as two databases, don't. */
+function volumeWarnings(service: Workload, earlier: readonly Workload[]): ConfigurationError[] {
+  const roleOf = (each: Workload) => JSON.stringify([each.command, each.args, isServing(each)]);
+  const related = earlier.filter((other) => other.image === service.image && roleOf(other) !== roleOf(service));
+  return (service.volumes ?? []).flatMap(({ path, claimName }, index) => {
+    const other = related.find(({ volumes = [] }) => volumes.some((volume) => volume.path === path));
+    if (other === undefined || claimName !== undefined) return [];
+    const reason =
+      `is a disk of its own, and doesn't have the files of "${other.name}" at ${path}: ` +
+      "keep shared files in a bucket, or set claimName if two disks are right";
+    return [{ path: `volumes[${index}]`, reason }];
+  });
+}
 
 /** A service that consumes events has work even if nobody calls it. */
 function isReachable(service: Workload, config: PlatformConfig): boolean {

@@ -1,7 +1,14 @@
 import { readFileSync } from "node:fs";
 import * as k8s from "@pulumi/kubernetes";
 import type { PulumiFn } from "@pulumi/pulumi/automation";
-import { AgenticService, PriorityClasses, Protocol, ServiceJob } from "../../components";
+import {
+  AgenticService,
+  type AgenticServiceArgs,
+  MeshNamespace,
+  PriorityClasses,
+  Protocol,
+  ServiceJob,
+} from "../../components";
 import { TestRehearsal } from "./support";
 
 jest.setTimeout(600_000);
@@ -20,24 +27,104 @@ function cluster() {
   return { providers: { kubernetes: new k8s.Provider("one", { kubeconfig, context: "one" }) } };
 }
 
-/** A migration, and what waits for it. @param annotations of its pod */
+const failing = { annotations: { "rehearsal.omega.dev/fail": "ErrImagePull" } };
+const job = { namespace: "default", inMesh: false, timeoutSeconds: 10 };
+
+/** A migration, and what waits for it. */
 const migration =
-  (annotations: Record<string, string>): PulumiFn =>
+  (version: string, pod = {}): PulumiFn =>
   async () => {
     const options = cluster();
-    const job = { namespace: "default", jobName: "migrate", image: "app:1", inMesh: false, timeoutSeconds: 10 };
-    const migrate = new ServiceJob("migrate", { ...job, pod: { annotations } }, options);
-    new k8s.core.v1.ConfigMap("service", {}, { provider: options.providers.kubernetes, dependsOn: [migrate] });
+    const migrate = new ServiceJob("migrate", { ...job, jobName: "migrate", image: `app:${version}`, pod }, options);
+    const waiting = { provider: options.providers.kubernetes, dependsOn: [migrate] };
+    new k8s.core.v1.ConfigMap("service", { metadata: { name: "service" }, data: { version } }, waiting);
+    new ServiceJob("seed", { ...job, jobName: "seed", image: `app:${version}`, runsOnce: true }, options);
   };
 
-test("a job that fails stops the update and says where its log is, and one that succeeds lets it go on", async () => {
-  const stack = await rehearsal.stack("jobs", async () => undefined);
-  const failing = migration({ "rehearsal.omega.dev/fail": "ErrImagePull" });
-  const refused: unknown = await stack.up({ program: failing }).catch((error: unknown) => error);
+const jobs = (name: string, path: string) =>
+  rehearsal.kubectl(`get jobs -l app.kubernetes.io/name=${name} -o jsonpath={.items[*].${path}}`);
+
+test("a job that fails stops the update and says where its log is, and a rollback works", async () => {
+  const stack = await rehearsal.stack("jobs", migration("1"));
+  await stack.up();
+  const [name, seed] = [jobs("migrate", "metadata.name"), jobs("seed", "metadata.uid")];
+  const refused: unknown = await stack.up({ program: migration("2", failing) }).catch((error: unknown) => error);
   expect(String(refused)).toMatch(/The job "migrate" failed, .*kubectl -n default logs job\/migrate-\w{16} -c migrate/);
-  expect(rehearsal.kubectl("get configmap -o name")).not.toContain("service");
-  await stack.up({ program: migration({}) });
-  expect(rehearsal.kubectl("get configmap -o name")).toContain("service");
+  expect(rehearsal.kubectl("get configmap service -o jsonpath={.data.version}")).toBe("1");
+
+  await stack.up({ program: migration("1") });
+  expect([jobs("migrate", "metadata.name"), jobs("migrate", "status.succeeded")]).toEqual([name, "1"]);
+  expect(jobs("seed", "metadata.uid")).toBe(seed);
+});
+
+const contract = { version: "1.0.0", capabilities: [], owns: [], publishes: [], consumes: [], dependencies: [] };
+
+function service(name: string, args: Partial<AgenticServiceArgs>, options = cluster()) {
+  const given = { namespace: "default", image: "app:1", inMesh: false, contract: { ...contract, name }, ...args };
+  return new AgenticService(name, given, options);
+}
+
+const exactly = (count: number) => ({ replicas: { min: count, max: count }, isAutoscaled: false });
+
+test("switching the autoscaler on and off keeps the pods, and updates leave its number alone", async () => {
+  const stack = await rehearsal.stack("scaling", async () => undefined);
+  const up = (args: Partial<AgenticServiceArgs>) => stack.up({ program: async () => void service("web", args) });
+  const replicas = () => rehearsal.kubectl("get deployment web -o jsonpath={.spec.replicas}");
+  const pods = () => rehearsal.kubectl("get pods -l app.kubernetes.io/name=web -o name");
+  const autoscaled = { replicas: { min: 3, max: 6 } };
+
+  await up(exactly(3));
+  const before = pods();
+  await up(autoscaled);
+  expect([replicas(), pods()]).toEqual(["3", before]);
+
+  // As the autoscaler writes it.
+  const scale = '--subresource=scale --field-manager=kube-controller-manager -p {"spec":{"replicas":5}}';
+  rehearsal.kubectl(`patch deployment web ${scale}`);
+  await up({ ...autoscaled, image: "app:2" });
+  expect(replicas()).toBe("5");
+
+  // The state still has this number.
+  await up({ ...exactly(3), image: "app:2" });
+  expect(replicas()).toBe("3");
+  expect(rehearsal.kubectl("get hpa -o name")).toBe("");
+});
+
+test("a namespace that exists is used and not owned, also by the stack that created it", async () => {
+  const stack = await rehearsal.stack("guest", async () => undefined);
+  const up = (createNamespace: boolean, inMesh = false) =>
+    stack.up({
+      program: async () => {
+        const options = cluster();
+        const { namespaceName } = new MeshNamespace("given", { name: "given", createNamespace, inMesh }, options);
+        const metadata = { name: "own", namespace: namespaceName };
+        new k8s.core.v1.ConfigMap("own", { metadata }, { provider: options.providers.kubernetes });
+      },
+    });
+  await up(true);
+  await up(false);
+  await expect(up(false, true)).rejects.toThrow("kubectl label namespace given istio-injection=enabled");
+  await stack.destroy();
+  expect(rehearsal.kubectl("get namespace given -o jsonpath={.status.phase}")).toBe("Active");
+  expect(rehearsal.kubectl("-n given get configmap -o name")).not.toContain("own");
+  await up(false);
+  expect(rehearsal.kubectl("-n given get configmap -o name")).toContain("own");
+});
+
+test("a service is stopped, renamed and started with the same protected disk", async () => {
+  const stack = await rehearsal.stack("renamed", async () => undefined);
+  const up = (name: string, count: number, claimName?: string) => {
+    const volumes = [{ path: "/var/lib", gibibytes: 1, claimName }];
+    return stack.up({ program: async () => void service(name, { ...exactly(count), volumes }) });
+  };
+  const claims = () => rehearsal.kubectl("get pvc -o jsonpath={.items[*].metadata.uid}");
+  await up("old-db", 1);
+  const before = claims();
+  await up("old-db", 0);
+  expect(rehearsal.kubectl("get pods -l app.kubernetes.io/name=old-db -o name")).toBe("");
+  await up("db", 1, "old-db-var-lib");
+  expect(claims()).toBe(before);
+  expect(rehearsal.kubectl("get pods -l app.kubernetes.io/name=db -o jsonpath={..claimName}")).toBe("old-db-var-lib");
 });
 
 test("a pod with its own user, files, folders, disks and low port is let in where only restricted ones are", async () => {
@@ -51,7 +138,6 @@ test("a pod with its own user, files, folders, disks and low port is let in wher
         provider: providers.kubernetes,
       },
     );
-    const contract = { version: "1.0.0", capabilities: [], owns: [], publishes: [], consumes: [], dependencies: [] };
     new AgenticService(
       "queue",
       {

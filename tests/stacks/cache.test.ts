@@ -149,6 +149,10 @@ describe("what is built", () => {
         ({ type, parent }) => /:TcpBoundary$/.test(type) && parent === undefined,
       );
       expect(boundaries.map(({ name }) => name)).toEqual(["counters"]);
+      // The limiter learns of a closed connection only by a failed call.
+      const rules = built.resources.filter(({ type }) => type.endsWith(":DestinationRule"));
+      expect(JSON.stringify(rules)).toContain("maxConnections");
+      expect(JSON.stringify(rules)).not.toContain("maxConnectionDuration");
     },
   );
 

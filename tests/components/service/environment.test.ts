@@ -30,9 +30,14 @@ test("a URL is made of what the platform gives, wherever it is written", () => {
 });
 
 test("what refers to nothing stays in the ConfigMap, whatever it looks like", () => {
-  const configuration = { PRICE: "$5 $(or more)", ESCAPED: "$$(CACHE_HOST)", PLAIN: "a" };
+  const configuration = { PRICE: "$5 $(or more)", HASH: "$2b$$10$$", PLAIN: "a" };
   expect(environmentOf(configuration, ["CACHE_HOST"])).toEqual({ plain: configuration, composed: [] });
   expect(referencesIn("$$$(A)$(B)$(")).toEqual(["A", "B"]);
+});
+
+test("$$(NAME) is the text $(NAME), alone and beside a reference", () => {
+  const variables = found({ A: "x", ALONE: "$$(A) $$(B)", BESIDE: "$$(A) $(A)", COPY: "$(ALONE)" }, {});
+  expect(Object.fromEntries(variables)).toEqual({ A: "x", ALONE: "$(A) $(B)", BESIDE: "$(A) x", COPY: "$(A) $(B)" });
 });
 
 test("the platform's own variables can't be set anew", () => {

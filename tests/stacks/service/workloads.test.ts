@@ -1,4 +1,5 @@
 import fc from "fast-check";
+import { routesOf } from "../../../stacks/gateway";
 import { versionOfImage } from "../../../stacks/service/image-version";
 import { hostsIn, serviceWarnings } from "../../../stacks/service/warnings";
 import { validate } from "../../../stacks/validation";
@@ -27,6 +28,65 @@ test("numbers are texts where a container gets texts, and a number of replicas i
   expect(service).toMatchObject({
     ...{ replicas: { min: 3, max: 3 }, args: ["--workers", "2"] },
     configuration: { PORT: "8080", DEBUG: "false", RATE: "0.5" },
+  });
+});
+
+const errorsOf = (...services: object[]) =>
+  validate({ ...platform, services }, []).errors.map(({ path, reason }) => `${path}: ${reason}`);
+
+test("names of variables may have dots and dashes, and a wrong one is told the rule", () => {
+  const secrets = [{ variable: "xpack.security-key", secretName: "search", key: "key" }];
+  expect(errorsOf({ name: "api", image, configuration: { "discovery.type": "single-node" }, secrets })).toEqual([]);
+  expect(errorsOf({ name: "api", image, configuration: { "A B": "c" } })).toEqual([
+    expect.stringContaining("services[0].configuration.A B: must be the name of an environment variable: letters,"),
+  ]);
+});
+
+test("two volumes can't have one claim, by default or by name", () => {
+  const holding = (name: string, path: string, claimName?: string) => {
+    return { name, image, replicas: 1, volumes: [{ path, gibibytes: 1, ...(claimName && { claimName }) }] };
+  };
+  const shared = [
+    "services[1].volumes[0]: would share the claim shop/app-db-data with services[0].volumes[0]: set another claimName",
+  ];
+  expect(errorsOf(holding("app", "/db/data"), holding("app-db", "/data"))).toEqual(shared);
+  expect(errorsOf(holding("app", "/db/data"), holding("worker", "/data", "app-db-data"))).toEqual(shared);
+  expect(errorsOf(holding("app", "/db/data"), holding("app-db", "/data", "database"))).toEqual([]);
+});
+
+describe("routes without a name", () => {
+  const namesOf = (name: string, routes: object[]) => {
+    const gateway = { hosts: ["a.example.com", "b.example.com"], sources: ["10.0.0.0/8"], certificateSecret: "tls" };
+    const given = { name, image, routes: routes.map((route) => ({ ...route, isPublic: true })) };
+    return routesOf(sectionsOf({ gateway, services: [given] }).services).map((route) => route.name);
+  };
+
+  test("get a valid one, whatever their paths are", () => {
+    const path = fc.stringMatching(/^(\/[aA_~-]{1,30}){1,4}$/);
+    fc.assert(
+      fc.property(fc.uniqueArray(path, { maxLength: 6 }), (paths) => {
+        const names = namesOf(
+          "notification-service",
+          paths.map((each) => ({ path: each })),
+        );
+        expect(new Set(names).size).toBe(paths.length);
+        for (const name of names) expect(name).toMatch(/^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  test("keep theirs when a similar one is added", () => {
+    const onHosts = ["a", "b"].map((host) => ({ path: "/", hosts: [`${host}.example.com`] }));
+    expect(
+      namesOf("web", [{ path: "/_next" }, { path: "/next" }, ...onHosts, { path: "/api", version: "2.1" }]),
+    ).toEqual([
+      "web-next",
+      expect.stringMatching(/^web-next-\w{8}$/),
+      "web",
+      expect.stringMatching(/^web-\w{8}$/),
+      expect.stringMatching(/^web-api-v2-1-\w{8}$/),
+    ]);
   });
 });
 
@@ -93,6 +153,18 @@ describe("what is accepted and can't work", () => {
       "services[2]: nobody can call it: name it in the dependencies of a service, or give it routes; " +
         "port: none is for one that takes no requests",
     ]);
+  });
+
+  test("a worker's volume at the path of its web service's, but not those of two databases", () => {
+    const volume = { path: "/uploads", gibibytes: 1 };
+    const api = { name: "api", image, replicas: 1, volumes: [volume] };
+    const worker = { ...api, name: "worker", port: "none" };
+    const small = { scope: "services" };
+    expect(warningsOf([api, worker], small)).toEqual([
+      expect.stringContaining(`services[1].volumes[0]: is a disk of its own, and doesn't have the files of "api"`),
+    ]);
+    expect(warningsOf([api, { ...worker, volumes: [{ ...volume, claimName: "own" }] }], small)).toEqual([]);
+    expect(warningsOf([api, { ...api, name: "other" }], small)).toEqual([]);
   });
 
   test("events without a bus", () => {
