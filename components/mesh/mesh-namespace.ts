@@ -152,13 +152,18 @@ function existingNamespace(name: string, args: MeshNamespaceArgs, parent: pulumi
   const { metadata } = kubernetes.core.v1.Namespace.get(name, args.name, { parent });
   return metadata.apply((found: { labels?: Record<string, string> } | undefined) => {
     // Each namespace has labels. They are missing only under mocks.
-    const labels = found?.labels;
-    const hasSidecars = labels === undefined || labels["istio-injection"] === "enabled" || "istio.io/rev" in labels;
-    if (args.inMesh !== true || hasSidecars) return args.name;
-    throw new pulumi.RunError(
-      `Pods in the namespace "${args.name}" would get no sidecars: kubectl label namespace ${args.name} istio-injection=enabled`,
-    );
+    if (args.inMesh === true && found?.labels !== undefined) assertSidecars(args.name, found.labels);
+    return args.name;
   });
+}
+
+/** @throws pulumi.RunError if Istio doesn't add its proxy to the pods of a namespace with these labels */
+export function assertSidecars(namespace: string, labels: Record<string, string>): void {
+  // This label wins over that of a revision.
+  const { "istio-injection": injection = "istio.io/rev" in labels ? "enabled" : "disabled" } = labels;
+  if (injection === "enabled") return;
+  const fix = `kubectl label namespace ${namespace} istio-injection=enabled --overwrite`;
+  throw new pulumi.RunError(`Pods in the namespace "${namespace}" would get no sidecars: ${fix}`);
 }
 
 function dockerConfiguration({ server, username, password }: ImageRegistry): pulumi.Output<string> {

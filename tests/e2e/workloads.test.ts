@@ -92,18 +92,17 @@ test("switching the autoscaler on and off keeps the pods, and updates leave its 
 
 test("a namespace that exists is used and not owned, also by the stack that created it", async () => {
   const stack = await rehearsal.stack("guest", async () => undefined);
-  const up = (createNamespace: boolean, inMesh = false) =>
-    stack.up({
-      program: async () => {
-        const options = cluster();
-        const { namespaceName } = new MeshNamespace("given", { name: "given", createNamespace, inMesh }, options);
-        const metadata = { name: "own", namespace: namespaceName };
-        new k8s.core.v1.ConfigMap("own", { metadata }, { provider: options.providers.kubernetes });
-      },
-    });
+  const program =
+    (createNamespace: boolean): PulumiFn =>
+    async () => {
+      const options = cluster();
+      const { namespaceName } = new MeshNamespace("given", { name: "given", createNamespace, inMesh: false }, options);
+      const metadata = { name: "own", namespace: namespaceName };
+      new k8s.core.v1.ConfigMap("own", { metadata }, { provider: options.providers.kubernetes });
+    };
+  const up = (createNamespace: boolean) => stack.up({ program: program(createNamespace) });
   await up(true);
   await up(false);
-  await expect(up(false, true)).rejects.toThrow("kubectl label namespace given istio-injection=enabled");
   await stack.destroy();
   expect(rehearsal.kubectl("get namespace given -o jsonpath={.status.phase}")).toBe("Active");
   expect(rehearsal.kubectl("-n given get configmap -o name")).not.toContain("own");

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { AgenticService } from "../../components";
+import { assertSidecars } from "../../components/mesh/mesh-namespace";
 import { planProgram } from "../../plan/plan";
 import { projectRoot } from "../../plan/shared/paths";
 import { readStackFile } from "../../plan/stack-file";
@@ -56,6 +57,14 @@ test("createNamespace: false plans the services in a namespace that isn't the st
   });
   expect(resources.map(({ props }) => props.kind)).not.toContain("Namespace");
   expect(resources.find(({ name }) => name === "db-deployment")).toHaveProperty("props.metadata.namespace", "given");
+});
+
+test("in a mesh, a namespace that exists must give its pods sidecars", () => {
+  expect(() => assertSidecars("given", { "istio-injection": "enabled" })).not.toThrow();
+  expect(() => assertSidecars("given", { "istio.io/rev": "stable" })).not.toThrow();
+  const fix = "kubectl label namespace given istio-injection=enabled";
+  expect(() => assertSidecars("given", {})).toThrow(fix);
+  expect(() => assertSidecars("given", { "istio.io/rev": "stable", "istio-injection": "disabled" })).toThrow(fix);
 });
 
 test("a component's option protect reaches data that it doesn't protect by itself", async () => {
