@@ -70,5 +70,8 @@ export const isStored = ({ props }: Resource): boolean => !isMissing(at(props, "
 export const declaredReplicas = (workload: Resource): Value =>
   isStored(workload) ? undefined : (at(workload.props, "spec", "replicas") ?? undefined);
 
+/** Whether updates leave its number as it is. Its inputs then keep the one from before. */
+export const ignoresReplicas = ({ ignoreChanges = [] }: Resource): boolean => ignoreChanges.includes("spec.replicas");
+
 /** The stack with the inputs of its resources, where they are known, for rules about what the program sets or leaves out. */
 export const asDeclared = perList((resources) => resources.map((resource) => resource.declared ?? resource));

@@ -8,7 +8,14 @@ import {
   ofKind,
   replicatedWorkloads,
 } from "../resources/kubernetes";
-import { asDeclared, autoscalerOf, controllerOf, declaredReplicas, isStored } from "../resources/replicas";
+import {
+  asDeclared,
+  autoscalerOf,
+  controllerOf,
+  declaredReplicas,
+  ignoresReplicas,
+  isStored,
+} from "../resources/replicas";
 import { checkRequirements, isAtLeast, isMissingOr, isSet } from "../resources/requirements";
 import { at, isMissing, unknown } from "../resources/values";
 
@@ -36,8 +43,7 @@ export const minimumReplicas = definePolicy<ReplicasConfig>({
   },
   resource: (resource, { minReplicas }) => [
     ...replicatedWorkloads([resource])
-      .filter((workload) => !isStored(workload) && !mayBeTemplate(workload))
-      .filter((workload) => workload.ignoreChanges?.includes(replicasPath.join(".")) !== true)
+      .filter((workload) => !isStored(workload) && !mayBeTemplate(workload) && !ignoresReplicas(workload))
       .flatMap((workload) => checkReplicas(workload, minReplicas)),
     ...autoscalers([resource]).flatMap((autoscaler) => {
       const { path, minimum } = minReplicasOf(autoscaler);

@@ -1,6 +1,13 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
 import { hasReason, isSingleReplica, ofKind, replicatedWorkloads, rollout } from "../resources/kubernetes";
-import { asDeclared, autoscalerOf, controllerOf, declaredReplicas, replicasOf } from "../resources/replicas";
+import {
+  asDeclared,
+  autoscalerOf,
+  controllerOf,
+  declaredReplicas,
+  ignoresReplicas,
+  replicasOf,
+} from "../resources/replicas";
 import { at, textOf, unknown, type Value } from "../resources/values";
 
 export const rollingUpdates = definePolicy<object>({
@@ -47,14 +54,14 @@ function checkStrategy(resource: Resource, resources: readonly Resource[]): Find
   });
 }
 
-/** Policies can't see the option ignoreChanges, so a workload that uses it says so. */
+/** A plan doesn't have the option ignoreChanges, so there a workload that uses it says so. */
 function checkReplicas(resource: Resource, resources: readonly Resource[]): Finding[] {
   const replicas = declaredReplicas(resource);
   const autoscaler = autoscalerOf(resource, resources);
   if (typeof replicas !== "number" || autoscaler === undefined || autoscaler === unknown) return [];
   const maximum = at(autoscaler.props, "spec", "maxReplicas") ?? at(autoscaler.props, "spec", "maxReplicaCount");
   const isFixed = maximum === replicas && replicasOf(resource, resources) === replicas;
-  const isInitial = hasReason(annotationsOf(resource), "initial-replicas") !== false;
+  const isInitial = ignoresReplicas(resource) || hasReason(annotationsOf(resource), "initial-replicas") !== false;
   if (isFixed || isInitial || controllerOf(resource, resources) !== resource) return [];
   return [
     {

@@ -43,7 +43,8 @@ test("the pack doesn't count a number that only the state has from before the au
         const props = { ...each.props, spec: { ...(each.props.spec as object), replicas: 1 } };
         return each.name === "api-deployment" ? { ...each, props, ignoreChanges } : each;
       }),
+      { "rolling-updates": "mandatory" },
     ).map(({ policy }) => policy);
-  expect(violations([])).toEqual(["minimum-replicas"]);
+  expect(violations([])).toEqual(expect.arrayContaining(["minimum-replicas", "rolling-updates"]));
   expect(violations(["spec.replicas"])).toEqual([]);
 });
