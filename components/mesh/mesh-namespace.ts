@@ -150,11 +150,12 @@ function newNamespace(name: string, args: MeshNamespaceArgs, parent: pulumi.Reso
 /** It is read under the name of the one that would be created. So a stack that has created it lets go of it, and doesn't delete it. */
 function existingNamespace(name: string, args: MeshNamespaceArgs, parent: pulumi.Resource): pulumi.Output<string> {
   const { metadata } = kubernetes.core.v1.Namespace.get(name, args.name, { parent });
-  return metadata.apply((found: { labels?: Record<string, string> } | undefined) => {
+  metadata.apply((found: { labels?: Record<string, string> } | undefined) => {
     // Each namespace has labels. They are missing only under mocks.
     if (args.inMesh === true && found?.labels !== undefined) assertSidecars(args.name, found.labels);
-    return args.name;
   });
+  // A plan can't read the namespace, but knows its name.
+  return pulumi.output(args.name);
 }
 
 /** @throws pulumi.RunError if Istio doesn't add its proxy to the pods of a namespace with these labels */

@@ -9,6 +9,7 @@ import {
   defaultReplicas,
   horizontalPodAutoscalerSpec,
   isSingle,
+  isStopped,
   ScaledObject,
   scaledObjectSpec,
 } from "./autoscaling";
@@ -44,6 +45,10 @@ export function serviceObjects(name: string, args: AgenticServiceArgs, parent: p
     rolloutSeconds: args.rolloutSeconds ?? Math.max(600, 4 * (contract.health?.startupSeconds ?? 0)),
     ports: portsOf(args),
     selector,
+    // For the objects that select its pods.
+    selecting: isStopped(replicas)
+      ? { "omega-policies/external": "the service is stopped, so it has no pods" }
+      : undefined,
     metadata: {
       name: contract.name,
       namespace: args.namespace,
@@ -59,9 +64,10 @@ export function serviceObjects(name: string, args: AgenticServiceArgs, parent: p
 }
 
 /** Two services may wait for each other's name, so it is there before any pod, and nobody waits for pods behind it. */
-export function createAddress({ name, contract, ports, selector, metadata, child }: ServiceObjects): pulumi.Resource[] {
+export function createAddress(service: ServiceObjects): pulumi.Resource[] {
+  const { name, contract, ports, selector, selecting, metadata, child } = service;
   if (ports.length === 0) return [];
-  const annotations = { ...contractAnnotations(contract), "pulumi.com/skipAwait": "true" };
+  const annotations = { ...contractAnnotations(contract), ...selecting, "pulumi.com/skipAwait": "true" };
   const spec = { selector, ports: servicePorts(ports) };
   return [new kubernetes.core.v1.Service(`${name}-service`, { metadata: { ...metadata, annotations }, spec }, child)];
 }
@@ -203,7 +209,11 @@ export function createNetworkPolicy(service: ServiceObjects): void {
     reachesOutside: (contract.externalHosts ?? []).length > 0,
     toStores: storeEgress(service.stores ?? [], service.hasAwsRole),
   });
-  new kubernetes.networking.v1.NetworkPolicy(`${name}-network-policy`, { metadata, spec }, child);
+  new kubernetes.networking.v1.NetworkPolicy(
+    `${name}-network-policy`,
+    { metadata: { ...metadata, annotations: service.selecting }, spec },
+    child,
+  );
 }
 
 /** Timeouts, retries, breaker and bulkheads of the calls that it gets and makes. */
