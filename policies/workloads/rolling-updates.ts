@@ -54,7 +54,7 @@ function checkStrategy(resource: Resource, resources: readonly Resource[]): Find
   });
 }
 
-/** A plan doesn't have the option ignoreChanges, so there a workload that uses it says so. */
+/** A number that updates ignore is only the first one. Where the option isn't known, an annotation says so. */
 function checkReplicas(resource: Resource, resources: readonly Resource[]): Finding[] {
   const replicas = declaredReplicas(resource);
   const autoscaler = autoscalerOf(resource, resources);

@@ -63,8 +63,9 @@ describe("the production stacks", () => {
   test("a rule that is broken inside the cluster that is yet to be made stops that preview: policy, resource, reason and fix are named", async () => {
     const undo = project.edit(
       "components/service/objects.ts",
-      "progressDeadlineSeconds:",
-      "replicas: 1,\n progressDeadlineSeconds:",
+      // Without ignoreChanges, each update would set the number again.
+      /(progressDeadlineSeconds:.*?)ignoreChanges,/s,
+      "replicas: 1,\n $1",
     );
     const { code, output } = await project.omega("preview", { stack: "prod-us-east" });
     undo();
