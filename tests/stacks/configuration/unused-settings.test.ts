@@ -4,7 +4,7 @@ import { unusedSettings, unusedWithoutMesh } from "../../../stacks/configuration
 import { validate } from "../../../stacks/validation";
 import { planned } from "../planned";
 
-const { config } = readStackFile(projectRoot, "prod");
+const { "omega:edgeClientKey": _, ...config } = readStackFile(projectRoot, "prod").config;
 const section = (name: string) => config[`omega:${name}`] as Record<string, unknown>;
 
 const useless = {
