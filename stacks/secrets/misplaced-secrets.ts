@@ -4,7 +4,7 @@ import type { ConfigurationError } from "../configuration/configuration-error";
 
 /** Whether the engine decrypted a value somewhere in this key. The SDK exports the function, but leaves it out of its types. */
 export const wasEncrypted = (key: string): boolean =>
-  (pulumi.runtime as unknown as { isConfigSecret(key: string): boolean }).isConfigSecret(key);
+  Reflect.apply(Reflect.get(pulumi.runtime, "isConfigSecret"), undefined, [key]) === true;
 
 /** Paths of the encrypted values in a part of a stack file. Pulumi writes each as `{ secure: … }`. */
 export function encryptedPaths(value: unknown, path: string): string[] {
