@@ -33,20 +33,29 @@ async function checked(services: Record<string, unknown>[]): Promise<string[]> {
 }
 
 test("all errors come at once, each with its path in the stack file", async () => {
-  const withVolume = (name: string, path: string) => ({ name, image, replicas: 1, volumes: [{ path, gibibytes: 1 }] });
   const spec = { nodeSelecter: {}, containers: [{ name: "web", readinessProbe: { httpGet: { port: 80 } } }] };
   const services = [
-    withVolume("app", "/db/data"),
-    withVolume("app-db", "/data"),
+    { name: "app", image },
     { name: "web", image, pod: { spec } },
   ];
   await expect(checked(services)).rejects.toThrow(
     [
       "The stack has objects that Kubernetes refuses:",
-      "services[1].volumes of Pulumi.shop.yaml: makes PersistentVolumeClaim shop/app-db-data, and so does services[0].volumes of Pulumi.shop.yaml: rename one of them",
-      "services[2].pod.spec of Pulumi.shop.yaml: in Deployment shop/web, spec.template.spec.containers[0].readinessProbe: has httpGet and tcpSocket, and may have only one: set the other to null",
-      "services[2].pod.spec of Pulumi.shop.yaml: in Deployment shop/web, spec.template.spec.nodeSelecter: is no field of Kubernetes' PodSpec: did you mean nodeSelector?",
+      "services[1].pod.spec of Pulumi.shop.yaml: in Deployment shop/web, spec.template.spec.containers[0].readinessProbe: has httpGet and tcpSocket, and may have only one: set the other to null",
+      "services[1].pod.spec of Pulumi.shop.yaml: in Deployment shop/web, spec.template.spec.nodeSelecter: is no field of Kubernetes' PodSpec: did you mean nodeSelector?",
     ].join("\n  "),
+  );
+});
+
+test("two objects of one name are an error that names both places", async () => {
+  const settings = { name: "web", image };
+  const { resources } = await plannedFile("shop", { config: { "omega:services": [settings] }, secrets: [] });
+  const own = resources
+    .filter(({ type }) => type.endsWith(":Deployment"))
+    .map((each) => ({ ...each, name: "own", urn: "own", parent: undefined }));
+  const workloads = [{ path: "services[0]", file: "Pulumi.shop.yaml", settings }];
+  expect(() => assertObjects([...resources, ...own], workloads, projectRoot)).toThrow(
+    /own.*: makes Deployment shop\/web, and so does services\[0\].* of Pulumi.shop.yaml: rename one of them/,
   );
 });
 
