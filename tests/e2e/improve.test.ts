@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { improve, type Improvement } from "../../assess/improve";
 import { Prometheus } from "../../assess/improve/prometheus";
-import { commandFile } from "../../plan/shared/paths";
+import { commandFile, projectRoot } from "../../plan/shared/paths";
 import { plannedFile } from "../stacks/planned";
 import type { RunningProgram } from "../../rehearsal/shared/processes";
 import { prometheusWith, type Traffic } from "./improve-traffic";
@@ -164,6 +164,8 @@ test("each query can be asked again by hand", async () => {
 
 test("the command writes a patch that git and patch take; with its settings there is nothing more to learn", async () => {
   const out = join(folder, "out");
+  const main = join(projectRoot, "index.ts");
+  writeFileSync(join(stacks, "Pulumi.yaml"), JSON.stringify({ name: "omega", runtime: "nodejs", main }));
   const command = (address: string) =>
     succeeded(
       run(
