@@ -129,8 +129,7 @@ export const program: Command = {
           isPath: true,
         },
       },
-      run: async ({ stack, manifests }) =>
-        (await import("./plan.js")).plan(chosenStack(stack), manifests === undefined ? [] : [manifests]),
+      run: async ({ stack, manifests }) => (await import("./plan.js")).plan(chosenStack(stack), manifests),
     }),
     assess: command({
       summary: "Estimate a stack's costs, limits and failures",

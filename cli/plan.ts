@@ -14,7 +14,7 @@ import { loadPureRules, readPolicyConfig } from "../plan/policy-pack";
  *
  * @param folder gets the Kubernetes objects as files
  */
-export async function plan(stack: string, [folder]: string[] = []): Promise<void> {
+export async function plan(stack: string, folder: string | undefined): Promise<void> {
   const { warnings, workloads } = checkStackFiles(projectRoot, stack);
   warnAbout(warnings);
   // No file may have a made-up address.

@@ -100,7 +100,11 @@ export class Answers {
   }
 }
 
-/** One line for each type or function, with the names of its resources. @param consequences by kind */
+/**
+ * One line for each type or function, with the names of its resources.
+ *
+ * @param consequence what to say of a part. Undefined leaves it out
+ */
 export function uncheckedLines(
   unchecked: readonly Unchecked[],
   consequence: (part: Unchecked) => string | undefined,

@@ -32,8 +32,6 @@ export interface PlannedResource {
   formerUrns: string[];
   /** Whether an update that would delete or replace it is refused. */
   isProtected: boolean;
-  /** Whether it stays in the cloud when it is removed from the program. */
-  isRetained: boolean;
   /** Its options of these names. */
   deleteBeforeReplace?: boolean;
   replaceOnChanges?: string[];
@@ -160,7 +158,6 @@ function plannedOf(request: RegisterResourceRequest, urn: string, formerUrns: st
     isComponent: !request.getCustom(),
     formerUrns,
     isProtected: request.getProtect() === true,
-    isRetained: request.getRetainondelete() === true,
     deleteBeforeReplace: request.getDeletebeforereplace(),
     ignoreChanges: request.getIgnorechangesList(),
     replaceOnChanges: request.getReplaceonchangesList(),

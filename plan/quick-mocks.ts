@@ -1,9 +1,9 @@
-import { createRequire } from "node:module";
 import { Resource } from "@pulumi/pulumi";
 import type * as structs from "google-protobuf/google/protobuf/struct_pb";
+import { sdkRequire } from "./light-sdk";
 import type { Properties } from "./shared/properties";
 
-const sdk = createRequire(require.resolve("@pulumi/pulumi/package.json"));
+const sdk = sdkRequire();
 
 // Messages take only those of their own copy of the library.
 const { Struct } = sdk("google-protobuf/google/protobuf/struct_pb") as typeof structs;

@@ -1,4 +1,3 @@
-import { createRequire } from "node:module";
 import { CallbacksClient } from "@pulumi/pulumi/proto/callback_grpc_pb";
 import { type Callback, CallbackInvokeRequest } from "@pulumi/pulumi/proto/callback_pb";
 import {
@@ -11,6 +10,7 @@ import {
   TransformResourceOptions,
   TransformResponse,
 } from "@pulumi/pulumi/proto/resource_pb";
+import { sdkRequire } from "./light-sdk";
 import { structOf } from "./quick-mocks";
 import { messageOf } from "./shared/errors";
 import { isObject, isSecret, mapFields, type Properties, secret, signatureKey, UNKNOWN } from "./shared/properties";
@@ -87,8 +87,7 @@ export class Transforms {
 
 function clientOf(target: string): CallbacksClient {
   // A client takes only the credentials of its own copy of gRPC.
-  const sdk = createRequire(require.resolve("@pulumi/pulumi/package.json"));
-  const { credentials } = sdk("@grpc/grpc-js") as typeof import("@grpc/grpc-js");
+  const { credentials } = sdkRequire()("@grpc/grpc-js") as typeof import("@grpc/grpc-js");
   return new CallbacksClient(target, credentials.createInsecure(), { "grpc.max_receive_message_length": -1 });
 }
 

@@ -92,7 +92,7 @@ export const cacheTypes: Record<string, ResourceType> = {
   },
   "aws:elasticache/serverlessCache:ServerlessCache": {
     inputs: {
-      // Only a change between redis and valkey is made in place, and the platform has valkey alone.
+      // Only a change between redis and valkey is made in place, and the platform has only valkey.
       ...replaces("engine kmsKeyId name networkType region snapshotArnsToRestores subnetIds"),
       ...updates("cacheUsageLimits dailySnapshotTime description majorEngineVersion"),
       ...updates("securityGroupIds snapshotRetentionLimit tags userGroupId"),

@@ -8,7 +8,6 @@ const resource = (kind: string, name: string, spec = {}) => ({
     name,
     parent: undefined,
     isComponent: false,
-    isRetained: false,
     provider: "",
     formerUrns: [],
     isProtected: false,
