@@ -26,6 +26,8 @@ export interface PodArgs {
   priorityClassName: string;
   /** ConfigMap whose keys become environment variables. */
   configMapName?: pulumi.Input<string>;
+  /** Secret whose keys become environment variables. They win over those of the ConfigMap. */
+  secretName?: pulumi.Input<string>;
   /** Environment variables that refer to others. */
   composed?: types.input.core.v1.EnvVar[];
   labels: Record<string, string>;
@@ -147,6 +149,10 @@ function container(args: PodArgs): types.input.core.v1.Container {
     ...(healthPort === undefined ? [] : [{ name: healthPortName, containerPort: healthPort }]),
   ];
   const env = [...stores.env, ...composed];
+  const envFrom = [
+    ...(args.configMapName === undefined ? [] : [{ configMapRef: { name: args.configMapName } }]),
+    ...(args.secretName === undefined ? [] : [{ secretRef: { name: args.secretName } }]),
+  ];
   return {
     name: contract.name,
     image: args.image,
@@ -154,7 +160,7 @@ function container(args: PodArgs): types.input.core.v1.Container {
     args: args.args,
     ports: ports.length === 0 ? undefined : ports,
     env: env.length === 0 ? undefined : env,
-    envFrom: args.configMapName === undefined ? undefined : [{ configMapRef: { name: args.configMapName } }],
+    envFrom: envFrom.length === 0 ? undefined : envFrom,
     resources: resourceRequirements(args.resources),
     // Kubernetes then tells why a program failed, and not only that it did.
     terminationMessagePolicy: "FallbackToLogsOnError",

@@ -21,11 +21,12 @@ import {
 import type { DedicatedPlacement } from "./isolation";
 import { type PodArgs, userBounds } from "./pod";
 import { type PodPatch, podPatchProblems } from "./pod-patch";
+import { type SecretArgs, secretParts, secretProblems } from "./secrets";
 import { containerResources, type ResourceArgs, resourceProblems, Size } from "./size";
 import { storeAccess, storeAnnotations, storeProblems } from "./stores";
 
 /** Common arguments of services and jobs. */
-export interface WorkloadArgs {
+export interface WorkloadArgs extends SecretArgs {
   /** Name of a namespace in the mesh. */
   namespace: pulumi.Input<string>;
   /** Whether its namespace is in a mesh. False: everybody may call it, and it may call everybody. Default true. */
@@ -43,7 +44,7 @@ export interface WorkloadArgs {
   configuration?: Record<string, string>;
   /**
    * Environment variables from Secrets in its namespace, e.g. the key of a payment provider. Pods wait until the Secrets exist.
-   * After a change only new pods have the new value. Default none.
+   * A new value reaches only new pods, unless it is in `restartTriggers`. Default none.
    */
   secrets?: SecretVariable[];
   /**
@@ -89,6 +90,7 @@ export interface WorkloadParts {
     | "resources"
     | "serviceAccountName"
     | "configMapName"
+    | "secretName"
     | "composed"
     | "stores"
     | "mounts"
@@ -123,7 +125,11 @@ export function workloadParts(
     child,
   );
   const access = storeAccess(stores, args.secrets);
-  const { plain, composed } = environmentOf(configuration ?? {}, variableNames(args));
+  const { plain, composed } = environmentOf(configuration ?? {}, [
+    ...variableNames(args),
+    ...Object.keys(args.secretConfiguration ?? {}),
+  ]);
+  const secrets = secretParts(name, args, metadata, child);
   const isPlain = configuration !== undefined && (composed.length === 0 || Object.keys(plain).length > 0);
   const configMap = isPlain
     ? new kubernetes.core.v1.ConfigMap(`${name}-configuration`, { metadata, data: plain }, child)
@@ -146,6 +152,7 @@ export function workloadParts(
       resources: { ...containerResources(args.size ?? Size.Small), ...args.resources },
       serviceAccountName: serviceAccount.metadata.name,
       configMapName: configMap?.metadata.name,
+      secretName: secrets.secretName,
       composed,
       stores: access,
       mounts: together(
@@ -159,6 +166,7 @@ export function workloadParts(
     },
     annotations: {
       ...storeAnnotations(stores, hasAwsRole),
+      ...secrets.annotations,
       // New content changes the template, and so starts a rollout.
       ...(isPlain ? { "omega-platform/configuration": configurationDigest(sorted(plain)) } : {}),
       ...(filesMap === undefined ? {} : { "omega-platform/files": configurationDigest(sorted(texts)) }),
@@ -225,5 +233,6 @@ export function workloadProblems(
     ...wholeNumberProblems("runAsUser", args.runAsUser, ...userBounds),
     ...podPatchProblems(args.pod, container),
     ...storeProblems(args.stores ?? [], args.secrets),
+    ...secretProblems(args, variableNames(args)),
   ];
 }

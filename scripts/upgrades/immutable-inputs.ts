@@ -38,7 +38,8 @@ export function immutableInputs({ type, props, secretProperties }: PlannedResour
 function pathsOf(type: string, props: Record<string, unknown>): string[] {
   if (type === releaseType) return ["name", "namespace"];
   // The platform's own provider updates ConfigMaps in place (stacks/foundation/cluster.ts).
-  if (type.startsWith("kubernetes:")) return replacementPaths(props, true).map((path) => path.join("."));
+  if (type.startsWith("kubernetes:"))
+    return replacementPaths(props, { enableConfigMapMutable: true }).map((path) => path.join("."));
   const known = tables.find((table) => type.startsWith(`${table.package}:`))?.types[type];
   return Object.entries(known?.inputs ?? {}).flatMap(([path, change]) => (change === "replace" ? [path] : []));
 }

@@ -131,9 +131,14 @@ function kubeconfigOf(stack: string): pulumi.Output<string> {
 }
 
 /**
- * The configuration counts: a field that somebody changed by hand is changed back instead of causing a conflict. ConfigMaps are
- * updated and not replaced, because pods couldn't start while one is missing.
+ * The configuration counts: a field that somebody changed by hand is changed back instead of causing a conflict. ConfigMaps and
+ * Secrets are updated and not replaced, because pods couldn't start while one is missing.
  */
 export function clusterProvider(args: kubernetes.ProviderArgs): kubernetes.Provider {
-  return new kubernetes.Provider("kubernetes", { ...args, enablePatchForce: true, enableConfigMapMutable: true });
+  return new kubernetes.Provider("kubernetes", {
+    ...args,
+    enablePatchForce: true,
+    enableConfigMapMutable: true,
+    enableSecretMutable: true,
+  });
 }

@@ -87,11 +87,11 @@ function collisionsInCluster({ type, name, props, replaceOnChanges = [] }: Plann
   if (!type.startsWith("kubernetes:") || valueAtPath(props, "metadata.name") === undefined) return [];
   const old = { inputs: props, outputs: namedObject(name, props) };
   const isIdentity = (path: string) => /^(apiVersion|kind|metadata\.name(space)?)$/.test(path);
-  const ofProvider = replacementPaths(props, true).flatMap((steps) => {
+  const ofProvider = replacementPaths(props, { enableConfigMapMutable: true }).flatMap((steps) => {
     const [leaf] = isIdentity(steps.join("."))
       ? []
       : leavesOf(valueAtPath(props, steps.join(".")), segments(steps.join(".")));
-    const found = leaf && difference(old, changed(props, leaf) as Properties, [], true);
+    const found = leaf && difference(old, changed(props, leaf) as Properties, [], { enableConfigMapMutable: true });
     return found && found.replaces.length > 0 && found.deleteBeforeReplace !== true ? [steps.join(".")] : [];
   });
   // The provider doesn't know of these replacements, so it doesn't ask to delete first.

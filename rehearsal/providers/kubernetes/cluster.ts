@@ -8,7 +8,7 @@ import { explain, isExisting, isNotFound, KindMissingError, type KubernetesClien
 import type { Configuration } from "./configuration";
 import { withoutInvented } from "./difference";
 import { kindOf } from "./kinds";
-import { annotation, isObject, listAt, objectAt, stringAt, withMetadata } from "./objects";
+import { annotation, isObject, listAt, objectAt, stringAt, withMetadata, without } from "./objects";
 
 const dryRun = { dryRun: "All" };
 
@@ -29,6 +29,16 @@ function randomName(object: Properties): string {
   const letters = "bcdfghjklmnpqrstvwxz2456789";
   const addition = Array.from({ length: 5 }, () => letters[randomInt(letters.length)]);
   return stringAt(object, "metadata", "name").slice(0, 58) + addition.join("");
+}
+
+/** The real provider sends a Secret's `stringData` as `data`. Otherwise an apply would never remove a key. */
+function withData(object: Properties): Properties {
+  if (object.apiVersion !== "v1" || object.kind !== "Secret" || !isObject(object.stringData)) return object;
+  const encoded = Object.entries(object.stringData).map(([key, text]) => [
+    key,
+    typeof text === "string" ? Buffer.from(text).toString("base64") : text,
+  ]);
+  return { ...without(object, ["stringData"]), data: { ...objectAt(object, "data"), ...Object.fromEntries(encoded) } };
 }
 
 const isInvalid = (error: unknown): error is ApiError => error instanceof ApiError && error.reason === "Invalid";
@@ -113,13 +123,13 @@ export class Cluster {
   /** A new object. */
   private async write(object: Properties, fieldManager: string, options = {}, mustForce = false): Promise<Properties> {
     if (this.settings.upsertExistingObjects) return this.apply(object, fieldManager, options, mustForce);
-    return this.client.create(await this.scoped(object), creator, options);
+    return this.client.create(await this.scoped(withData(object)), creator, options);
   }
 
   /** @param mustForce whether it takes fields away from other managers, even if neither the provider nor the object asks for that */
   private async apply(object: Properties, fieldManager: string, options = {}, mustForce = false): Promise<Properties> {
     const force = mustForce || this.settings.enablePatchForce || annotation(object, "pulumi.com/patchForce") === "true";
-    return this.client.apply(await this.scoped(object), fieldManager, { force: String(force), ...options });
+    return this.client.apply(await this.scoped(withData(object)), fieldManager, { force: String(force), ...options });
   }
 
   private async managersOf(object: Properties): Promise<Properties[]> {

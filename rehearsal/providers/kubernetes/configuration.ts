@@ -14,6 +14,7 @@ export interface Configuration {
   deleteUnreachable: boolean;
   enablePatchForce: boolean;
   enableConfigMapMutable: boolean;
+  enableSecretMutable: boolean;
   upsertExistingObjects: boolean;
 }
 
@@ -34,13 +35,14 @@ export function readConfiguration(given: Properties): Configuration {
     deleteUnreachable: flag("deleteUnreachable", "DELETE_UNREACHABLE"),
     enablePatchForce: flag("enablePatchForce", "ENABLE_PATCH_FORCE"),
     enableConfigMapMutable: flag("enableConfigMapMutable", "ENABLE_CONFIGMAP_MUTABLE"),
+    enableSecretMutable: flag("enableSecretMutable", "ENABLE_SECRET_MUTABLE"),
     upsertExistingObjects: flag("upsertExistingObjects", "UPSERT_EXISTING_OBJECTS"),
   };
 }
 
 // Every provider resource also carries where its plug-in comes from.
 const knownArguments =
-  "kubeconfig context clusterIdentifier namespace deleteUnreachable enablePatchForce enableConfigMapMutable enableServerSideApply upsertExistingObjects version pluginDownloadURL";
+  "kubeconfig context clusterIdentifier namespace deleteUnreachable enablePatchForce enableConfigMapMutable enableSecretMutable enableServerSideApply upsertExistingObjects version pluginDownloadURL";
 
 export function checkConfiguration(given: Properties): CheckFailure[] {
   const known = knownArguments.split(" ");

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { replacementPaths, touches } from "./kinds";
+import { type Mutability, replacementPaths, touches } from "./kinds";
 import { isObject, listAt, objectAt, stringAt, valueAt, withMetadata, without } from "./objects";
 import { isAutonamed } from "./naming";
 import { changesOf, segments, valueAtPath } from "../../../plan/shared/property-path";
@@ -11,10 +11,10 @@ export function difference(
   resource: Pick<ExistingResource, "inputs" | "outputs">,
   news: Properties,
   ignoreChanges: string[],
-  changesConfigMaps: boolean,
+  mutability: Mutability,
 ): Difference {
   const changed = changesOf(resource.inputs, news, ignoreChanges);
-  const patterns = replacementPaths(news, changesConfigMaps);
+  const patterns = replacementPaths(news, mutability);
   const replaces = changed.filter((path) =>
     patterns.some((pattern) => touches(pattern, segments(path), valueAtPath(news, path))),
   );

@@ -86,7 +86,7 @@ class KubernetesStandIn implements StandIn {
 
   async diff(resource: ExistingResource, news: Properties, ignoreChanges: string[]): Promise<Difference> {
     if (resource.type === releaseType) return diffRelease(resource, news, ignoreChanges);
-    const found = difference(resource, news, ignoreChanges, this.configuration.enableConfigMapMutable);
+    const found = difference(resource, news, ignoreChanges, this.configuration);
     if (!(await this.hasFailed(resource, news))) return found;
     const path = "metadata.annotations";
     return { changed: [...found.changed, path], replaces: [...found.replaces, path], deleteBeforeReplace: true };

@@ -1,3 +1,4 @@
+import type { Configuration } from "./configuration";
 import { stringAt, valueAt } from "./objects";
 import type { Properties } from "../../../plan/shared/properties";
 
@@ -36,11 +37,15 @@ const replaceFor: Record<string, string[]> = {
   "storage.k8s.io/StorageClass": ["parameters", "provisioner"],
 };
 
-/** @param changesConfigMaps the provider's `enableConfigMapMutable` */
-export function replacementPaths(object: Properties, changesConfigMaps: boolean): string[][] {
+/** The provider's arguments with which it changes data in place. */
+export type Mutability = Partial<Pick<Configuration, "enableConfigMapMutable" | "enableSecretMutable">>;
+
+export function replacementPaths(object: Properties, mutability: Mutability): string[][] {
   const { group, kind } = kindOf(object);
-  const isChangeable = kind === "ConfigMap" && changesConfigMaps && object.immutable !== true;
-  const ofKind = isChangeable ? [] : (replaceFor[`${group}/${kind}`] ?? []);
+  const isEnabled =
+    kind === "Secret" ? mutability.enableSecretMutable : kind === "ConfigMap" && mutability.enableConfigMapMutable;
+  const isMutable = isEnabled === true && object.immutable !== true;
+  const ofKind = (replaceFor[`${group}/${kind}`] ?? []).filter((path) => !isMutable || path === "type");
   const paths = ["metadata.name", "metadata.namespace", ...ofKind];
   return paths.map((path) => path.split("."));
 }

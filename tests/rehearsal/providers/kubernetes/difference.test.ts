@@ -17,8 +17,8 @@ function deployment(spec: Properties = {}, metadata: Properties = {}): Propertie
   };
 }
 
-function compare(before: Properties, after: Properties, ignored: string[] = [], changesConfigMaps = false) {
-  return difference({ inputs: before, outputs: before }, after, ignored, changesConfigMaps);
+function compare(before: Properties, after: Properties, ignored: string[] = [], mutability = {}) {
+  return difference({ inputs: before, outputs: before }, after, ignored, mutability);
 }
 
 test("names the paths that changed", () => {
@@ -27,15 +27,19 @@ test("names the paths that changed", () => {
   expect(compare(deployment(), deployment())).toMatchObject({ changed: [], replaces: [] });
 });
 
-test("a ConfigMap is replaced for its data, unless both it and the provider let it change", () => {
-  const configMap = (value: string, immutable = false) => ({
-    ...{ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, immutable },
-    data: { value },
-  });
-  expect(compare(configMap("1"), configMap("2")).replaces).toEqual(["data.value"]);
-  expect(compare(configMap("1"), configMap("2"), [], true)).toMatchObject({ changed: ["data.value"], replaces: [] });
-  expect(compare(configMap("1", true), configMap("2", true), [], true).replaces).toEqual(["data.value"]);
-});
+test.each(["ConfigMap", "Secret"])(
+  "a %s is replaced for its data, unless both it and the provider let it change",
+  (kind) => {
+    const object = (value: string, immutable = false) => ({
+      ...{ apiVersion: "v1", kind, metadata: { name: "a" }, immutable },
+      data: { value },
+    });
+    const mutable = { [`enable${kind}Mutable`]: true };
+    expect(compare(object("1"), object("2")).replaces).toEqual(["data.value"]);
+    expect(compare(object("1"), object("2"), [], mutable)).toMatchObject({ changed: ["data.value"], replaces: [] });
+    expect(compare(object("1", true), object("2", true), [], mutable).replaces).toEqual(["data.value"]);
+  },
+);
 
 test("replaces for what Kubernetes can't change, first deleting what keeps its name", () => {
   const selector = { matchLabels: { app: "shop" } };
