@@ -61,7 +61,7 @@ export {
   ReadPreference,
   Sharding,
 } from "./database/capabilities";
-export type { ShardedDatabaseArgs, VitessSettings } from "./database/database-args";
+export type { ShardedDatabaseArgs } from "./database/database-args";
 export { DatabaseEdge, type DatabaseEdgeArgs } from "./database/database-edge";
 export { Dialect } from "./database/dialect";
 export type { DatabaseClient, Keyspace } from "./database/engine";
@@ -70,6 +70,7 @@ export { ShardedDatabase } from "./database/sharded-database";
 export { type ColumnDefinition, ColumnType, type IndexDefinition, type TableDefinition } from "./database/tables";
 export { KeyspaceIsolation, TenantIsolation, type TenantIsolations } from "./database/tenancy";
 export type { DatabaseAdministration } from "./database/administration";
+export type { VitessSettings } from "./database/vitess/settings";
 export { Durability } from "./database/vitess/topology";
 export { VitessCluster, type VitessClusterArgs } from "./database/vitess/vitess-cluster";
 export { type EntityDefinition, EntityHook, type EntityHookDeclaration } from "./entities/entity";

@@ -6,27 +6,12 @@ import type { RecoveryObjectives } from "../data/recovery";
 import type { TierLimit } from "../gateway/rate-limits";
 import { Size } from "../service/size";
 import type { AuroraConnection } from "./aurora/aurora-cluster";
-import type { BackupArgs } from "./backups";
 import { Consistency, type DatabaseEngine, ReadPreference } from "./capabilities";
 import type { DatabaseClient, EngineArgs, Keyspace } from "./engine";
 import type { ExternalSettings } from "./external/engine";
 import { usualConnections } from "./pools";
 import type { TenantIsolations } from "./tenancy";
-import { Durability } from "./vitess/topology";
-
-export interface VitessSettings {
-  /** Zones of the cluster. Each becomes a Vitess cell with gateways and replicas of its own. At least one; three are usual. */
-  zones: string[];
-  /** Which copy must have a write before it is confirmed. cross_cell: a replica in another zone. Default cross_cell. */
-  durability?: Durability;
-  /** Replicas of each shard that serve background work only. Default 1, from 0 to 10. */
-  batchReplicas?: number;
-  /** Number of gateways (VTGate) in each zone. Add more if they are short of CPU. Default 2, from 2 to 50. */
-  gatewayReplicas?: number;
-  /** Namespace of the Vitess operator, which the database accepts connections from. Default vitess-operator. */
-  operatorNamespace?: string;
-  backups: BackupArgs;
-}
+import type { VitessSettings } from "./vitess/settings";
 
 export interface ShardedDatabaseArgs extends ProtectionArgs {
   engine: DatabaseEngine;
@@ -75,14 +60,6 @@ export interface ShardedDatabaseArgs extends ProtectionArgs {
   /** External databases only. */
   external?: ExternalSettings;
 }
-
-export const vitessDefaults = {
-  durability: Durability.CrossCell,
-  batchReplicas: 1,
-  gatewayReplicas: 2,
-  operatorNamespace: "vitess-operator",
-};
-export const vitessBounds = { batchReplicas: [0, 10], gatewayReplicas: [2, 50] } as const;
 
 export const databaseDefaults = { size: Size.Small, gibibytes: 50, drillDays: 14 };
 export const databaseBounds = { gibibytes: [1, 65_536], drillDays: [7, 365] } as const;

@@ -1,16 +1,8 @@
-import { DatabaseEngine } from "./capabilities";
-
 /** Protocol and SQL of a database's clients. */
 export enum Dialect {
   MySql = "mysql",
   PostgreSql = "postgresql",
 }
-
-/** The external engine is missing, because its configuration names the dialect. */
-export const engineDialects: Record<Exclude<DatabaseEngine, DatabaseEngine.External>, Dialect> = {
-  [DatabaseEngine.Vitess]: Dialect.MySql,
-  [DatabaseEngine.Aurora]: Dialect.PostgreSql,
-};
 
 export const dialectPort: Record<Dialect, number> = { [Dialect.MySql]: 3306, [Dialect.PostgreSql]: 5432 };
 

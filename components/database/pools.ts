@@ -24,12 +24,13 @@ export const usualConnections = 5;
 export function defaultConnections(
   budget: number,
   demands: readonly { replicas: number; connectionsPerReplica?: number }[],
+  usual = usualConnections,
 ): number {
   const taken = demands.reduce((sum, each) => sum + each.replicas * (each.connectionsPerReplica ?? 0), 0);
   const open = demands.filter(({ connectionsPerReplica }) => connectionsPerReplica === undefined);
   const replicas = open.reduce((sum, each) => sum + each.replicas, 0);
   const share = Math.floor((budget - taken) / Math.max(1, replicas));
-  return share >= 1 ? Math.min(usualConnections, share) : 1;
+  return share >= 1 ? Math.min(usual, share) : 1;
 }
 
 /** With all services at their most replicas, the database must accept all pools. */

@@ -1,16 +1,7 @@
-import { applyDefaults, type ArgumentProblem, boundsProblems, wholeNumberProblems } from "../shared/arguments";
-import { auroraBudget } from "./aurora/sizes";
-import { backupProblems } from "./backups";
+import { type ArgumentProblem, boundsProblems, wholeNumberProblems } from "../shared/arguments";
 import { type Capabilities, capabilitiesOf, DatabaseEngine, unsupported, type Requirements } from "./capabilities";
-import { Size } from "../service/size";
-import {
-  connectionBounds,
-  databaseBounds,
-  type ShardedDatabaseArgs,
-  vitessBounds,
-  vitessDefaults,
-  withDefaults,
-} from "./database-args";
+import { connectionBounds, databaseBounds, type ShardedDatabaseArgs, withDefaults } from "./database-args";
+import { engineDefinitions, engineFacts, isEngine } from "./engines";
 import { budgetProblems } from "./pools";
 import { shardProblems } from "./shards";
 import { tableProblems } from "./tables";
@@ -22,55 +13,31 @@ import {
   tenantIdentifier,
   TenantIsolation,
 } from "./tenancy";
-import { vitessBudget } from "./vitess/sizes";
-import { durabilityProblems } from "./vitess/topology";
 
 /** The arguments that are checked: all that a stack file decides. */
 export type DatabaseShape = Omit<ShardedDatabaseArgs, "namespace" | "clientsNamespace" | "issuer" | "aurora">;
-
-/** Connections of all services together that a database accepts. */
-export function connectionBudget({
-  engine,
-  size = Size.Small,
-  external,
-}: Pick<DatabaseShape, "engine" | "size" | "external">): number {
-  switch (engine) {
-    case DatabaseEngine.Vitess:
-      return vitessBudget(size);
-    case DatabaseEngine.Aurora:
-      return auroraBudget(size);
-    case DatabaseEngine.External:
-      return external?.connectionBudget ?? 0;
-  }
-}
 
 /** All problems of a database's arguments, in their order. */
 export function databaseProblems(args: DatabaseShape): ArgumentProblem[] {
   // All other rules depend on the engine.
   const engines = Object.values(DatabaseEngine);
-  if (!engines.includes(args.engine)) return [{ path: "engine", reason: `must be one of ${engines.join(", ")}` }];
+  if (!isEngine(args.engine)) return [{ path: "engine", reason: `must be one of ${engines.join(", ")}` }];
   const capabilities = capabilitiesOf(args.engine, args.external?.product);
-  const { clients } = withDefaults(args);
-  const demands = clients.map(({ service, replicas, connectionsPerReplica }) => ({
+  const filled = withDefaults(args);
+  const { connectionBudget } = engineFacts(args);
+  const demands = filled.clients.map(({ service, replicas, connectionsPerReplica }) => ({
     service,
     replicas,
     connectionsPerReplica,
   }));
-  const needed = { [DatabaseEngine.Vitess]: args.vitess, [DatabaseEngine.External]: args.external };
-  const settings = Object.entries(needed)
-    .filter(([engine, given]) => engine === args.engine && given === undefined)
-    .map(([engine]) => ({ path: engine, reason: `is missing: the engine ${engine} needs it` }));
   return [
-    ...settings,
     ...keyspaceProblems(args, capabilities),
     ...tenantProblems(args),
     ...databaseNameProblems(args),
     ...clientProblems(args, capabilities),
     ...boundsProblems("", args, databaseBounds),
-    ...(args.engine === DatabaseEngine.External && args.external === undefined
-      ? []
-      : budgetProblems("budget", demands, connectionBudget(args))),
-    ...vitessProblems(args),
+    ...(connectionBudget === undefined ? [] : budgetProblems("budget", demands, connectionBudget)),
+    ...engineDefinitions[args.engine].problems({ ...args, ...filled }),
   ];
 }
 
@@ -83,17 +50,11 @@ const keyspaceFields: Partial<Record<keyof Requirements, string>> = {
 
 function keyspaceProblems(args: DatabaseShape, capabilities: Capabilities): ArgumentProblem[] {
   const { keyspaces } = withDefaults(args);
-  const isVitess = args.engine === DatabaseEngine.Vitess;
+  const { needsShardingColumns } = engineFacts(args);
   const names = keyspaces.map(({ name }) => name);
-  const spans = new Set(keyspaces.map(({ spansRegions }) => spansRegions));
-  const mixed =
-    args.engine === DatabaseEngine.Aurora && args.regions.length > 1 && spans.size > 1
-      ? [{ path: "keyspaces", reason: "must all have the same spansRegions, because they are in one Aurora cluster" }]
-      : [];
   const none = keyspaces.length === 0 ? [{ path: "keyspaces", reason: "must have at least one entry" }] : [];
   return [
     ...none,
-    ...mixed,
     ...keyspaces.flatMap((keyspace, index): ArgumentProblem[] => {
       const at = `keyspaces[${index}]`;
       const { name, shards, reshardTo, spansRegions, tenantIsolation, tables } = keyspace;
@@ -113,7 +74,11 @@ function keyspaceProblems(args: DatabaseShape, capabilities: Capabilities): Argu
           path: `${at}.${keyspaceFields[field] ?? field}`,
           reason,
         })),
-        ...tableProblems(`${at}.tables`, tables, isVitess && tenantIsolation !== TenantIsolation.SharedDatabase),
+        ...tableProblems(
+          `${at}.tables`,
+          tables,
+          needsShardingColumns && tenantIsolation !== TenantIsolation.SharedDatabase,
+        ),
       ];
     }),
   ];
@@ -186,15 +151,4 @@ function clientProblems(args: DatabaseShape, capabilities: Capabilities): Argume
       ...wholeNumberProblems(`${at}.connectionsPerReplica`, connectionsPerReplica, ...connectionBounds),
     ];
   });
-}
-
-function vitessProblems({ engine, vitess }: DatabaseShape): ArgumentProblem[] {
-  if (engine !== DatabaseEngine.Vitess || vitess === undefined) return [];
-  const { zones, durability, backups } = applyDefaults(vitessDefaults, vitess);
-  return [
-    ...(zones.length === 0 ? [{ path: "vitess.zones", reason: "must have at least one entry" }] : []),
-    ...durabilityProblems("vitess.durability", durability, zones),
-    ...boundsProblems("vitess.", vitess, vitessBounds),
-    ...backupProblems("vitess.backups", backups),
-  ];
 }

@@ -1,23 +1,17 @@
 import * as pulumi from "@pulumi/pulumi";
-import { applyDefaults, type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
 import type { StoreConnection, StoreEndpoint } from "../shared/store-connection";
-import { type RecoveryObjectives, recoveryProblems } from "../data/recovery";
+import { recoveryProblems } from "../data/recovery";
 import { tierLimits } from "../gateway/rate-limits";
-import { DatabaseEngine, ReadPreference } from "./capabilities";
-import { type ShardedDatabaseArgs, vitessDefaults, withDefaults } from "./database-args";
-import { Dialect } from "./dialect";
+import { capabilitiesOf, ReadPreference } from "./capabilities";
+import { type ShardedDatabaseArgs, withDefaults } from "./database-args";
+import { missingFor } from "./definition";
 import type { DatabaseAdministration } from "./administration";
-import { AuroraEngine } from "./aurora/engine";
 import type { DatabaseEngineAccess, EngineArgs } from "./engine";
-import { ExternalEngine } from "./external/engine";
-import { VitessEngine } from "./vitess/engine";
+import { engineDefinitions, isEngine } from "./engines";
 import { poolVariables } from "./pools";
 import { databaseProblems } from "./problems";
 import { KeyspaceIsolation } from "./tenancy";
-import { images } from "../shared/images";
-
-/** For an external database the jobs need its dialect's client. */
-const clientImages = { [Dialect.PostgreSql]: images.postgres, [Dialect.MySql]: images.mysql };
 
 /**
  * The services' database, whatever engine runs it. Each service has an account, which reaches its own keyspace and nothing
@@ -70,7 +64,9 @@ export class ShardedDatabase extends pulumi.ComponentResource {
       issuer,
       clientNamespaces: args.clientNamespaces ?? {},
     };
-    this.access = createEngine(name, args, this.filled, { parent: this });
+    const access = engineDefinitions[args.engine].create(name, { ...args, ...this.filled }, { parent: this });
+    if (access === undefined) throw new pulumi.RunError(`${args.engine} lacks its own arguments`);
+    this.access = access;
     this.writerEndpoint = this.access.writer;
     this.readerEndpoint = this.access.reader;
     this.administration = this.access.administration;
@@ -87,8 +83,7 @@ export class ShardedDatabase extends pulumi.ComponentResource {
     const keyspace = this.filled.keyspaces.find(({ name }) => name === client.keyspace);
     const isolation = keyspace?.tenantIsolation;
     const { engine, region, regions } = this.args;
-    // On Vitess each region has its own rows.
-    const hasSharedRows = engine !== DatabaseEngine.Vitess && regions.length > 1 && keyspace?.spansRegions !== false;
+    const hasSharedRows = capabilitiesOf(engine).spansRegions && regions.length > 1 && keyspace?.spansRegions !== false;
     const { authoritySecretName, authorityConfigMapName } = access;
     const hasAuthority = authoritySecretName !== undefined || authorityConfigMapName !== undefined;
     return {
@@ -126,47 +121,11 @@ export class ShardedDatabase extends pulumi.ComponentResource {
   }
 }
 
-function createEngine(
-  name: string,
-  args: ShardedDatabaseArgs,
-  filled: EngineArgs,
-  options: pulumi.CustomResourceOptions,
-): DatabaseEngineAccess {
-  const { vitess, aurora, external, issuer } = args;
-  if (args.engine === DatabaseEngine.Vitess && vitess !== undefined && issuer !== undefined) {
-    const settings = applyDefaults(vitessDefaults, vitess);
-    const recovery = args.recovery ?? backupRecovery(settings.backups.intervalHours);
-    return new VitessEngine(
-      name,
-      { ...filled, ...settings, issuer, recovery, image: args.image ?? images.vitess },
-      options,
-    );
-  }
-  if (args.engine === DatabaseEngine.Aurora && aurora !== undefined) {
-    return new AuroraEngine(name, { ...filled, connection: aurora, image: args.image ?? images.awsCli }, options);
-  }
-  if (args.engine === DatabaseEngine.External && external !== undefined) {
-    const image = args.image ?? clientImages[external.dialect];
-    return new ExternalEngine(name, { ...filled, region: args.region, settings: external, image }, options);
-  }
-  throw new pulumi.RunError(`${args.engine} lacks its own arguments`);
-}
-
-/** Objectives with backups outside the cluster. At worst the newest complete backup began two intervals ago. */
-const backupRecovery = (intervalHours: number): RecoveryObjectives => ({
-  pointSeconds: 2 * 3600 * intervalHours,
-  timeSeconds: 4 * 3600,
-});
-
 function argumentProblems(args: ShardedDatabaseArgs): ArgumentProblem[] {
-  const missing = (path: string, value: unknown, engine: DatabaseEngine) =>
-    args.engine === engine && value === undefined
-      ? [{ path, reason: `is missing: the engine ${engine} needs it` }]
-      : [];
+  const required = isEngine(args.engine) ? engineDefinitions[args.engine].requires : [];
   return [
     ...databaseProblems(args),
-    ...missing("aurora", args.aurora, DatabaseEngine.Aurora),
-    ...missing("issuer", args.issuer, DatabaseEngine.Vitess),
+    ...required.filter((key) => args[key] === undefined).map((key) => missingFor(args.engine, key)),
     ...(args.recovery === undefined ? [] : recoveryProblems("recovery", args.recovery)),
   ];
 }

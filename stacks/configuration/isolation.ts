@@ -1,4 +1,5 @@
-import { DatabaseEngine, Isolation } from "../../components";
+import { Isolation } from "../../components";
+import { engineFacts } from "../../components/database/engines";
 import { fieldsOntoDedicatedNodes } from "../../components/service/isolation";
 import type { ConfigurationError } from "./configuration-error";
 import { ClusterSource, type PlatformSections, type Workload } from "../schema";
@@ -97,10 +98,10 @@ export function isolationErrors(sections: PlatformSections): ConfigurationError[
     if (service.cache !== undefined) {
       report(`${at}.cache`, "is shared with other services, and its isolation is dedicated: leave it out");
     }
-    if (service.database !== undefined && database?.engine === DatabaseEngine.External) {
+    if (service.database !== undefined && database !== undefined && !engineFacts(database).canBeDedicated) {
       report(
         `${at}.isolation`,
-        "is dedicated, and database.engine external is one database for all: use another engine",
+        `is dedicated, and database.engine ${database.engine} is one database for all: use another engine`,
       );
     }
     const own = dedicatedNamespace(namespace, service.name);

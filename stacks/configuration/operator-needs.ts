@@ -1,6 +1,7 @@
-import { CacheEngine, DatabaseEngine, EventBusEngine } from "../../components";
+import { CacheEngine, EventBusEngine } from "../../components";
+import { engineFacts } from "../../components/database/engines";
 import { isDedicated } from "./isolation";
-import { type PlatformSections, Scope, type Workload } from "../schema";
+import { ClusterSource, type PlatformSections, Scope, type Workload } from "../schema";
 
 /** Display names by the keys of `omega:operators`. */
 const titles = {
@@ -23,7 +24,7 @@ const always: readonly OperatorName[] = ["istio", "gatewayApi", "certManager", "
 
 type Sections = Pick<
   PlatformSections,
-  "scope" | "platform" | "operators" | "services" | "gateway" | "events" | "database" | "cache" | "chaos"
+  "scope" | "cluster" | "platform" | "operators" | "services" | "gateway" | "events" | "database" | "cache" | "chaos"
 >;
 
 /** Whether a service has an autoscaler. */
@@ -33,8 +34,11 @@ export const isAutoscaled = ({ replicas, consumerLag }: Pick<Workload, "replicas
 /** Why an operator is needed, as the end of a sentence with "because". Undefined if it isn't. */
 function reasonFor(operator: OperatorName, sections: Sections): string | undefined {
   const { services, events, database, cache } = sections;
+  const isOnAws = sections.cluster.source === ClusterSource.Eks;
+  const isForDatabase = database !== undefined && engineFacts(database, isOnAws).operators.includes(operator);
+  const forEngine = isForDatabase ? `database.engine is ${database.engine}` : undefined;
   const section = (...names: ("gateway" | "events" | "database" | "cache" | "chaos")[]) => {
-    const found = names.find((name) => sections[name] !== undefined);
+    const found = names.find((name) => (name === "database" ? isForDatabase : sections[name] !== undefined));
     return found === undefined ? undefined : `${found} needs it`;
   };
   const service = (matches: (service: Workload) => boolean, does: string) => {
@@ -57,7 +61,7 @@ function reasonFor(operator: OperatorName, sections: Sections): string | undefin
     case "certManager":
       return section("gateway", "events", "database", "cache");
     case "prometheus":
-      return section("chaos") ?? (database?.engine === DatabaseEngine.Vitess ? "database.engine is vitess" : undefined);
+      return section("chaos") ?? forEngine;
     case "metricsServer":
       return section("gateway") ?? service(isAutoscaled, "has an autoscaler");
     case "keda":

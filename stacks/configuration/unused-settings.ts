@@ -1,14 +1,12 @@
 import { CacheEngine, DatabaseEngine, EventBusEngine } from "../../components";
+import { engineFacts } from "../../components/database/engines";
 import { hasMesh } from "./operator-needs";
-import { ClusterSource, type PlatformSections } from "../schema";
+import { ClusterSource, type DatabaseSection, type PlatformSections } from "../schema";
 
 /** Settings that only other engines read. They are accepted all the same, so that changing `engine` is enough, also back. */
-const unused: Record<EventBusEngine | DatabaseEngine | CacheEngine | ClusterSource, readonly string[]> = {
+const unused: Record<EventBusEngine | CacheEngine | ClusterSource, readonly string[]> = {
   [EventBusEngine.Strimzi]: ["events.alarmTopics"],
   [EventBusEngine.Msk]: ["events.quotas", "events.brokers.gibibytes", "events.brokers.storageClassName"],
-  [DatabaseEngine.Vitess]: ["database.aurora", "database.external"],
-  [DatabaseEngine.Aurora]: ["database.gibibytes", "database.storageClassName", "database.vitess", "database.external"],
-  [DatabaseEngine.External]: ["database.gibibytes", "database.storageClassName", "database.vitess", "database.aurora"],
   [CacheEngine.Dragonfly]: ["cache.ecpuPerSecond"],
   [CacheEngine.ElastiCache]: ["cache.replicas", "cache.snapshots.storageClassName"],
   [ClusterSource.Existing]: ["cluster.kubernetesVersion", "cluster.extendedSupport"],
@@ -24,11 +22,17 @@ export function unusedSettings(
   given: Record<string, unknown>,
   { events, database, cache, cluster }: Pick<PlatformSections, "events" | "database" | "cache" | "cluster">,
 ): string[] {
-  return [events?.engine, database?.engine, cache?.engine, cluster.source].flatMap((engine) =>
-    engine === undefined
-      ? []
-      : unused[engine].filter((path) => isSet(given, path)).map((path) => `${path}: is set, but not used by ${engine}`),
-  );
+  const by = (engine: string, paths: readonly string[]) =>
+    paths.filter((path) => isSet(given, path)).map((path) => `${path}: is set, but not used by ${engine}`);
+  const of = (engine?: keyof typeof unused) => (engine === undefined ? [] : by(engine, unused[engine]));
+  const ofDatabase = database && by(database.engine, unusedOfDatabase(database, cluster.source === ClusterSource.Eks));
+  return [...of(events?.engine), ...(ofDatabase ?? []), ...of(cache?.engine), ...of(cluster.source)];
+}
+
+/** Each engine has a section with its own name. */
+function unusedOfDatabase(database: DatabaseSection, isOnAws: boolean): string[] {
+  const others = Object.values(DatabaseEngine).filter((engine) => engine !== database.engine);
+  return [...engineFacts(database, isOnAws).unusedSettings, ...others].map((key) => `database.${key}`);
 }
 
 /**

@@ -1,24 +1,23 @@
 import * as pulumi from "@pulumi/pulumi";
 import {
-  DatabaseEngine,
   DataNamespace,
   type InternalAuthority,
-  PodSecurity,
   ShardedDatabase,
   type ShardedDatabaseArgs,
   type StoreConnection,
   type TableDefinition,
 } from "../../components";
-import { instanceProblems } from "../../components/database/aurora/sizes";
+import { engineFacts } from "../../components/database/engines";
 import { defaultConnections } from "../../components/database/pools";
-import { connectionBudget, databaseProblems, type DatabaseShape } from "../../components/database/problems";
+import { databaseProblems, type DatabaseShape } from "../../components/database/problems";
 import { reshardErrors } from "../../components/database/shards";
 import { tierLimits } from "../../components/gateway/rate-limits";
 import { bulkheads } from "../../components/mesh/bulkheads";
 import { listPlaces, placed } from "../../components/shared/arguments";
 import type { RegionCloud } from "../foundation/cluster";
 import { clientNamespaces } from "../namespaces";
-import { allowBackups, backupVolumes, buildAurora } from "./cloud";
+import type { EngineSections } from "./engine";
+import { stackEngineOf } from "./engines";
 import { type DatabasePart, databaseParts } from "./parts";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
@@ -27,24 +26,15 @@ import { keyspacesOf } from "./shard-layout";
 import { apartTenants, isolationsOf } from "../tenancy/lifecycle";
 import { allowancesOf } from "../tenancy/tier-pools";
 import { protectsData } from "../protection";
-import {
-  ClusterSource,
-  type DatabaseSection,
-  type PlatformSections,
-  type RegionSection,
-  Scope,
-  type Workload,
-} from "../schema";
+import { type DatabaseSection, type PlatformSections, type RegionSection, Scope, type Workload } from "../schema";
 
 type DatabaseService = Pick<Workload, "name" | "isolation" | "ofTeam" | "replicas" | "bulkhead" | "database" | "pool">;
 
 /** Tables from other sections, such as entities, by keyspace. */
 export type FurtherTables = Readonly<Record<string, readonly TableDefinition[]>>;
 
-type DatabaseSections = Pick<
-  PlatformSections,
-  "scope" | "region" | "regions" | "cluster" | "gateway" | "namespace" | "database" | "services" | "tenants" | "tenancy"
->;
+type DatabaseSections = EngineSections &
+  Pick<PlatformSections, "region" | "gateway" | "namespace" | "database" | "services" | "tenants" | "tenancy">;
 
 /** Services that use the database, in their original order. */
 const usersOf = (services: readonly DatabaseService[]) =>
@@ -55,27 +45,20 @@ const usersOf = (services: readonly DatabaseService[]) =>
 /** Arguments of the component, from the section and the services' own settings. */
 function shapeOf(
   section: DatabaseSection,
-  {
-    scope,
-    regions,
-    services,
-    gateway,
-    tenants,
-  }: Pick<PlatformSections, "scope" | "regions" | "gateway" | "tenants"> & {
-    services: readonly DatabaseService[];
-  },
+  sections: EngineSections & Pick<PlatformSections, "gateway" | "tenants"> & { services: readonly DatabaseService[] },
   region: string,
   further: FurtherTables,
 ): DatabaseShape {
-  const { engine, size, gibibytes, drillDays, storageClassName, vitess, external } = section;
+  const { scope, regions, services, gateway, tenants } = sections;
+  const { engine, size, gibibytes, drillDays, storageClassName } = section;
   const users = usersOf(services).map(({ name, replicas, bulkhead, database }) => ({
     ...database,
     service: name,
     replicas: replicas.max,
     bulkhead,
   }));
-  const budget = connectionBudget({ engine, size, external });
-  const connectionsPerReplica = defaultConnections(budget, users);
+  const { connectionBudget = 0, usualConnections } = engineFacts(section);
+  const connectionsPerReplica = defaultConnections(connectionBudget, users, usualConnections);
   return {
     engine,
     size,
@@ -93,21 +76,7 @@ function shapeOf(
     })),
     clients: users.map((user) => ({ connectionsPerReplica, ...user })),
     tiers: tierLimits(gateway?.rateLimits.requestsPerMinute),
-    vitess: vitess && vitessIn(region, vitess),
-    external,
-  };
-}
-
-/** Vitess' settings for one region. */
-function vitessIn(
-  region: string,
-  vitess: NonNullable<DatabaseSection["vitess"]>,
-): NonNullable<DatabaseShape["vitess"]> {
-  const { buckets, ...backups } = vitess.backups;
-  return {
-    ...vitess,
-    zones: vitess.zones[region] ?? [],
-    backups: { ...(buckets[region] ?? { bucket: "", region: "" }), ...backups },
+    ...stackEngineOf(section).argsOf(section, sections, region),
   };
 }
 
@@ -117,29 +86,26 @@ export function databaseErrors(
   previous: DataLayout,
   further: FurtherTables = {},
 ): ConfigurationError[] {
-  const { database, services, scope, region, regions, cluster } = sections;
+  const { database, services, scope, region, regions } = sections;
   if (database === undefined) {
     return usersOf(services).map(({ index }) => ({
       path: `services[${index}].database`,
       reason: "needs the section database, which is missing",
     }));
   }
+  const engine = stackEngineOf(database);
   const judged = scope === Scope.Region ? regions.filter(({ name }) => name === region) : regions;
   const errors = databaseParts(database, sections).flatMap((part) => {
     const places = placesOf(part, services);
     return judged.flatMap(({ name }) =>
       placed(
-        {
-          ...places,
-          "vitess.zones": `database.vitess.zones.${name}`,
-          "vitess.backups.bucket": `database.vitess.backups.buckets.${name}`,
-        },
+        { ...places, ...engine.placesOf?.(name) },
         databaseProblems(shapeOf(part.section, { ...sections, services: part.services }, name, further)),
       ),
     );
   });
   errors.push(...placed("database", reshardErrors(keyspacesOf(previous), database.keyspaces)));
-  if (database.engine === DatabaseEngine.Aurora) errors.push(...auroraErrors(database, { regions, cluster, scope }));
+  errors.push(...(engine.errors?.(database, sections) ?? []));
   const words = errors.map((error) => JSON.stringify(error));
   return errors.filter((_, index) => words.indexOf(words[index] ?? "") === index);
 }
@@ -152,7 +118,7 @@ export function poolWarnings(sections: DatabaseSections): string[] {
     const users = usersOf(part.services).map(({ name, replicas: { max: replicas }, database: own }) => ({
       ...{ name, replicas, connectionsPerReplica: own.connectionsPerReplica },
     }));
-    const connections = defaultConnections(connectionBudget(part.section), users);
+    const connections = defaultConnections(engineFacts(part.section).connectionBudget ?? 0, users);
     const [largest] = users
       .filter(({ connectionsPerReplica }) => connectionsPerReplica === undefined)
       .sort((one, other) => other.replicas - one.replicas);
@@ -179,40 +145,6 @@ function placesOf({ section, services, keyspaceIndexes }: DatabasePart, all: rea
     ),
     ...listPlaces("clients", users.map(useOf)),
   };
-}
-
-function auroraErrors(
-  { keyspaces, aurora: { primaryRegion, writerRegion, failoverOrder, instances } }: DatabaseSection,
-  { regions, cluster, scope }: Pick<PlatformSections, "regions" | "cluster" | "scope">,
-): ConfigurationError[] {
-  const names = regions.map(({ name }) => name);
-  const errors: ConfigurationError[] = [];
-  if (cluster.source !== ClusterSource.Eks) {
-    errors.push({ path: "database.engine", reason: "is aurora, which runs only on AWS: set cluster.source to eks" });
-  }
-  if (scope !== Scope.Single && names.length > 1 && primaryRegion === undefined) {
-    errors.push({
-      path: "database.aurora.primaryRegion",
-      reason: `is missing: choose the region that writes: ${names.join(", ")}`,
-    });
-  }
-  if (primaryRegion !== undefined && !names.includes(primaryRegion)) {
-    errors.push({ path: "database.aurora.primaryRegion", reason: `must be one of the regions: ${names.join(", ")}` });
-  }
-  if (writerRegion !== undefined && !names.includes(writerRegion)) {
-    errors.push({ path: "database.aurora.writerRegion", reason: `must be one of the regions: ${names.join(", ")}` });
-  }
-  const isGlobal = scope !== Scope.Single && names.length > 1 && keyspaces.some(({ spansRegions }) => spansRegions);
-  if (isGlobal) {
-    errors.push(...placed("database.aurora", instanceProblems(instances, names.length - 1)));
-  }
-  const others = names.filter((name) => name !== primaryRegion);
-  const isKnown = primaryRegion !== undefined && names.includes(primaryRegion);
-  if (isGlobal && isKnown && [...failoverOrder].sort().join() !== [...others].sort().join()) {
-    const reason = `must name all other regions once, in the order in which they take over: ${others.join(", ")}`;
-    errors.push({ path: "database.aurora.failoverOrder", reason });
-  }
-  return errors;
 }
 
 /** Only services can measure how much data a tenant has. */
@@ -294,18 +226,11 @@ function buildDatabase(
   const { name, section, services, clientsNamespace } = part;
   const protectData = protectsData(config);
   const labels = { "omega-platform/environment": config.environment, "omega-platform/region": region.name };
+  const engine = stackEngineOf(section);
+  const { hasData, ...allowed } = engine.namespace(cloud !== undefined);
   const namespace = new DataNamespace(
     section.namespace,
-    // Backups and AWS' API are outside the cluster.
-    {
-      name: section.namespace,
-      labels,
-      protectData,
-      retainOnDelete: protectData && section.engine === DatabaseEngine.Vitess,
-      reachesOutside: section.engine !== DatabaseEngine.External,
-      // The operator sets only the user of its pods, and nothing else that "restricted" requires.
-      podSecurity: section.engine === DatabaseEngine.Vitess ? PodSecurity.Baseline : undefined,
-    },
+    { name: section.namespace, labels, protectData, retainOnDelete: protectData && hasData, ...allowed },
     inCluster,
   );
   const shape = shapeOf(section, { ...config, services }, region.name, further);
@@ -318,20 +243,11 @@ function buildDatabase(
     protectData,
     runbooksUrl: config.observability?.runbooksUrl,
   };
-  if (cloud !== undefined) allowBackups(name, section, region, cloud);
-  const storageClassName = cloud && backupVolumes(name, section, namespace);
-  const isAurora = section.engine === DatabaseEngine.Aurora && cloud !== undefined;
-  const aurora = isAurora ? buildAurora(part, config, common, cloud) : undefined;
+  const onAws = cloud && engine.buildOnAws?.({ part, config, args: common, cloud, namespace });
   const component = new ShardedDatabase(
     name,
-    {
-      ...common,
-      aurora: aurora?.connection,
-      ...(common.vitess === undefined || storageClassName === undefined
-        ? {}
-        : { vitess: { ...common.vitess, backups: { ...common.vitess.backups, storageClassName } } }),
-    },
-    { ...inCluster, dependsOn: [namespace, authority, ...dependsOn, ...(aurora === undefined ? [] : [aurora])] },
+    { ...common, ...onAws?.args },
+    { ...inCluster, dependsOn: [namespace, authority, ...dependsOn, ...(onAws?.dependsOn ?? [])] },
   );
   return { component, keyspaces: shape.keyspaces };
 }

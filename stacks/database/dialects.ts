@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { DatabaseEngine, Dialect } from "../../components";
-import { engineDialects } from "../../components/database/dialect";
+import { engineFacts } from "../../components/database/engines";
 import { type PlatformSections, Scope } from "../schema";
 
 /** The database settings in another stack's file. */
@@ -9,11 +9,6 @@ const otherStack = z.object({
   database: z.object({ engine: z.enum(DatabaseEngine), external: z.object({ dialect: z.enum(Dialect) }).optional() }),
   services: z.array(z.object({ image: z.string(), database: z.unknown().optional() })),
 });
-
-type Stored = Pick<z.output<typeof otherStack>, "database" | "services">;
-
-const dialectOf = ({ engine, external }: Stored["database"]): Dialect | undefined =>
-  engine === DatabaseEngine.External ? external?.dialect : engineDialects[engine];
 
 /** Images of services that use the database, without tags and digests. */
 const imagesOf = (services: readonly { image: string; database?: unknown }[]): string[] =>
@@ -32,11 +27,11 @@ export function dialectWarnings(
   others: () => Readonly<Record<string, unknown>>,
 ): string[] {
   if (scope !== Scope.Single || database === undefined) return [];
-  const own = dialectOf(database);
+  const own = engineFacts(database).dialect;
   const used = imagesOf(services);
   return Object.entries(others()).flatMap(([stack, sections]) => {
     const { data: other } = otherStack.safeParse(sections);
-    const dialect = other && dialectOf(other.database);
+    const dialect = other && engineFacts(other.database).dialect;
     const shared = other === undefined ? [] : imagesOf(other.services).filter((image) => used.includes(image));
     const [first, ...more] = shared;
     if (dialect === undefined || dialect === own || first === undefined) return [];

@@ -18,11 +18,10 @@ import {
   databaseBounds,
   databaseClientDefaults,
   databaseDefaults,
-  vitessBounds,
-  vitessDefaults,
 } from "../../components/database/database-args";
 import { usualConnections } from "../../components/database/pools";
 import { defaultTextLength, textLengthBounds } from "../../components/database/tables";
+import { vitessBounds, vitessDefaults } from "../../components/database/vitess/settings";
 import {
   argumentsOf,
   dnsLabel,

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import { DatabaseEngine, Dialect, KeyspaceIsolation, type ShardedDatabase, TenantIsolation } from "../../components";
+import { KeyspaceIsolation, type ShardedDatabase, TenantIsolation } from "../../components";
+import { engineFacts } from "../../components/database/engines";
 import { isDividedByTenant } from "../../components/database/tenancy";
 import type { KeyspaceContent } from "../../components/database/tables";
 import { exportPlace } from "../../components/tenancy/tenant-jobs";
@@ -143,9 +144,7 @@ function offboardingErrors(
 /** Why no job can read or delete a tenant's rows. */
 function jobObstacle(database: DatabaseSection | undefined): string | undefined {
   if (!hasTenants(database)) return "needs a database with tenants, and there is none";
-  if (database.engine !== DatabaseEngine.External) return `can't be done by a Job on ${database.engine}`;
-  if (database.external?.adminSecretName === undefined) return "needs database.external.adminSecretName";
-  return database.external.dialect === Dialect.PostgreSql ? undefined : "needs the dialect postgresql";
+  return engineFacts(database).tenantJobObstacle;
 }
 
 /** A database with tenants' data. */

@@ -8,9 +8,8 @@ import type { AuroraConnection } from "./aurora-cluster";
 import { auroraAuthorities } from "./authorities";
 import { auroraPort } from "./network";
 import { restoreDrills } from "./restore-drill";
-import { DatabaseEngine } from "../capabilities";
 import { postgreSqlSteps } from "../content/steps";
-import { engineDialects } from "../dialect";
+import { Dialect } from "../dialect";
 import { drillAlert } from "../drills";
 import { applySteps, DatabaseMigration, stepFiles } from "../migration";
 import {
@@ -32,7 +31,7 @@ export const auroraJobsAccount = "database-jobs";
 
 /** What an Aurora database needs in the cluster: network access, content, and drills. */
 export class AuroraEngine implements DatabaseEngineAccess {
-  readonly dialect = engineDialects[DatabaseEngine.Aurora];
+  readonly dialect = Dialect.PostgreSql;
   readonly writer: StoreEndpoint;
   readonly reader: StoreEndpoint;
   private readonly authoritiesName: string;

@@ -7,9 +7,9 @@ import { recoveryAnnotations } from "../../data/recovery";
 import { Bulkhead } from "../../mesh/bulkheads";
 import { TcpBoundary } from "../../mesh/tcp-boundary";
 import { PodMonitor, PrometheusRule } from "../../observability/prometheus-operator";
-import { DatabaseEngine, ReadPreference } from "../capabilities";
+import { ReadPreference } from "../capabilities";
 import { vitessContent } from "./content";
-import { engineDialects } from "../dialect";
+import { Dialect } from "../dialect";
 import { DatabaseMigration } from "../migration";
 import { databasesOf, TenantIsolation } from "../tenancy";
 import { accessFiles, accessRules } from "./access";
@@ -49,7 +49,7 @@ const authoritySecretName = "stores-trust";
  * rights and network rules around them.
  */
 export class VitessEngine implements DatabaseEngineAccess {
-  readonly dialect = engineDialects[DatabaseEngine.Vitess];
+  readonly dialect = Dialect.MySql;
   readonly writer: StoreEndpoint;
   readonly reader: StoreEndpoint;
   private secretNames: ReadonlyMap<string, pulumi.Output<string>> = new Map();

@@ -1,68 +1,59 @@
-import * as kubernetes from "@pulumi/kubernetes";
-import type * as pulumi from "@pulumi/pulumi";
-import {
-  AuroraCluster,
-  DatabaseEngine,
-  DataClass,
-  type LogKeeping,
-  PodRole,
-  type ShardedDatabaseArgs,
-} from "../../components";
-import { drillStatements } from "../../components/database/aurora/restore-drill";
+import { AuroraCluster, DataClass, type LogKeeping, PodRole, type ShardedDatabaseArgs } from "../../components";
 import { auroraJobsAccount } from "../../components/database/aurora/engine";
-import { connectionBudget } from "../../components/database/problems";
-import { backupStorageName } from "../../components/database/vitess/objects";
-import { autoModeVolumes } from "../../components/foundation/auto-mode-defaults";
-import type { RegionCloud } from "../foundation/cluster";
+import { drillStatements } from "../../components/database/aurora/restore-drill";
+import { instanceProblems } from "../../components/database/aurora/sizes";
+import { engineFacts } from "../../components/database/engines";
+import { placed } from "../../components/shared/arguments";
+import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformConfig } from "../configuration/platform-config";
+import type { RegionCloud } from "../foundation/cluster";
+import { ClusterSource, type DatabaseSection, type PlatformSections, Scope } from "../schema";
+import type { StackEngine } from "./engine";
 import { databaseName, type DatabasePart } from "./parts";
-import type { DatabaseSection, RegionSection } from "../schema";
 
-/**
- * StorageClass for the volumes on which Vitess makes backups. It deletes released volumes, which the default one keeps. Undefined
- * if the file names another one, or the database has no such volumes.
- */
-export function backupVolumes(
-  part: string,
-  { engine, vitess }: DatabaseSection,
-  parent: pulumi.ComponentResource,
-): pulumi.Output<string> | undefined {
-  if (engine !== DatabaseEngine.Vitess || vitess?.backups.storageClassName !== undefined) return undefined;
-  const name = `${part}-backups`;
-  return new kubernetes.storage.v1.StorageClass(
-    name,
-    { metadata: { name }, ...autoModeVolumes(), reclaimPolicy: "Delete" },
-    { parent },
-  ).metadata.name;
-}
+export const auroraInStack: StackEngine = {
+  argsOf: () => ({}),
+  errors: auroraErrors,
+  // Its jobs call AWS' API.
+  namespace: () => ({ hasData: false, reachesOutside: true }),
+  buildOnAws: ({ part, config, args, cloud }) => {
+    const cluster = buildAurora(part, config, args, cloud);
+    return { args: { aurora: cluster.connection }, dependsOn: [cluster] };
+  },
+};
 
-/** Without credentials in the file, Vitess' pods use an IAM role for the backups' bucket. */
-export function allowBackups(
-  part: string,
-  { engine, vitess, namespace }: DatabaseSection,
-  { name }: RegionSection,
-  cloud: RegionCloud,
-): void {
-  const store = engine === DatabaseEngine.Vitess ? vitess?.backups.buckets[name] : undefined;
-  if (store === undefined || store.credentials !== undefined || store.endpoint !== undefined) return;
-  const bucket = `arn:aws:s3:::${store.bucket}`;
-  // The operator gives its pods the default ServiceAccount, except the one that lists backups.
-  const accounts = { [`${part}-backups`]: "default", [backupStorageName(part)]: backupStorageName(part) };
-  for (const [name, serviceAccount] of Object.entries(accounts)) {
-    new PodRole(
-      name,
-      {
-        clusterName: cloud.clusterName,
-        namespace,
-        serviceAccount,
-        statements: [
-          { actions: ["s3:ListBucket", "s3:GetBucketLocation"], resources: [bucket] },
-          { actions: ["s3:GetObject", "s3:PutObject", "s3:DeleteObject"], resources: [`${bucket}/*`] },
-        ],
-      },
-      cloud.options,
-    );
+function auroraErrors(
+  { keyspaces, aurora: { primaryRegion, writerRegion, failoverOrder, instances } }: DatabaseSection,
+  { regions, cluster, scope }: Pick<PlatformSections, "regions" | "cluster" | "scope">,
+): ConfigurationError[] {
+  const names = regions.map(({ name }) => name);
+  const errors: ConfigurationError[] = [];
+  if (cluster.source !== ClusterSource.Eks) {
+    errors.push({ path: "database.engine", reason: "is aurora, which runs only on AWS: set cluster.source to eks" });
   }
+  if (scope !== Scope.Single && names.length > 1 && primaryRegion === undefined) {
+    errors.push({
+      path: "database.aurora.primaryRegion",
+      reason: `is missing: choose the region that writes: ${names.join(", ")}`,
+    });
+  }
+  if (primaryRegion !== undefined && !names.includes(primaryRegion)) {
+    errors.push({ path: "database.aurora.primaryRegion", reason: `must be one of the regions: ${names.join(", ")}` });
+  }
+  if (writerRegion !== undefined && !names.includes(writerRegion)) {
+    errors.push({ path: "database.aurora.writerRegion", reason: `must be one of the regions: ${names.join(", ")}` });
+  }
+  const isGlobal = scope !== Scope.Single && names.length > 1 && keyspaces.some(({ spansRegions }) => spansRegions);
+  if (isGlobal) {
+    errors.push(...placed("database.aurora", instanceProblems(instances, names.length - 1)));
+  }
+  const others = names.filter((name) => name !== primaryRegion);
+  const isKnown = primaryRegion !== undefined && names.includes(primaryRegion);
+  if (isGlobal && isKnown && [...failoverOrder].sort().join() !== [...others].sort().join()) {
+    const reason = `must name all other regions once, in the order in which they take over: ${others.join(", ")}`;
+    errors.push({ path: "database.aurora.failoverOrder", reason });
+  }
+  return errors;
 }
 
 /**
@@ -75,7 +66,7 @@ function dedicatedLogs({ logs = {}, keys }: RegionCloud): LogKeeping {
 }
 
 /** Creates the database's AWS resources, and the rights of its jobs. */
-export function buildAurora(
+function buildAurora(
   { name: part, section, owner }: DatabasePart,
   { environment, regions }: Pick<PlatformConfig, "environment" | "regions">,
   args: ShardedDatabaseArgs,
@@ -109,7 +100,7 @@ export function buildAurora(
       protectData: args.protectData ?? true,
       // Of a Global Database: by promoting another region. Of a single cluster: by a restore to its last minutes.
       recovery: isGlobal ? { pointSeconds: 60, timeSeconds: 900 } : { pointSeconds: 300, timeSeconds: 4 * 3600 },
-      connectionBudget: connectionBudget(args),
+      connectionBudget: engineFacts(args).connectionBudget ?? 0,
       alarmTopicArn: topic,
       night: { place, longitude: regions[place]?.location?.longitude },
       logs: owner === undefined ? (cloud.logs ?? {}) : dedicatedLogs(cloud),

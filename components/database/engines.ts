@@ -1,0 +1,31 @@
+import { auroraDefinition } from "./aurora/definition";
+import { DatabaseEngine } from "./capabilities";
+import { databaseDefaults, type ShardedDatabaseArgs } from "./database-args";
+import { type EngineChoice, type EngineDefinition, type EngineFacts, usualFacts } from "./definition";
+import { externalDefinition } from "./external/definition";
+import { vitessDefinition } from "./vitess/definition";
+
+export const engineDefinitions: Record<
+  DatabaseEngine,
+  EngineDefinition<Pick<ShardedDatabaseArgs, `${DatabaseEngine}`>>
+> = {
+  [DatabaseEngine.Vitess]: vitessDefinition,
+  [DatabaseEngine.Aurora]: auroraDefinition,
+  [DatabaseEngine.External]: externalDefinition,
+};
+
+export const isEngine = (engine: DatabaseEngine): boolean => Object.hasOwn(engineDefinitions, engine);
+
+/** An unknown engine has the usual facts, so that other rules can report together with that error. */
+export function engineFacts(
+  {
+    engine,
+    size = databaseDefaults.size,
+    external,
+  }: { engine: DatabaseEngine } & Partial<Pick<EngineChoice, "size" | "external">>,
+  isOnAws = false,
+): EngineFacts {
+  return isEngine(engine)
+    ? { ...usualFacts, ...engineDefinitions[engine].facts({ size, external, isOnAws }) }
+    : usualFacts;
+}

@@ -1,0 +1,43 @@
+import type { RecoveryObjectives } from "../../data/recovery";
+import { applyDefaults, boundsProblems } from "../../shared/arguments";
+import { images } from "../../shared/images";
+import { backupProblems } from "../backups";
+import { type EngineDefinition, missingFor, usualFacts } from "../definition";
+import { Dialect } from "../dialect";
+import { VitessEngine } from "./engine";
+import { vitessBounds, vitessDefaults, type VitessSettings } from "./settings";
+import { vitessBudget } from "./sizes";
+import { durabilityProblems } from "./topology";
+
+export const vitessDefinition: EngineDefinition<{ vitess?: VitessSettings }> = {
+  facts: ({ size }) => ({
+    dialect: Dialect.MySql,
+    connectionBudget: vitessBudget(size),
+    operators: [...usualFacts.operators, "prometheus"],
+    needsShardingColumns: true,
+    tenantJobObstacle: "can't be done by a Job on vitess",
+  }),
+  problems: ({ vitess }) => {
+    if (vitess === undefined) return [missingFor("vitess", "vitess")];
+    const { zones, durability, backups } = applyDefaults(vitessDefaults, vitess);
+    return [
+      ...(zones.length === 0 ? [{ path: "vitess.zones", reason: "must have at least one entry" }] : []),
+      ...durabilityProblems("vitess.durability", durability, zones),
+      ...boundsProblems("vitess.", vitess, vitessBounds),
+      ...backupProblems("vitess.backups", backups),
+    ];
+  },
+  requires: ["issuer"],
+  create: (name, { vitess, issuer, image = images.vitess, ...args }, options) => {
+    if (vitess === undefined || issuer === undefined) return undefined;
+    const settings = applyDefaults(vitessDefaults, vitess);
+    const recovery = args.recovery ?? backupRecovery(settings.backups.intervalHours);
+    return new VitessEngine(name, { ...args, ...settings, issuer, recovery, image }, options);
+  },
+};
+
+/** Objectives with backups outside the cluster. At worst the newest complete backup began two intervals ago. */
+const backupRecovery = (intervalHours: number): RecoveryObjectives => ({
+  pointSeconds: 2 * 3600 * intervalHours,
+  timeSeconds: 4 * 3600,
+});

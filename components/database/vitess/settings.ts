@@ -1,0 +1,24 @@
+import type { BackupArgs } from "../backups";
+import { Durability } from "./topology";
+
+export interface VitessSettings {
+  /** Zones of the cluster. Each becomes a Vitess cell with gateways and replicas of its own. At least one; three are usual. */
+  zones: string[];
+  /** Which copy must have a write before it is confirmed. cross_cell: a replica in another zone. Default cross_cell. */
+  durability?: Durability;
+  /** Replicas of each shard that serve background work only. Default 1, from 0 to 10. */
+  batchReplicas?: number;
+  /** Number of gateways (VTGate) in each zone. Add more if they are short of CPU. Default 2, from 2 to 50. */
+  gatewayReplicas?: number;
+  /** Namespace of the Vitess operator, which the database accepts connections from. Default vitess-operator. */
+  operatorNamespace?: string;
+  backups: BackupArgs;
+}
+
+export const vitessDefaults = {
+  durability: Durability.CrossCell,
+  batchReplicas: 1,
+  gatewayReplicas: 2,
+  operatorNamespace: "vitess-operator",
+};
+export const vitessBounds = { batchReplicas: [0, 10], gatewayReplicas: [2, 50] } as const;

@@ -1,0 +1,35 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { DataNamespaceArgs, ShardedDatabaseArgs } from "../../components";
+import type { DatabaseShape } from "../../components/database/problems";
+import type { ConfigurationError } from "../configuration/configuration-error";
+import type { PlatformConfig } from "../configuration/platform-config";
+import type { RegionCloud } from "../foundation/cluster";
+import type { DatabaseSection, PlatformSections } from "../schema";
+import type { DatabasePart } from "./parts";
+
+/** Sections that an engine's settings depend on. */
+export type EngineSections = Pick<PlatformSections, "scope" | "environment" | "regions" | "cluster">;
+
+/** A database on a cluster that the platform creates on AWS. */
+export interface DatabaseOnAws {
+  part: DatabasePart;
+  config: PlatformConfig;
+  args: ShardedDatabaseArgs;
+  cloud: RegionCloud;
+  /** The database's namespace. */
+  namespace: pulumi.ComponentResource;
+}
+
+/** What a stack does for one engine. What the engine itself does is in its `EngineDefinition`. */
+export interface StackEngine {
+  /** The engine's own arguments in one region, from its part of the section. */
+  argsOf(section: DatabaseSection, sections: EngineSections, region: string): Partial<DatabaseShape>;
+  /** Places of these arguments in the stack file, where the names differ. */
+  placesOf?(region: string): Record<string, string>;
+  /** Rules together with other sections. */
+  errors?(section: DatabaseSection, sections: EngineSections): ConfigurationError[];
+  /** What its namespace must allow, and whether the data is in it. */
+  namespace(isOnAws: boolean): Pick<DataNamespaceArgs, "reachesOutside" | "podSecurity"> & { hasData: boolean };
+  /** Creates what it needs from AWS. Returns the arguments that follow from that, and what must exist first. */
+  buildOnAws?(database: DatabaseOnAws): { args: Partial<ShardedDatabaseArgs>; dependsOn: pulumi.Resource[] };
+}

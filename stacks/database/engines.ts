@@ -1,0 +1,22 @@
+import { DatabaseEngine } from "../../components";
+import { isEngine } from "../../components/database/engines";
+import type { DatabaseSection } from "../schema";
+import { auroraInStack } from "./aurora";
+import type { StackEngine } from "./engine";
+import { vitessInStack } from "./vitess";
+
+/** For a database that somebody else runs, the stack only passes the settings on. */
+const passedOn: StackEngine = {
+  argsOf: ({ external }) => ({ external }),
+  namespace: () => ({ hasData: false, reachesOutside: false }),
+};
+
+const engines: Record<DatabaseEngine, StackEngine> = {
+  [DatabaseEngine.Vitess]: vitessInStack,
+  [DatabaseEngine.Aurora]: auroraInStack,
+  [DatabaseEngine.External]: passedOn,
+};
+
+/** Rules between sections also run with an unknown engine. */
+export const stackEngineOf = ({ engine }: Pick<DatabaseSection, "engine">): StackEngine =>
+  isEngine(engine) ? engines[engine] : passedOn;

@@ -1,0 +1,80 @@
+import * as kubernetes from "@pulumi/kubernetes";
+import type * as pulumi from "@pulumi/pulumi";
+import { PodRole, PodSecurity } from "../../components";
+import type { DatabaseShape } from "../../components/database/problems";
+import { backupStorageName } from "../../components/database/vitess/objects";
+import { autoModeVolumes } from "../../components/foundation/auto-mode-defaults";
+import type { RegionCloud } from "../foundation/cluster";
+import type { DatabaseSection } from "../schema";
+import type { StackEngine } from "./engine";
+
+export const vitessInStack: StackEngine = {
+  argsOf: ({ vitess }, _, region) => ({ vitess: vitess && vitessIn(region, vitess) }),
+  placesOf: (region) => ({
+    "vitess.zones": `database.vitess.zones.${region}`,
+    "vitess.backups.bucket": `database.vitess.backups.buckets.${region}`,
+  }),
+  // Backups are outside the cluster. The operator sets only the user of its pods, and nothing else that "restricted" requires.
+  namespace: () => ({ hasData: true, reachesOutside: true, podSecurity: PodSecurity.Baseline }),
+  buildOnAws: ({ part: { name, section }, args: { region, vitess }, cloud, namespace }) => {
+    allowBackups(name, section, region, cloud);
+    const storageClassName = backupVolumes(name, section, namespace);
+    if (vitess === undefined || storageClassName === undefined) return { args: {}, dependsOn: [] };
+    return { args: { vitess: { ...vitess, backups: { ...vitess.backups, storageClassName } } }, dependsOn: [] };
+  },
+};
+
+/** Vitess' settings for one region. */
+function vitessIn(
+  region: string,
+  vitess: NonNullable<DatabaseSection["vitess"]>,
+): NonNullable<DatabaseShape["vitess"]> {
+  const { buckets, ...backups } = vitess.backups;
+  return {
+    ...vitess,
+    zones: vitess.zones[region] ?? [],
+    backups: { ...(buckets[region] ?? { bucket: "", region: "" }), ...backups },
+  };
+}
+
+/**
+ * StorageClass for the volumes on which Vitess makes backups. It deletes released volumes, which the default one keeps. Undefined
+ * if the file names another one.
+ */
+function backupVolumes(
+  part: string,
+  { vitess }: DatabaseSection,
+  parent: pulumi.ComponentResource,
+): pulumi.Output<string> | undefined {
+  if (vitess?.backups.storageClassName !== undefined) return undefined;
+  const name = `${part}-backups`;
+  return new kubernetes.storage.v1.StorageClass(
+    name,
+    { metadata: { name }, ...autoModeVolumes(), reclaimPolicy: "Delete" },
+    { parent },
+  ).metadata.name;
+}
+
+/** Without credentials in the file, Vitess' pods use an IAM role for the backups' bucket. */
+function allowBackups(part: string, { vitess, namespace }: DatabaseSection, region: string, cloud: RegionCloud): void {
+  const store = vitess?.backups.buckets[region];
+  if (store === undefined || store.credentials !== undefined || store.endpoint !== undefined) return;
+  const bucket = `arn:aws:s3:::${store.bucket}`;
+  // The operator gives its pods the default ServiceAccount, except the one that lists backups.
+  const accounts = { [`${part}-backups`]: "default", [backupStorageName(part)]: backupStorageName(part) };
+  for (const [name, serviceAccount] of Object.entries(accounts)) {
+    new PodRole(
+      name,
+      {
+        clusterName: cloud.clusterName,
+        namespace,
+        serviceAccount,
+        statements: [
+          { actions: ["s3:ListBucket", "s3:GetBucketLocation"], resources: [bucket] },
+          { actions: ["s3:GetObject", "s3:PutObject", "s3:DeleteObject"], resources: [`${bucket}/*`] },
+        ],
+      },
+      cloud.options,
+    );
+  }
+}
