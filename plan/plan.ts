@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import type { PulumiFn } from "@pulumi/pulumi/automation";
 import { Answers, leftOpen, type Unchecked, uncheckedLines } from "./answers";
+import { madeUpImages, withImages } from "./images";
 import { Monitor, type PlannedResource } from "./monitor";
 import { loadProgram } from "./program";
 import { readProject } from "./project";
@@ -51,7 +52,9 @@ export async function planProgram(
   areAnswersMadeUp = true,
 ): Promise<Plan> {
   const madeUp = (path: string) => madeUpSecret(path, withInherited(projectRoot, config), placeholder);
-  const values = Object.entries(withMadeUpSecrets(config, madeUp)).map(([key, value]) => [key, encode(value)]);
+  const inherited = withInherited(projectRoot, config);
+  const complete = withImages(config, inherited, areAnswersMadeUp ? madeUpImages(inherited) : {});
+  const values = Object.entries(withMadeUpSecrets(complete, madeUp)).map(([key, value]) => [key, encode(value)]);
   pulumi.runtime.setAllConfig(Object.fromEntries(values) as Record<string, string>, secrets);
 
   const isShared = config["omega:scope"] === "global";

@@ -11,6 +11,7 @@ import { poolWarnings } from "./database/database";
 import { dialectWarnings } from "./database/dialects";
 import { edgeWarnings } from "./edge/plan";
 import { eventsWarnings } from "./events/events";
+import { resolveWorkloads } from "./configuration/images";
 import { overrideServices } from "./configuration/overrides";
 import type { PlatformConfig, RelatedStacks } from "./configuration/platform-config";
 import { sampleWarnings } from "./configuration/sample-values";
@@ -44,15 +45,16 @@ export function readConfiguration(
   const errors: ConfigurationError[] = [];
   const inherited = inherit(own.get("inherits"), projectDirectory, errors);
   const overridden = overrideServices({ ...inherited, ...Object.fromEntries(own) });
-  const written = overridden.sections;
-  errors.push(...overridden.errors, ...relatedStacks.errors, ...joinedSectionErrors(written));
+  const resolved = resolveWorkloads(overridden.sections);
+  const written = resolved.sections;
+  errors.push(...overridden.errors, ...resolved.errors, ...relatedStacks.errors, ...joinedSectionErrors(written));
   const together = withSmallDefaults(
     { ...joinedDefaults(relatedStacks), ...withoutForeignSections(written) },
     pulumi.getStack(),
   );
   const { sections, errors: found } = validate(together, given, previous, relatedStacks);
   const { secrets: serviceSecrets, errors: misplaced } = readServiceSecrets(ofServices, sections);
-  errors.push(...found, ...misplaced);
+  errors.push(...resolved.explain(found), ...misplaced);
   if (sections === undefined || errors.length > 0) {
     const asWritten = errors.map(({ path, reason }) => ({ path: overridden.writtenPath(path), reason }));
     throw refusal(asWritten, own, inherited, projectDirectory);
@@ -68,6 +70,7 @@ export function readConfiguration(
   ];
   const warnings = [
     ...(scope === Scope.Global || scope === Scope.Region ? sampleWarnings(Object.fromEntries(own), inherited) : []),
+    ...resolved.warnings,
     ...edgeWarnings(sections),
     // The shared stack has no engines.
     ...(scope === Scope.Global ? [] : engineWarnings()),
@@ -147,7 +150,8 @@ export function sectionsOfStack(projectDirectory: string, stack: string): Record
 /** The sections in the stack's file and in the one that it inherits from, unchecked. */
 export function writtenSections(projectDirectory: string): Record<string, unknown> {
   const own = Object.fromEntries(ownSections(projectDirectory));
-  return overrideServices({ ...inherit(own.inherits, projectDirectory, []), ...own }).sections;
+  const { sections } = overrideServices({ ...inherit(own.inherits, projectDirectory, []), ...own });
+  return resolveWorkloads(sections).sections;
 }
 
 const isSecretKey = (key: string): key is SecretKey => key in secretKeys;

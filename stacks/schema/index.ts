@@ -12,6 +12,7 @@ import { eventsSchema } from "./events";
 import { flagsSchema } from "./flags";
 import { costSchema, foundationSchema, networkSchema } from "./foundation";
 import { gatewaySchema } from "./gateway";
+import { imagesSchema } from "./images";
 import { assessmentSections } from "./load";
 import { type JobRun, jobsSchema } from "./jobs";
 import { observabilitySchema } from "./observability";
@@ -178,6 +179,7 @@ export const sections = {
       "Settings that replace those of services, by the services' names. For a region whose services come from another stack's file",
     ),
   jobs: jobsSchema,
+  images: imagesSchema,
   events: eventsSchema.optional(),
   eventArchive: eventArchiveSchema.optional(),
   schemaRegistry: schemaRegistrySchema.optional(),

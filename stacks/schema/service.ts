@@ -32,6 +32,7 @@ import {
 import { serviceCacheSchema } from "./cache";
 import { serviceDatabaseSchema } from "./database";
 import { routeSchema } from "./gateway";
+import { buildSchema } from "./images";
 import { objectiveSchema } from "./observability";
 
 const timeouts = Object.values(Bulkhead).map((bulkhead) => `${defaultTimeoutMilliseconds(bulkhead)} for ${bulkhead}`);
@@ -192,7 +193,19 @@ export const workloadKeys = {
 /** The most used keys come first. */
 export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract"], {
   name: dnsLabel,
-  image: z.string().min(1),
+  // It is filled in from `build` or `like` before this check.
+  image: z
+    .string()
+    .min(1)
+    .optional()
+    .pipe(z.custom<string>((image) => image !== undefined, "is missing: set image, build or like"))
+    .describe("Container image. Its tag or digest may stand in images. Default: that of like, or with build the name"),
+  build: buildSchema,
+  like: dnsLabel
+    .exactOptional()
+    .describe(
+      "Service whose settings this one takes, except routes, callers, tierPools, consumes, consumerLag, owns, volumes and capabilities. Its own keys replace them, and its variables are added",
+    ),
   port: z
     .union([portNumber, z.literal("none")], { error: "must be the number of a port, or none" })
     .transform((given) => (given === "none" ? noPort : given))

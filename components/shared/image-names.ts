@@ -1,0 +1,42 @@
+/** How a stack file names images. The program and the command line must agree on it. */
+
+/** Without tag and digest: `ghcr.io/acme/web` of `ghcr.io/acme/web:1.0`. */
+export const repositoryOf = (image: string): string => image.replace(/@.*$/, "").replace(/:[^/:]*$/, "");
+
+const host = String.raw`[A-Za-z0-9.-]+(:\d+)?`;
+const part = String.raw`[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*`;
+const tag = String.raw`\w[\w.-]{0,127}`;
+const digest = "sha256:[0-9a-f]{64}";
+const repository = `(${host}/)?${part}(/${part})*`;
+
+const isDigest = (text: string): boolean => new RegExp(`^${digest}$`).test(text);
+const isTag = (text: string): boolean => new RegExp(`^${tag}(@${digest})?$`).test(text);
+
+export const isRepository = (text: string): boolean => new RegExp(`^${repository}$`).test(text);
+
+/** What an entry of `omega:images` may be: a tag, a digest, or a whole reference with one of them. */
+export const imageVersion = new RegExp(
+  `^(${tag}(@${digest})?|${digest}|(?!sha256:)${repository}(:${tag}(@${digest})?|@${digest}))$`,
+);
+
+/** The key of `omega:images` that applies to an image: the image as it is written, or else its repository. */
+export const imageKey = (image: string, images: Readonly<Record<string, unknown>>): string | undefined =>
+  [image, repositoryOf(image)].find((key) => Object.hasOwn(images, key));
+
+/** The reference that pods get. */
+export function resolveImage(image: string, images: Readonly<Record<string, unknown>>): string {
+  const key = imageKey(image, images);
+  if (key === undefined) return image;
+  const version = String(images[key]);
+  if (isDigest(version)) return `${repositoryOf(image)}@${version}`;
+  return isTag(version) ? `${repositoryOf(image)}:${version}` : version;
+}
+
+/** The image of a service or job as it is written. One that is built has the workload's name by default. */
+export function writtenImage({ name, image, build }: Readonly<Record<string, unknown>>): string | undefined {
+  const written = image ?? (build === undefined ? undefined : name);
+  return typeof written === "string" && written !== "" ? written : undefined;
+}
+
+/** Whether the image has neither a tag nor a digest. */
+export const hasNoVersion = (image: string): boolean => repositoryOf(image) === image;

@@ -1,0 +1,92 @@
+import { hasNoVersion, imageKey, repositoryOf, resolveImage, writtenImage } from "../../components/shared/image-names";
+import { isRecord } from "../../components/shared/records";
+import { suggestion } from "../../components/shared/suggestion";
+import type { ConfigurationError } from "./configuration-error";
+import { type Likes, resolveLikes } from "./like";
+
+type Sections = Record<string, unknown>;
+
+interface Resolved extends Pick<Likes, "errors" | "explain"> {
+  sections: Sections;
+  warnings: string[];
+}
+
+/**
+ * Gives each service the settings of its `like`, and each service and job the reference that `images` has for its image.
+ *
+ * @param written sections before they are checked
+ */
+export function resolveWorkloads(written: Sections): Resolved {
+  const listOf = (section: unknown): unknown[] => (Array.isArray(section) ? section : []);
+  const images = isRecord(written.images) ? written.images : {};
+  const { services, errors, explain } = resolveLikes(listOf(written.services));
+  const withImage = (workload: unknown): unknown => {
+    if (!isRecord(workload)) return workload;
+    const image = writtenImage(workload);
+    return image === undefined ? workload : { ...workload, image: resolveImage(image, images) };
+  };
+  const uses = ["services", "jobs"].flatMap((section) =>
+    listOf(written[section]).flatMap((settings, index) => {
+      if (!isRecord(settings)) return [];
+      const image = writtenImage(settings);
+      return image === undefined
+        ? []
+        : [{ at: `${section}[${index}]`, image, build: settings.build, hasImage: "image" in settings }];
+    }),
+  );
+  return {
+    sections: {
+      ...written,
+      ...(Array.isArray(written.services) ? { services: services.map(withImage) } : {}),
+      ...(Array.isArray(written.jobs) ? { jobs: written.jobs.map(withImage) } : {}),
+    },
+    errors: [...errors, ...unusedEntries(uses, images), ...buildErrors(uses, images)],
+    warnings: uses
+      .filter(({ image }) => ![undefined, image].includes(imageKey(image, images)))
+      .map(({ at, image }) => `${at}.image: images replaces its tag or digest: write only ${repositoryOf(image)}`),
+    explain,
+  };
+}
+
+/** A service or job that names an image itself. */
+interface Use {
+  at: string;
+  image: string;
+  build: unknown;
+  /** false: the image has the name of the service or job. */
+  hasImage: boolean;
+}
+
+/** With a mistyped name a release would change nothing. */
+function unusedEntries(uses: readonly Use[], images: Sections): ConfigurationError[] {
+  const names = [...new Set(uses.map(({ image }) => repositoryOf(image)))];
+  return Object.keys(images)
+    .filter((key) => !names.includes(key) && !uses.some(({ image }) => image === key))
+    .map((key) => {
+      const meant = names.find((name) => name.endsWith(`/${key}`)) ?? suggestion(key, names);
+      const known = names.length === 0 ? "remove it" : `remove it, or use one of ${names.join(", ")}`;
+      const advice = meant === undefined ? known : `did you mean ${meant}?`;
+      return { path: `images.${key}`, reason: `no service or job has this image: ${advice}` };
+    });
+}
+
+function buildErrors(uses: readonly Use[], images: Sections): ConfigurationError[] {
+  const built = uses.filter(({ build }) => build !== undefined);
+  return built.flatMap((use) => {
+    const { at, image, build } = use;
+    const name = repositoryOf(image);
+    const first = built.find((other) => repositoryOf(other.image) === name) ?? use;
+    const error = (reason: string) => [{ path: `${at}.build`, reason }];
+    if (JSON.stringify(first.build) !== JSON.stringify(build)) {
+      return error(`${first.at} builds the image ${name} in another way: give this one another image`);
+    }
+    if (first !== use) return [];
+    const reference = resolveImage(image, images);
+    if (hasNoVersion(reference)) {
+      return error(`the image ${name} isn't built yet: run omega-platform build, which adds it to images`);
+    }
+    if (use.hasImage || repositoryOf(reference) !== name) return [];
+    const reason = `has no registry: write the whole reference, or set ${at}.image to the repository`;
+    return [{ path: `images.${name}`, reason }];
+  });
+}
