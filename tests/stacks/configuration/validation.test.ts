@@ -52,7 +52,7 @@ describe("a wrong configuration", () => {
     [
       "a missing field",
       { services: [{ ...service, image: undefined }] },
-      "services[0].image: is missing: must be a string",
+      "services[0].image: is missing: set image, build or like",
     ],
     ["a value outside a list", { scope: "galaxy" }, "scope: must be one of services, single, region, global"],
     [
