@@ -28,17 +28,14 @@ export function imagesIn(config: Config): Config {
 
 /** @param config with what the stack inherits */
 export function namedImages(config: Config): NamedImage[] {
-  const overrides = config["omega:serviceOverrides"];
   return ["services", "jobs"].flatMap((section) => {
     const entries = config[`omega:${section}`];
     return (Array.isArray(entries) ? entries : []).flatMap((entry: unknown, index) => {
       if (!isRecord(entry)) return [];
-      const override = section === "services" && isRecord(overrides) ? overrides[String(entry.name)] : undefined;
-      const settings = { ...entry, ...(isRecord(override) ? override : {}) };
-      const written = writtenImage(settings);
+      const written = writtenImage(entry);
       if (written === undefined) return [];
       const reference = resolveImage(written, imagesIn(config));
-      return [{ path: `${section}[${index}]`, written, reference, build: settings.build }];
+      return [{ path: `${section}[${index}]`, written, reference, build: entry.build }];
     });
   });
 }

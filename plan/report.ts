@@ -21,7 +21,7 @@ export interface Judgement {
   unseen: string[];
 }
 
-/** Lines of the stack's file, and of the one that it inherits from. */
+/** Lines of the stack's file, and of those that it inherits from. */
 export interface Lines {
   own: number;
   inherited: number;

@@ -3,7 +3,7 @@ import { basename, join } from "node:path";
 import { findProject, type Project, stackFilePath } from "./project";
 import { declarationErrors } from "./project-config";
 import { packageRoot } from "./shared/paths";
-import { readStackFile } from "./stack-file";
+import { inheritedStacks, readStackFile } from "./stack-file";
 import { UserError } from "./shared/errors";
 import { isRecord } from "./shared/records";
 import { parsePulumiYaml, readYamlText } from "./yaml";
@@ -30,7 +30,7 @@ export interface CheckedFiles {
 }
 
 /**
- * Checks the files of a stack's configuration before its program runs: the project's, the inherited one and its own.
+ * Checks the files of a stack's configuration before its program runs: the project's, the inherited ones and its own.
  *
  * @throws UserError past a limit, and for YAML that Pulumi refuses
  */
@@ -47,8 +47,7 @@ export function checkStackFiles(directory: string, stack: string): CheckedFiles 
   const refused = project === undefined ? [] : declarationErrors(project, config, own.environments.length > 0);
   if (refused.length > 0)
     throw new UserError([`Pulumi would refuse the configuration of ${stack}:`, ...refused].join("\n  "));
-  const { "omega:inherits": inherits } = config;
-  const others = [project?.file, typeof inherits === "string" ? stackFilePath(directory, inherits) : undefined];
+  const others = [project?.file, ...inheritedStacks(directory, config).map((each) => stackFilePath(directory, each))];
   const files = [own, ...others.flatMap((path) => (path === undefined ? [] : read(path)))];
   const workloads = ["services", "jobs"].flatMap((section) => {
     const { file = "", config = {} } = files.find((each) => `omega:${section}` in each.config) ?? {};

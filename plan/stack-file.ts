@@ -1,5 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { dirname, extname } from "node:path";
+import { chainOf, type Layer, prefix } from "../components/shared/inheritance";
+import { resolveChain } from "../components/shared/overrides";
 import { findProject, stackFilePath } from "./project";
 import { fullKey, projectValues } from "./project-config";
 import { hasEncrypted } from "./secrets";
@@ -46,11 +48,36 @@ export function parseStackFile(stack: string, text: string, directory?: string):
   return { config, secrets: Object.keys(config).filter((key) => hasEncrypted(config[key])) };
 }
 
-/** A stack's configuration with what it inherits. */
-export function withInherited(directory: string, config: StackFile["config"]): StackFile["config"] {
-  const from = config["omega:inherits"];
-  const exists = typeof from === "string" && existsSync(stackFilePath(directory, from));
-  return exists ? { ...readStackFile(directory, from).config, ...config } : config;
+/** The stacks that a configuration inherits from, the nearest first. The program reports a cycle, and a missing file. */
+export function inheritedStacks(directory: string, config: StackFile["config"]): string[] {
+  const exists = (stack: string): boolean => existsSync(stackFilePath(directory, stack));
+  const parentOf = (stack: string): unknown =>
+    exists(stack) ? readStackFile(directory, stack).config["omega:inherits"] : undefined;
+  return chainOf(config["omega:inherits"], parentOf).stacks.filter(exists);
+}
+
+/**
+ * A stack's configuration with the platform's sections that it inherits, and with overrides and patches applied.
+ *
+ * @param changed configurations in place of those in the files, by stack
+ */
+export function withInherited(
+  directory: string,
+  config: StackFile["config"],
+  changed: Record<string, StackFile["config"]> = {},
+): StackFile["config"] {
+  const layerOf = (stack: string, keys: StackFile["config"]): Layer => {
+    const entries = Object.entries(keys).filter(([key]) => key.startsWith(prefix));
+    return { stack, sections: Object.fromEntries(entries.map(([key, value]) => [key.slice(prefix.length), value])) };
+  };
+  const inherited = inheritedStacks(directory, config).map((stack) =>
+    layerOf(stack, changed[stack] ?? readStackFile(directory, stack).config),
+  );
+  const { sections } = resolveChain([layerOf("", config), ...inherited]);
+  return Object.fromEntries([
+    ...Object.entries(config).filter(([key]) => !key.startsWith(prefix)),
+    ...Object.entries(sections).map(([key, value]) => [`${prefix}${key}`, value] as const),
+  ]);
 }
 
 export function stackNames(directory: string): string[] {
@@ -74,18 +101,19 @@ export function regionalStacks(directory: string, stack: string): RegionalStack[
     .filter((name) => name !== stack)
     .flatMap((name) => {
       const own = readStackFile(directory, name).config;
-      const { "omega:inherits": inherits, "omega:scope": scope, "omega:region": region } = own;
-      return inherits === stack && scope === "region" && typeof region === "string" ? [{ stack: name, region }] : [];
+      const { "omega:region": region } = own;
+      if (typeof region !== "string" || !inheritedStacks(directory, own).includes(stack)) return [];
+      return withInherited(directory, own)["omega:scope"] === "region" ? [{ stack: name, region }] : [];
     })
     .sort((one, other) => order.indexOf(one.region) - order.indexOf(other.region));
 }
 
-/** Lines of a stack's configuration and of the one that it inherits from, without empty ones and comments. */
+/** Lines of a stack's configuration and of those that it inherits from, without empty ones and comments. */
 export function configurationLines(directory: string, stack: string): { own: number; inherited: number } {
-  const inherits = readStackFile(directory, stack).config["omega:inherits"];
+  const inherited = inheritedStacks(directory, readStackFile(directory, stack).config);
   return {
     own: linesOf(directory, stack),
-    inherited: typeof inherits === "string" ? linesOf(directory, inherits) : 0,
+    inherited: inherited.reduce((sum, each) => sum + linesOf(directory, each), 0),
   };
 }
 

@@ -5,7 +5,15 @@ import { option } from "../../plan/shared/command-line";
 import { UserError } from "../../plan/shared/errors";
 import { type Plan, planProgram } from "../../plan/plan";
 import { loadProgram } from "../../plan/program";
-import { parseStackFile, readStackFile, regionalStacks, type StackFile, stackNames } from "../../plan/stack-file";
+import {
+  withInherited,
+  inheritedStacks,
+  parseStackFile,
+  readStackFile,
+  regionalStacks,
+  type StackFile,
+  stackNames,
+} from "../../plan/stack-file";
 import { projectRoot } from "../../plan/shared/paths";
 import { designOfPlan } from "../stack";
 import { listAt } from "../values";
@@ -52,7 +60,7 @@ export async function improve({
   plan = planHere,
 }: ImproveArgs): Promise<Improvement> {
   const own = readStackFile(directory, stack);
-  const source = sourceOf(stack, own);
+  const source = sourceOf(directory, stack);
   const services = listAt(readStackFile(directory, source).config, "omega:services");
   const file = relative(directory, stackFilePath(directory, source));
   const text = readFileSync(stackFilePath(directory, source), "utf8");
@@ -64,7 +72,10 @@ export async function improve({
   }
   const planOf = (changed: string): Promise<Plan> => {
     const { config } = parseStackFile(source, changed, directory);
-    return plan(stack, source === stack ? { ...own, config } : withInherited(own, config));
+    if (source === stack) return plan(stack, { ...own, config });
+    // The program would read the file, which doesn't have the change.
+    const { "omega:inherits": _, ...whole } = withInherited(directory, own.config, { [source]: config });
+    return plan(stack, { ...own, config: whole });
   };
 
   const period = { days, end: Math.floor(Date.now() / 1000 / daySeconds) * daySeconds };
@@ -86,7 +97,7 @@ export async function improve({
   return {
     ...{ stack, file, period, advice, kept: [...lessons.kept, ...kept], text, changed },
     sharedWith: stackNames(directory).filter(
-      (name) => name !== stack && name !== source && readStackFile(directory, name).config["omega:inherits"] === source,
+      (name) => name !== stack && name !== source && sourceOf(directory, name) === source,
     ),
   };
 }
@@ -98,17 +109,10 @@ async function absence(measurements: Measurements, { days, end }: Period): Promi
 }
 
 /** The stack whose file has the services. */
-function sourceOf(stack: string, { config }: StackFile): string {
-  const inherits = config["omega:inherits"];
-  return config["omega:services"] !== undefined || typeof inherits !== "string" ? stack : inherits;
-}
-
-/** The stack's whole configuration, from its own file and the one that it inherits from. */
-function withInherited(own: StackFile, inherited: StackFile["config"]): StackFile {
-  const config = { ...inherited, ...own.config };
-  // Both are in here.
-  delete config["omega:inherits"];
-  return { config, secrets: own.secrets };
+function sourceOf(directory: string, stack: string): string {
+  const configOf = (name: string) => readStackFile(directory, name).config;
+  const chain = [stack, ...inheritedStacks(directory, configOf(stack))];
+  return chain.find((name) => configOf(name)["omega:services"] !== undefined) ?? stack;
 }
 
 /** Advice that can be written to the file, and that the stack's rules allow. */

@@ -22,11 +22,14 @@ export interface Project {
 export function readProject(directory: string, stack: string): Project {
   const pathOf = (file: string): string => relative(".", resolve(directory, file)).replaceAll(sep, "/");
   const read = (name: string): StackFile => readStackFile(pathOf(join(".", `Pulumi.${name}.yaml`)));
-  const own = read(stack);
-  const inherited = own.inherits === undefined ? undefined : read(own.inherits);
-  const places = new Map([...(inherited?.places ?? []), ...own.places]);
+  const chain = new Map([[stack, read(stack)]]);
+  for (const { inherits } of chain.values()) {
+    if (inherits !== undefined && !chain.has(inherits)) chain.set(inherits, read(inherits));
+  }
+  const files = [...chain.values()];
+  const places = new Map([...files].reverse().flatMap((file) => [...file.places]));
   return {
-    environment: own.environment ?? inherited?.environment,
+    environment: files.find((file) => file.environment !== undefined)?.environment,
     projectFile: { file: pathOf("Pulumi.yaml"), line: 1 },
     locate: (urn, origins) => {
       const chain = ancestorsOf(urn, origins);

@@ -1,21 +1,23 @@
+import { fileOf, type Layer } from "../../components/shared/inheritance";
+
 /** Reserved hosts, ids of zeros, the sample's domain for Workers, and its certificates by a part of their issuer in Base64. */
 const sample = /\.example\b|\bexample\.com\b|^0{32}$|:0{12}:|^shop\.workers\.dev$|c2FtcGxlIGF1dGhvcml0/;
 
 /**
  * Warns about values that production can't work with, because they are still the sample's.
  *
- * @param own sections of the stack's file
- * @param inherited sections of the file that it inherits from, whose own plan lists them
+ * @param layers the stack's own first. Of inherited files there is only a number, because their own plans list them
  */
-export function sampleWarnings(own: Record<string, unknown>, inherited: Record<string, unknown>): string[] {
-  const paths = samplePaths(own);
-  const { length } = samplePaths(inherited);
-  const base = String(own.inherits);
+export function sampleWarnings([own, ...inherited]: readonly Layer[]): string[] {
+  const paths = samplePaths(own?.sections);
   return [
     ...(paths.length === 0 ? [] : [`still the sample's values: ${paths.join(", ")}`]),
-    ...(length === 0
-      ? []
-      : [`Pulumi.${base}.yaml still has ${length} of the sample's values: a plan of ${base} lists them`]),
+    ...inherited.flatMap(({ stack, sections }) => {
+      const { length } = samplePaths(sections);
+      return length === 0
+        ? []
+        : [`${fileOf(stack)} still has ${length} of the sample's values: a plan of ${stack} lists them`];
+    }),
   ];
 }
 

@@ -82,7 +82,9 @@ export const sections = {
   ),
   inherits: dnsLabel
     .optional()
-    .describe("Name of another stack. All sections that are missing here come from its file"),
+    .describe(
+      "Name of another stack. Sections that are missing here come from its file, and from those that it inherits from",
+    ),
   platform: stackReference
     .optional()
     .describe(
@@ -176,7 +178,13 @@ export const sections = {
     .record(z.string(), z.record(z.string(), z.unknown()))
     .optional()
     .describe(
-      "Settings that replace those of services, by the services' names. For a region whose services come from another stack's file",
+      "Settings that replace those of inherited services, by the services' names. Each replaces the whole setting",
+    ),
+  servicePatches: z
+    .record(z.string(), z.record(z.string(), z.unknown()))
+    .optional()
+    .describe(
+      "A JSON merge patch for each inherited service or job, by its name. Maps merge, lists are replaced, and null removes. Patches of all inherited files hold too",
     ),
   jobs: jobsSchema,
   images: imagesSchema,

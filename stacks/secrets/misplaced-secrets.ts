@@ -16,7 +16,7 @@ export function encryptedPaths(value: unknown, path: string): string[] {
 
 /** Sections are read as plain values. They end up in ConfigMaps, pods and the state, where nothing encrypts them. */
 export function misplacedSecret(path: string): ConfigurationError {
-  const fix = /^(services|serviceOverrides|jobs)\b/.test(path)
+  const fix = /^(services|serviceOverrides|servicePatches|jobs)\b/.test(path)
     ? "Remove it, name it under the service's secrets or files, and set it with: " +
       "pulumi config set --secret --path omega:serviceSecrets.<secretName>.<key>"
     : "Set it without --secret. docs/configuration.md lists the keys that take secrets, such as serviceSecrets";

@@ -77,7 +77,7 @@ test.each([
 
 test("pulumi up names an inherited file with an alias inside its anchor", () => {
   writeFileSync(join(folder, "Pulumi.cycle.yaml"), "config: &c { omega:a: *c }");
-  expect(() => sectionsOfStack(folder, "cycle")).toThrow("Pulumi.cycle.yaml is no valid YAML");
+  expect(() => sectionsOfStack(folder, "cycle")).toThrow("stands inside its own anchor");
 });
 
 test("past a limit the refusal states it", () => {

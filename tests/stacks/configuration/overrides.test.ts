@@ -1,5 +1,7 @@
-import { overrideServices } from "../../../stacks/configuration/overrides";
+import { resolveChain } from "../../../components/shared/overrides";
 import { planned } from "../planned";
+
+const overrideServices = (sections: Record<string, unknown>) => resolveChain([{ stack: "dev", sections }]);
 
 const services = [
   { name: "cart", image: "cart:1", replicas: { min: 2, max: 9 } },

@@ -5,6 +5,12 @@ import { sampleWarnings } from "../../../stacks/configuration/sample-values";
 const { config } = readStackFile(projectRoot, "prod");
 const prod = Object.fromEntries(Object.entries(config).map(([key, value]) => [key.replace("omega:", ""), value]));
 
+const warningsOf = (own: Record<string, unknown>, inherited: Record<string, unknown>) =>
+  sampleWarnings([
+    { stack: "own", sections: own },
+    { stack: "prod", sections: inherited },
+  ]);
+
 test("the sample's zone, hosts and certificates are named, and nothing that may stay", () => {
   const { edge, cache, flags, cluster } = prod;
   const keys = [
@@ -20,14 +26,14 @@ test("the sample's zone, hosts and certificates are named, and nothing that may 
     .sort()
     .map((key) => `edge.${key}`)
     .join(", ");
-  expect(sampleWarnings({ edge, cache, flags, cluster }, {})).toEqual([`still the sample's values: ${paths}`]);
-  expect(sampleWarnings({ gateway: prod.gateway }, {})[0]).toContain("gateway.clientAuthority");
+  expect(warningsOf({ edge, cache, flags, cluster }, {})).toEqual([`still the sample's values: ${paths}`]);
+  expect(warningsOf({ gateway: prod.gateway }, {})[0]).toContain("gateway.clientAuthority");
 });
 
 test("a region names the file that has them", () => {
   const { cloudflareAccountId } = prod;
-  expect(sampleWarnings({ inherits: "prod", region: "us-east" }, { cloudflareAccountId })).toEqual([
+  expect(warningsOf({ inherits: "prod", region: "us-east" }, { cloudflareAccountId })).toEqual([
     "Pulumi.prod.yaml still has 1 of the sample's values: a plan of prod lists them",
   ]);
-  expect(sampleWarnings({ inherits: "prod" }, { cloudflareAccountId: "0123456789abcdef0123456789abcdef" })).toEqual([]);
+  expect(warningsOf({ inherits: "prod" }, { cloudflareAccountId: "0123456789abcdef0123456789abcdef" })).toEqual([]);
 });

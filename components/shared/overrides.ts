@@ -1,0 +1,126 @@
+import type { ArgumentProblem } from "./arguments";
+import { fileOf, type Layer, mergeChain } from "./inheritance";
+import { isRecord } from "./records";
+import { suggestion } from "./suggestion";
+
+type Settings = Record<string, unknown>;
+type List = "services" | "jobs";
+
+export interface Resolved {
+  /** With the overrides and patches applied to services and jobs, and without these two themselves. */
+  sections: Record<string, unknown>;
+  /** As `asWritten` returns them. */
+  errors: ArgumentProblem[];
+  /** An error with its path as it stands in the files, and with the file if that is an inherited one. */
+  asWritten: (error: ArgumentProblem) => ArgumentProblem;
+}
+
+/** An override or a patch of one service or job. */
+interface Change {
+  key: "serviceOverrides" | "servicePatches";
+  name: string;
+  settings: Settings;
+  /** Index of the layer that has it. */
+  distance: number;
+}
+
+/**
+ * A stack's sections from its chain. The nearest `serviceOverrides` holds. Patches hold from all files, the nearest last.
+ *
+ * @param layers the stack's own first
+ */
+export function resolveChain(layers: readonly Layer[]): Resolved {
+  const {
+    serviceOverrides: _,
+    servicePatches: _patches,
+    ...sections
+  } = mergeChain(layers.map((each) => each.sections));
+  const distanceOf = (section: string): number => layers.findIndex((each) => section in each.sections);
+  const inFile = ({ path, reason }: ArgumentProblem, distance: number): ArgumentProblem => {
+    const layer = distance > 0 ? layers[distance] : undefined;
+    return { path, reason: layer === undefined ? reason : `${reason} (in ${fileOf(layer.stack)})` };
+  };
+  const changes: Change[] = [];
+  const errors: ArgumentProblem[] = [];
+  for (const [distance, layer] of [...layers.entries()].reverse()) {
+    for (const key of ["serviceOverrides", "servicePatches"] as const) {
+      const given = layer.sections[key];
+      const isPatch = key === "servicePatches";
+      if (given === undefined || (!isPatch && distance !== distanceOf(key))) continue;
+      const refuse = (path: string, reason: string) => errors.push(inFile({ path, reason }, distance));
+      if (!isRecord(given)) refuse(key, "must have the names of services as keys");
+      const all: List[] = isPatch ? ["services", "jobs"] : ["services"];
+      // A list in a nearer file replaces the one that this file patches.
+      const lists = all.filter((list) => !isPatch || !(list in sections) || distanceOf(list) >= distance);
+      for (const [name, settings] of Object.entries(isRecord(given) ? given : {})) {
+        const list = lists.find((each) => namesIn(sections[each]).includes(name));
+        const path = `${key}.${name}`;
+        if (list === undefined) {
+          const names = lists.flatMap((each) => namesIn(sections[each]));
+          if (lists.length === all.length) refuse(path, unknownService(name, names));
+        } else if (!isRecord(settings)) refuse(path, "must have settings of the service, e.g. image");
+        else if ("name" in settings) refuse(`${path}.name`, "can't be changed: leave it out");
+        else {
+          sections[list] = itemsOf(sections[list]).map((entry) => {
+            if (!isRecord(entry) || entry.name !== name) return entry;
+            if (!isPatch) return { ...entry, ...settings };
+            const reason = `isn't set in ${name} itself, which is like ${String(entry.like)}: remove it there, or give it a value`;
+            if (entry.like !== undefined) for (const at of idleRemovals(entry, settings, path)) refuse(at, reason);
+            return mergePatch(entry, settings);
+          });
+          changes.push({ key, name, settings, distance });
+        }
+      }
+    }
+  }
+  const asWritten = ({ path, reason }: ArgumentProblem): ArgumentProblem => {
+    const [, list = "", index, rest = ""] = /^(services|jobs)\[(\d+)\]\.(.+)$/.exec(path) ?? [];
+    const name = namesIn(sections[list])[Number(index)];
+    const change = changes.filter((each) => each.name === name && sets(each, rest)).at(-1);
+    return change === undefined
+      ? inFile({ path, reason }, distanceOf(path.replace(/[.[].*/, "")))
+      : inFile({ path: `${change.key}.${change.name}.${rest}`, reason }, change.distance);
+  };
+  return { sections, errors, asWritten };
+}
+
+/** JSON Merge Patch, RFC 7386: maps merge, null removes, and anything else replaces. */
+export function mergePatch(target: unknown, patch: unknown): unknown {
+  if (!isRecord(patch)) return patch;
+  const merged = new Map(Object.entries(isRecord(target) ? target : {}));
+  for (const [key, value] of Object.entries(patch)) {
+    if (value === null) merged.delete(key);
+    else merged.set(key, mergePatch(merged.get(key), value));
+  }
+  return Object.fromEntries(merged);
+}
+
+/** Paths at which a patch removes what isn't there. */
+const idleRemovals = (target: unknown, patch: Settings, path: string): string[] =>
+  Object.entries(patch).flatMap(([key, value]) => {
+    const before = isRecord(target) ? target[key] : undefined;
+    if (isRecord(value)) return idleRemovals(before, value, `${path}.${key}`);
+    return value === null && before === undefined ? [`${path}.${key}`] : [];
+  });
+
+/** Whether the value at a path of a service comes from this change. */
+function sets({ key, settings }: Change, path: string): boolean {
+  const within = (map: Settings, rest: string): boolean =>
+    Object.entries(map).some(([name, value]) => {
+      if (rest !== name && !rest.startsWith(`${name}.`) && !rest.startsWith(`${name}[`)) return false;
+      const isMerged = key === "servicePatches" && isRecord(value) && rest !== name;
+      return !isMerged || within(value, rest.slice(name.length + 1));
+    });
+  return within(settings, path);
+}
+
+function unknownService(name: string, names: readonly string[]): string {
+  const meant = suggestion(name, names);
+  const known = names.length === 0 ? "there are no services" : `the services are ${names.join(", ")}`;
+  return `no service has this name: ${meant === undefined ? known : `did you mean ${meant}?`}`;
+}
+
+export const itemsOf = (list: unknown): unknown[] => (Array.isArray(list) ? list : []);
+
+export const namesIn = (list: unknown): string[] =>
+  itemsOf(list).map((entry) => (isRecord(entry) && typeof entry.name === "string" ? entry.name : ""));
