@@ -2,7 +2,7 @@ import { obstacleOfMachine } from "../rehearsal/cluster/nodes/choice";
 import { screen } from "../rehearsal/shared/screen";
 import { catalog, provideTools, type ToolName } from "./harness/tools";
 
-/** Each takes minutes to build, and is needed by `make test-long` only. */
+/** Each is large or takes minutes to build, and is needed by `make test-long` only. */
 const ofLongTests: string[] = [
   "chaos-controller-manager",
   "keda-operator",
@@ -12,6 +12,7 @@ const ofLongTests: string[] = [
   "pulumi-with-clouds",
   "pulumi-resource-kubernetes",
   "rollouts-controller",
+  "terraform-provider-aws",
 ] satisfies ToolName[];
 /** For tests/e2e/nodes and tests/e2e/shop, which not every machine can run. */
 const ofNodes: string[] = [

@@ -76,7 +76,8 @@ export const eventArchiveTypes: Record<string, ResourceType> = {
     required: ["bucket", "rules"],
     outputs: { transitionDefaultMinimumObjectSize: () => "all_storage_classes_128K" },
   }),
-  "aws:s3/bucketObjectLockConfiguration:BucketObjectLockConfiguration": aspect("objectLockEnabled rule", {
+  "aws:s3/bucketObjectLockConfiguration:BucketObjectLockConfiguration": aspect("rule", {
+    inputs: { ...replaces("bucket objectLockEnabled region"), ...updates("rule") },
     defaults: (settings) => ({ objectLockEnabled: "Enabled", ...regional(settings) }),
     checks: {
       "rule.defaultRetention.mode": oneOf("GOVERNANCE", "COMPLIANCE"),

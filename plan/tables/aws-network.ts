@@ -37,8 +37,8 @@ function refuseSubnet({ inputs }: Facts, existing: ExistingResources): string | 
 export const networkTypes: Record<string, ResourceType> = {
   [vpc]: {
     inputs: {
-      ...replaces("cidrBlock region"),
-      ...updates("enableDnsHostnames enableDnsSupport enableNetworkAddressUsageMetrics instanceTenancy tags"),
+      ...replaces("cidrBlock instanceTenancy region"),
+      ...updates("enableDnsHostnames enableDnsSupport enableNetworkAddressUsageMetrics tags"),
     },
     required: ["cidrBlock"],
     defaults: (settings) => ({ enableDnsSupport: true, instanceTenancy: "default", ...regional(settings) }),

@@ -22,6 +22,9 @@ import { npmBrotli, npmLibrary, npmProgram } from "./npm";
 const newestKubernetesVersion = "1.37.2";
 // renovate: datasource=go depName=github.com/chaos-mesh/chaos-mesh
 const chaosMeshVersion = "0.9.1-0.20260902003049-47411975a8cb";
+// renovate: datasource=conda depName=conda-forge/terraform-provider-aws
+const awsProviderVersion = "6.46.0";
+const awsProvider = `plugins/registry.terraform.io/hashicorp/aws/${awsProviderVersion}/linux_amd64/terraform-provider-aws_v${awsProviderVersion}`;
 
 function newestKubernetes(name: string, diskMegabytes: number): Tool {
   const version = newestKubernetesVersion;
@@ -134,8 +137,22 @@ export const catalog = {
   },
   "rollouts-controller": {
     version: "1.10.1",
-    sources: [goProgram("github.com/argoproj/argo-rollouts", { package: "cmd/rollouts-controller", replacements: {} })],
+    sources: [
+      goProgram("github.com/argoproj/argo-rollouts", {
+        package: "cmd/rollouts-controller",
+        replacements: {},
+        // No flag keeps its metrics on loopback.
+        changes: { "controller/controller.go": { '"0.0.0.0:%d"': '"127.0.0.1:%d"' } },
+      }),
+    ],
     diskMegabytes: 110,
+  },
+  // The provider that @pulumi/aws wraps.
+  "terraform-provider-aws": {
+    version: awsProviderVersion,
+    sources: [condaProgram("terraform-provider-aws", [awsProvider])],
+    program: awsProvider,
+    diskMegabytes: 1330,
   },
 } satisfies Record<string, Tool>;
 

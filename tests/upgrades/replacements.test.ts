@@ -1,6 +1,6 @@
 import { AccessLevel, Cluster } from "../../components";
 import { type PlannedResource, planProgram } from "../../plan/plan";
-import { isObject, type Properties } from "../../plan/shared/properties";
+import type { Properties } from "../../plan/shared/properties";
 import { isWithin, segments, valueAtPath } from "../../plan/shared/property-path";
 import { mockResource, namedObject, tableOf } from "../../plan/tables/mocks";
 import { checkResource, diffResource } from "../../plan/tables/resource";
@@ -9,6 +9,7 @@ import { difference } from "../../rehearsal/providers/kubernetes/difference";
 import { replacementPaths } from "../../rehearsal/providers/kubernetes/kinds";
 import { listedStacks } from "../../scripts/upgrades/urn-list";
 import { planned } from "../stacks/planned";
+import { changed, leavesOf } from "./changed-inputs";
 
 // Pulumi creates a replacement before it deletes the old resource. If both have one identity, either the cloud refuses the new
 // one, or the deletion removes it. Such a resource needs the option deleteBeforeReplace.
@@ -27,23 +28,9 @@ const constant = [
   "R2BucketLifecycle jurisdiction",
 ];
 
-type Path = (string | number)[];
 const settings = { region: "us-east-1" };
 const other = "-other";
-
-function leavesOf(value: unknown, path: Path = []): Path[] {
-  if (Array.isArray(value)) return value.flatMap((each, index) => leavesOf(each, [...path, index]));
-  if (isObject(value)) return Object.entries(value).flatMap(([key, each]) => leavesOf(each, [...path, key]));
-  return value === undefined ? [] : [path];
-}
-
-function changed(value: unknown, [step, ...rest]: Path): unknown {
-  if (step === undefined) {
-    return typeof value === "number" ? value + 1 : typeof value === "boolean" ? !value : `${String(value)}${other}`;
-  }
-  if (Array.isArray(value)) return value.map((each, index) => (index === step ? changed(each, rest) : each));
-  return { ...(value as Properties), [step]: changed((value as Properties)[step], rest) };
-}
+const otherText = (text: string) => text + other;
 
 /** Inputs whose change makes a resource of a cloud collide with its replacement. */
 function collisionsInCloud(resource: PlannedResource, all: PlannedResource[]): string[] {
@@ -69,7 +56,7 @@ function collisionsInCloud(resource: PlannedResource, all: PlannedResource[]): s
   const refusal = (inputs: Properties, ofItsType: ReturnType<ExistingResources>) =>
     type.refuses?.({ inputs, settings }, (wanted) => (wanted === token ? ofItsType : referable(wanted)));
   return leavesOf(olds).flatMap((path) => {
-    const news = changed(olds, path) as Properties;
+    const news = changed(olds, path, otherText) as Properties;
     const { changed: paths, replaces, deleteBeforeReplace } = diffResource(type, name, olds, news, ignoreChanges);
     const isReplaced = replaces.length > 0 || paths.some((each) => replaceOnChanges.some((of) => isWithin(each, of)));
     if (!isReplaced || deleteBeforeReplace === true) return [];
@@ -91,7 +78,8 @@ function collisionsInCluster({ type, name, props, replaceOnChanges = [] }: Plann
     const [leaf] = isIdentity(steps.join("."))
       ? []
       : leavesOf(valueAtPath(props, steps.join(".")), segments(steps.join(".")));
-    const found = leaf && difference(old, changed(props, leaf) as Properties, [], { enableConfigMapMutable: true });
+    const found =
+      leaf && difference(old, changed(props, leaf, otherText) as Properties, [], { enableConfigMapMutable: true });
     return found && found.replaces.length > 0 && found.deleteBeforeReplace !== true ? [steps.join(".")] : [];
   });
   // The provider doesn't know of these replacements, so it doesn't ask to delete first.
