@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { Server, ServerCredentials } from "@grpc/grpc-js";
+import { Server, ServerCredentials, status } from "@grpc/grpc-js";
 import { BinaryReader } from "google-protobuf";
 import { parse, stringify } from "yaml";
 import {
@@ -14,6 +14,9 @@ import {
 } from "../../components/observability/collector-configuration";
 import { provideTools } from "../harness/tools";
 import { RunningProgram } from "../../rehearsal/shared/processes";
+import { freePort } from "../../rehearsal/shared/ports";
+import { exportFailures } from "../components/observability/scraped";
+import { notExported } from "./exported";
 import { run } from "./support";
 
 jest.setTimeout(1_800_000);
@@ -58,6 +61,8 @@ class Backend {
   readonly lines: Line[] = [];
   private readonly server = new Server();
 
+  refuses = false;
+
   async listen(): Promise<number> {
     const bytes = (value: Buffer) => value;
     const path = "/opentelemetry.proto.collector.logs.v1.LogsService/Export";
@@ -65,7 +70,8 @@ class Backend {
     this.server.addService(
       { export: { path, requestStream: false, responseStream: false, ...codec, responseDeserialize: bytes } },
       {
-        export: ({ request }: { request: Buffer }, respond: (error: null, answer: Buffer) => void) => {
+        export: ({ request }: { request: Buffer }, respond: (error: object | null, answer?: Buffer) => void) => {
+          if (this.refuses) return respond({ code: status.INVALID_ARGUMENT });
           this.lines.push(...linesOf(request));
           respond(null, Buffer.alloc(0));
         },
@@ -80,13 +86,17 @@ class Backend {
   }
 }
 const backend = new Backend();
+let metricsPort: number;
 
 /** The same on this machine: other folders, and nothing that listens beyond loopback. */
 function onThisMachine(configuration: string, port: number): string {
   const local = parse(configuration.replaceAll(podLogs, `${folder}/pods`).replaceAll(logPositions, `${folder}/read`));
   local.extensions.health_check.endpoint = "127.0.0.1:0";
   local.exporters.otlp_grpc.endpoint = `127.0.0.1:${port}`;
-  local.service.telemetry.metrics.readers[0].pull.exporter.prometheus = { host: "127.0.0.1", port: 0 };
+  Object.assign(local.service.telemetry.metrics.readers[0].pull.exporter.prometheus, {
+    host: "127.0.0.1",
+    port: metricsPort,
+  });
   return stringify(local);
 }
 
@@ -100,6 +110,7 @@ function write(name: string, contents: string): string {
 beforeAll(async () => {
   collector = (await provideTools(["opentelemetry-collector"]))["opentelemetry-collector"];
   mkdirSync(join(folder, "read"));
+  metricsPort = await freePort();
 });
 
 afterAll(async () => {
@@ -142,4 +153,15 @@ test("a line of a container comes whole, with its namespace, pod and container",
     { text: "an order is paid", attributes },
     { text: "done", attributes },
   ]);
+});
+
+test("when the backend refuses lines, the agent exports the series that the alert is tested with", async () => {
+  const series = [exportFailures.replace("spans", "log_records")];
+  expect(await notExported(metricsPort, series)).toEqual(series);
+  backend.refuses = true;
+  write(
+    "pods/shop_cart-0_5f0c2a56-9c1e-4d5b-8a63-0e6f1f1f7a10/cart/0.log",
+    "2026-12-18T04:00:02.000000000Z stdout F lost\n",
+  );
+  await agent?.until(async () => (await notExported(metricsPort, series)).length === 0, 60);
 });

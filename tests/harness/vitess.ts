@@ -18,6 +18,8 @@ const accounts = ["app", "dba", "allprivs", "filtered", "repl"] as const;
 export class Vitess {
   /** By `<keyspace>/<shard>`. */
   readonly servers = new Map<string, MySqlServer>();
+  /** Ports of the tablets' metrics, by the same names. */
+  readonly metricsPorts = new Map<string, number>();
   private readonly place = new Workplace();
   private readonly authority = new CertificateAuthority(this.place.folder("certificates"));
   private topology: string[] = [];
@@ -107,6 +109,7 @@ export class Vitess {
   ): Promise<void> {
     const { vttablet } = await provideTools(["vttablet"]);
     const [web, grpc] = [await freePort(), await freePort()];
+    this.metricsPorts.set(`${keyspace.name}/${shard}`, web);
     const alias = `${cell}-${uid}`;
     const name = `vttablet-${uid}`;
     const noPasswords = Object.fromEntries(accounts.map((account) => [`vt_${account}`, [""]]));

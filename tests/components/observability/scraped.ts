@@ -50,7 +50,7 @@ export const replicas = autoscaler("status_current_replicas");
 export const collectorUp = up("telemetry-collector", ', pod="telemetry-collector-0"');
 export const logAgentUp = up("log-agent", ', pod="log-agent-0"');
 export const exportFailures =
-  'otelcol_exporter_send_failed_spans_total{job="telemetry-collector", pod="telemetry-collector-0"}';
+  'otelcol_exporter_send_failed_spans{job="telemetry-collector", pod="telemetry-collector-0"}';
 
 /** https://github.com/argoproj/argo-rollouts/blob/master/controller/metrics/rollouts.go */
 type RolloutPhase = "InvalidSpec" | "Completed" | "Progressing" | "Paused" | "Timeout" | "Error" | "Abort";

@@ -3,6 +3,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Bulkhead, MeshNamespace } from "../../../components";
 import { workloads } from "../../harness/mesh/adapt";
 import { Mesh } from "../../harness/mesh/mesh";
+import { rejects } from "../../components/observability/scraped";
+import { notExported } from "../exported";
 import { emitted } from "./emitted";
 import { type Caller, startCallers } from "./services";
 import type { Upstream } from "../../harness/mesh/upstream";
@@ -86,4 +88,17 @@ test("and comes back with the zone, without a failure", async () => {
   });
   expect([...seen].filter((name) => /^\d+$/.test(name))).toEqual([]);
   await untilAnswering(["far", "near"]);
+});
+
+test("when a proxy rejects its listeners, istiod exports the series that the alert is tested with", async () => {
+  expect(await notExported(mesh.metricsPort, [rejects])).toEqual([rejects]);
+  const typed_config = {
+    "@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua",
+    default_source_code: { inline_string: "not Lua" },
+  };
+  const patch = { operation: "INSERT_FIRST", value: { name: "broken", typed_config } };
+  const spec = { configPatches: [{ applyTo: "HTTP_FILTER", patch }] };
+  const metadata = { name: "broken", namespace: "shop" };
+  mesh.apply([{ apiVersion: "networking.istio.io/v1alpha3", kind: "EnvoyFilter", metadata, spec }]);
+  await cart.proxy.until(async () => (await notExported(mesh.metricsPort, [rejects])).length === 0);
 });

@@ -8,6 +8,9 @@ import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { definitionsOf } from "../../../rehearsal/cluster/definitions";
 import { RunningProgram } from "../../../rehearsal/shared/processes";
 import { provideTools } from "../../harness/tools";
+import { freePort } from "../../../rehearsal/shared/ports";
+import { release, rolloutsController } from "../../components/observability/scraped";
+import { notExported } from "../exported";
 import { Prometheus } from "../chaos/prometheus";
 import { addressesOf } from "../controllers";
 import { TestRehearsal } from "../support";
@@ -22,6 +25,7 @@ const replicas = 4;
 let controller: RunningProgram;
 let prometheus: Prometheus;
 let stack: Stack;
+let metricsPort: number;
 
 function cluster() {
   const kubeconfig = readFileSync(paths.kubeconfig, "utf8");
@@ -90,6 +94,12 @@ async function measure(failing: Record<string, number>): Promise<void> {
 }
 
 const phase = (): string => kubectl("get rollout catalog -o jsonpath={.status.phase}");
+/** Waits until the controller exports the series with which the alerts' scenarios show this phase, and no longer the other. */
+async function untilExported(is: "Completed" | "Abort", isNot: "Completed" | "Abort"): Promise<void> {
+  const [present, absent] = [is, isNot].map((each) => release(each).replace('"shop"', '"default"')) as [string, string];
+  const series = [rolloutsController.replace(/{.*/, ""), present, absent];
+  await waitFor(`the phase ${is}`, async () => (await notExported(metricsPort, series)).join() === absent, 60);
+}
 const onlyRuns = (version: number) => async () =>
   JSON.stringify(running()) === JSON.stringify({ [`catalog:${version}`]: replicas });
 
@@ -97,10 +107,15 @@ beforeAll(async () => {
   const tools = await provideTools(["rollouts-controller"]);
   await rehearsal.startClusters(["one"], [definitionsOf("argo-rollouts")]);
   prometheus = await Prometheus.start(join(paths.root, "prometheus"));
+  metricsPort = await freePort();
   controller = new RunningProgram({
     ...{ command: tools["rollouts-controller"], folder: paths.root, logFile: join(paths.root, "controller.log") },
-    // It would listen on all addresses: without a valid port it listens on none.
-    args: [`--kubeconfig=${paths.kubeconfig}`, "--leader-elect=false", "--metricsPort=-1", "--healthzPort=-1"],
+    args: [
+      `--kubeconfig=${paths.kubeconfig}`,
+      "--leader-elect=false",
+      `--metricsPort=${metricsPort}`,
+      "--healthzPort=-1",
+    ],
   });
   stack = await rehearsal.stack("shop", async () => undefined);
   await update(1);
@@ -113,10 +128,11 @@ afterAll(async () => {
   await rehearsal.remove();
 });
 
-test("the Rollout takes over from the Deployment, and the controller listens nowhere", async () => {
+test("the Rollout takes over from the Deployment, and the controller listens only on loopback", async () => {
   await waitFor("the Rollout", async () => phase() === "Healthy", 60);
   expect(kubectl("get deployment catalog -o jsonpath={.spec.replicas}")).toBe("0");
-  expect(addressesOf(controller)).toEqual([]);
+  await untilExported("Completed", "Abort");
+  expect(addressesOf(controller)).toEqual([`127.0.0.1:${metricsPort}`]);
 });
 
 test("a version that fails half of its requests goes back by itself", async () => {
@@ -132,6 +148,7 @@ test("a version that fails half of its requests goes back by itself", async () =
   expect(most).toBeGreaterThan(0);
   expect(most).toBeLessThan(replicas);
   expect(phase()).toBe("Degraded");
+  await untilExported("Abort", "Completed");
 });
 
 test("so does one whose pods get ready, and crash again and again", async () => {

@@ -2,6 +2,8 @@ import type { Connection, RowDataPacket } from "mysql2/promise";
 import { shopDatabase } from "./database";
 import { type DeclaredDatabase, declaredDatabase } from "../../../rehearsal/operators/vitess/declared";
 import { ordinaryReads, readsOverTenants, writesOverTenants } from "./statements";
+import { healthy } from "../../components/database/alert-scenarios";
+import { notExported } from "../exported";
 import { Vitess } from "../../harness/vitess";
 
 jest.setTimeout(300_000);
@@ -35,6 +37,12 @@ async function rowsIn(shard: string, query: string): Promise<RowDataPacket[]> {
   if (server === undefined) throw new Error(`there is no shard ${shard}`);
   return server.query(query);
 }
+
+test("a primary exports the series that the alerts are tested with", async () => {
+  const series = Object.keys(healthy).filter((each) => /^vttablet_.+vttablet-a"/.test(each) && !each.includes('"80-"'));
+  expect(series).toHaveLength(4);
+  expect(await notExported(vitess.metricsPorts.get("orders/-80") ?? 0, series)).toEqual([]);
+});
 
 describe("what the stack declares is loaded", () => {
   test("keyspaces and their shards, by the gateway's own account of them", async () => {

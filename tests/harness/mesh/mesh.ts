@@ -37,6 +37,8 @@ interface MeshOptions {
 
 /** A real API server with Istio's and the Gateway API's kinds, istiod on it, and any number of Envoys. */
 export class Mesh {
+  /** Of istiod. */
+  metricsPort = 0;
   private readonly rehearsal = new LocalClusters();
   private readonly envoys: Envoy[] = [];
   private readonly upstreams: Upstream[] = [];
@@ -137,6 +139,7 @@ export class Mesh {
       XDS_AUTH_PLAINTEXT: String(this.options.authenticates === true),
     };
     this.xdsPort = grpc;
+    this.metricsPort = monitoring;
     this.istiod = new RunningProgram({ command, args, folder, logFile: join(folder, "log"), environment });
     await this.istiod.until(() =>
       get(http, "/ready").then(
