@@ -196,7 +196,10 @@ const line = ({ type, name }: NamedResource): string => `    ${type} ${name}`;
 function counts({ changes }: Observation): string {
   if (changes.length === 0) return "nothing changes";
   const byOperation = new Map<string, number>();
-  for (const { operation } of changes) byOperation.set(operation, (byOperation.get(operation) ?? 0) + 1);
+  for (const { operation } of changes.filter(({ isCounted }) => isCounted)) {
+    byOperation.set(operation, (byOperation.get(operation) ?? 0) + 1);
+  }
+  if (byOperation.size === 0) return "only components or providers change";
   return [...byOperation].map(([operation, count]) => `${operation}: ${count}`).join(", ");
 }
 

@@ -11,7 +11,7 @@ type FailedOperation = NonNullable<EngineEvent["resOpFailedEvent"]>;
 /** Changes and errors of one run, collected from the engine's events. */
 export interface Observation {
   /** Steps that changed something, by operation. */
-  changes: { operation: OpType; type: string; name: string; properties: string[] }[];
+  changes: { operation: OpType; type: string; name: string; properties: string[]; isCounted: boolean }[];
   /** Errors of resources and of the engine, without repetitions. */
   errors: string[];
   violations: { policy: string; message: string; mandatory: boolean }[];
@@ -76,11 +76,13 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
         type: kindOf(step.type),
         name: nameOf(step.urn),
         properties: changedProperties(step),
+        // As in a plan, components and providers are no resources.
+        isCounted: (step.new ?? step.old)?.custom !== false && !step.type.startsWith("pulumi:"),
       };
       observation.changes.push(change);
       const isKept = isRetained(step);
       if (isKept) observation.kept.push({ type: change.type, name: change.name });
-      if (!preview)
+      if (!preview && process.env.OMEGA_QUIET !== "true")
         log(
           `${isKept ? "let go of" : (verbs[step.op] ?? step.op)} ${change.type} ${change.name}${secondsSince(started.get(step.urn))}${listed(change.properties)}`,
         );

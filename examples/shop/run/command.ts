@@ -111,7 +111,7 @@ async function update(folder: string): Promise<void> {
     stdio: "inherit",
     env: {
       ...process.env,
-      ...{ OMEGA_NODES: "real", PULUMI_OPTION_SKIP_PREVIEW: "true" },
+      ...{ OMEGA_NODES: "real", OMEGA_QUIET: "true", PULUMI_OPTION_SKIP_PREVIEW: "true" },
       ...{ OMEGA_REHEARSAL_DIR: undefined, OMEGA_KUBECONFIG: undefined, OMEGA_CHARTS: undefined },
     },
   });

@@ -63,7 +63,7 @@ function inPods(): void {
     const platform = await open("/platform/");
     for (const type of ["order.created", "inventory.reserved", "payment.completed", "shipment.dispatched"]) {
       // The page breaks lines after the dot.
-      await platform.until("#way", new RegExp(type.replace(".", "\\.\u200b")));
+      await platform.until("#way", new RegExp(type.replace(".", "\\.")));
     }
     for (const service of ["gateway", "cart", "inventory", "order", "payment", "shipping"]) {
       await platform.until("#trace", new RegExp(`${service}: `));

@@ -114,3 +114,17 @@ test("how far a run is counts what is done of what is expected, components witho
   expect(progress()).toBe("2 of 4 resources, shop-registry-fourth");
   expect(observation.resources).toBe(4);
 });
+
+test("components and providers aren't counted as resources", () => {
+  const { observe, observation } = observer(() => undefined, true, {}, 0);
+  const steps = [
+    made,
+    { ...made, type: "omega:index:Gateway", custom: false },
+    { ...made, type: "pulumi:providers:aws" },
+  ];
+  for (const each of steps) {
+    const metadata = { op: "create" as const, urn, type: each.type, new: each, provider: "" };
+    observe({ sequence: 1, timestamp: 1, resourcePreEvent: { metadata, planning: true } });
+  }
+  expect(observation.changes.map(({ isCounted }) => isCounted)).toEqual([true, false, false]);
+});

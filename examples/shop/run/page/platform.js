@@ -39,9 +39,7 @@ function showOrder({ id, correlationId, events, spans }) {
       const item = element("li", "", { className: error === undefined ? "" : "failed" });
       const seconds = ((at - events[0].at) / 1000).toFixed(1);
       const from = error === undefined ? `by ${source}` : `failed, now in ${topic}`;
-      // Lines break after the dot.
-      const name = type.replace(".", ".\u200b");
-      item.append(element("strong", name), element("span", `${from}, ${seconds} s`));
+      item.append(element("strong", type), element("span", `${from}, ${seconds} s`));
       return item;
     }),
   );
