@@ -8,10 +8,10 @@ function textAt(value: unknown, path: string): string | undefined {
   return typeof found === "string" ? found : undefined;
 }
 
-/** Fields with the name of a Secret: in pods, certificate issuers, receivers of alerts, and Kafka's mirrors. */
+/** Fields with the name of a Secret: in pods, certificate issuers, receivers of alerts, Kafka's mirrors, and PostgreSQL's backups. */
 const referenceFields = [
   ...["secretKeyRef", "secret", "apiTokenSecretRef", "routingKey", "apiURL", "urlSecret"],
-  "passwordSecret",
+  ...["passwordSecret", "accessKeyId", "secretAccessKey"],
 ];
 
 /** Fields with several: of pods' registries, and of a gateway's listeners. */

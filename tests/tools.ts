@@ -4,18 +4,26 @@ import { catalog, provideTools, type ToolName } from "./harness/tools";
 
 /** Each is large or takes minutes to build, and is needed by `make test-long` only. */
 const ofLongTests: string[] = [
+  "barman",
   "chaos-controller-manager",
+  "django",
   "keda-operator",
   "newest-kube-apiserver",
   "newest-kube-controller-manager",
   "newest-kube-scheduler",
+  "plugin-barman-cloud",
+  "plugin-barman-cloud-manifest",
   "pulumi-with-clouds",
   "pulumi-resource-kubernetes",
+  "python",
   "rollouts-controller",
   "terraform-provider-aws",
+  "weed",
 ] satisfies ToolName[];
 /** For tests/e2e/nodes and tests/e2e/shop, which not every machine can run. */
 const ofNodes: string[] = [
+  "cloudnative-pg",
+  "cloudnative-pg-manifest",
   "coredns",
   "install-cni",
   "istio-bootstrap",

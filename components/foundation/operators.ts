@@ -6,8 +6,10 @@ import { type Chart, charts, referenceOf } from "./operators/charts";
 import { metricsProblems, type MetricsStorage, prometheusUrl, prometheusValues } from "./operators/monitoring";
 import {
   argoRolloutsValues,
+  barmanCloudValues,
   certManagerValues,
   chaosMeshValues,
+  cloudNativePgValues,
   drainCleanerValues,
   dragonflyValues,
   kedaValues,
@@ -40,6 +42,10 @@ export interface OperatorsArgs {
   strimzi?: boolean;
   /** Default false: only where there is a cache on it. */
   dragonfly?: boolean;
+  /** PostgreSQL's operator. Default false: only where there is a database on it. */
+  cloudNativePg?: boolean;
+  /** CloudNativePG's plug-in for backups, which needs cert-manager. Default false: only where such a database has backups. */
+  barmanCloud?: boolean;
   /** PriorityClass of the controllers, Prometheus and Alertmanager, so that services don't evict them. Default none. */
   priorityClassName?: string;
   metrics?: MetricsStorage;
@@ -64,6 +70,8 @@ export class Operators extends pulumi.ComponentResource {
   readonly argoRollouts: pulumi.Resource[];
   readonly strimzi: pulumi.Resource[];
   readonly dragonfly: pulumi.Resource[];
+  readonly cloudNativePg: pulumi.Resource[];
+  readonly barmanCloud: pulumi.Resource[];
   /** Where Prometheus answers Chaos Mesh's and KEDA's queries; nobody else outside its namespace reaches it. */
   readonly prometheusUrl: string = prometheusUrl;
 
@@ -72,6 +80,7 @@ export class Operators extends pulumi.ComponentResource {
     const { highlyAvailable = true, gatewayApi = true, prometheus = true, certManager = true, metrics = {} } = args;
     const { metricsServer = true, keda = true, chaosMesh = false } = args;
     const { argoRollouts = false, strimzi = false, dragonfly = false } = args;
+    const { cloudNativePg = false, barmanCloud = false } = args;
     assertNoProblems(`Operators "${name}"`, metricsProblems(metrics));
     const valuesArgs = {
       highlyAvailable,
@@ -98,6 +107,11 @@ export class Operators extends pulumi.ComponentResource {
     this.strimzi = release(strimzi, charts.strimzi, strimziValues(valuesArgs), this.prometheus);
     release(strimzi, charts.drainCleaner, drainCleanerValues(valuesArgs), [...this.certManager, ...this.strimzi]);
     this.dragonfly = release(dragonfly, charts.dragonfly, dragonflyValues(valuesArgs), this.prometheus);
+    this.cloudNativePg = release(cloudNativePg, charts.cloudNativePg, cloudNativePgValues(valuesArgs), this.prometheus);
+    this.barmanCloud = release(barmanCloud, charts.barmanCloud, barmanCloudValues(valuesArgs), [
+      ...this.certManager,
+      ...this.cloudNativePg,
+    ]);
 
     this.registerOutputs({ prometheusUrl: this.prometheusUrl });
   }

@@ -1,6 +1,10 @@
 /** Images that the platform itself runs. Charts name their own. */
 export const images = {
   awsCli: "public.ecr.aws/aws-cli/aws-cli:2.31.9",
+  /** Of each major version of PostgreSQL. */
+  cloudNativePg16: "ghcr.io/cloudnative-pg/postgresql:16.14-standard-trixie",
+  cloudNativePg17: "ghcr.io/cloudnative-pg/postgresql:17.10-standard-trixie",
+  cloudNativePg18: "ghcr.io/cloudnative-pg/postgresql:18.6-standard-trixie",
   collector: "ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-k8s:0.154.0",
   curl: "docker.io/curlimages/curl:8.17.0",
   /** The version that the operator's release was made for. */

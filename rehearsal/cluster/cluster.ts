@@ -160,10 +160,8 @@ async function startControlPlane(
     // At the same time, because the API server publishes custom resources' schemas only after seconds.
     await Promise.all([applyStages(api, stages.filter(isOfCore)).then(createNodes), applyStages(api, others)]);
     if (nodes) {
-      execFileSync(tools.kubectl, ["--kubeconfig=kwok.kubeconfig", "apply", "--server-side", "-f", systemManifests], {
-        cwd: folder,
-        stdio: "pipe",
-      });
+      const apply = ["apply", "--server-side", "--force-conflicts", "-f", systemManifests];
+      execFileSync(tools.kubectl, ["--kubeconfig=kwok.kubeconfig", ...apply], { cwd: folder, stdio: "pipe" });
       await startNodes(cluster, nodes, api);
     }
     if (started.length === 0) return { region, started };

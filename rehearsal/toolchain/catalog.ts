@@ -9,7 +9,7 @@ import { debianPackages } from "./debian";
 import { goFiles, type GoProgram, goProgram } from "./go";
 import { javaRuntime, mavenJars } from "./maven";
 import pulumiWithoutClouds from "./programs/pulumi-without-clouds.json";
-import { unpackWheel, wheelFile, wheelFolder } from "./pypi";
+import { unpackWheel, wheelFile, wheelFolder, wheels } from "./pypi";
 import { release, type Release, type Wanted } from "./release";
 import type { Source, Tool } from "./tool";
 
@@ -75,8 +75,16 @@ export const istioVersion = "0.0.0-20260827124520-eed52ebb66ad";
 export const certManagerVersion = "1.21.2";
 // renovate: datasource=go depName=vitess.io/vitess
 const vitessVersion = "0.24.0";
+const cloudNativePg = "github.com/cloudnative-pg/cloudnative-pg";
+// renovate: datasource=go depName=github.com/cloudnative-pg/cloudnative-pg
+const cloudNativePgVersion = "1.30.2";
+const barmanPlugin = "github.com/cloudnative-pg/plugin-barman-cloud";
+// renovate: datasource=go depName=github.com/cloudnative-pg/plugin-barman-cloud
+const barmanPluginVersion = "0.15.0";
 // renovate: datasource=go depName=go.opentelemetry.io/collector/otelcol
 const collectorVersion = "0.152.0";
+// renovate: datasource=conda depName=conda-forge/python
+export const pythonVersion = "3.13";
 const collectorContrib = "github.com/open-telemetry/opentelemetry-collector-contrib";
 
 export function fromModule(version: string, module: string, folder: string, diskMegabytes: number): Tool {
@@ -267,6 +275,46 @@ export const catalog = {
     program: "bin/mysqld",
     askVersion: ["--version"],
     diskMegabytes: 170,
+  },
+  // The operator. It also copies itself into each pod of PostgreSQL, as the instance manager.
+  "cloudnative-pg": {
+    version: cloudNativePgVersion,
+    sources: [goProgram(cloudNativePg, { package: "cmd/manager", replacements: {} })],
+    diskMegabytes: 70,
+  },
+  "cloudnative-pg-manifest": charts(cloudNativePgVersion, cloudNativePg, `releases/cnpg-${cloudNativePgVersion}.yaml`),
+  // With the operator's versions of modules, so that both share one build of Kubernetes' client.
+  "plugin-barman-cloud": {
+    version: barmanPluginVersion,
+    sources: [
+      goProgram(barmanPlugin, {
+        package: "cmd/manager",
+        replacements: {},
+        modules: { [cloudNativePg]: cloudNativePgVersion },
+      }),
+    ],
+    diskMegabytes: 70,
+  },
+  "plugin-barman-cloud-manifest": charts(barmanPluginVersion, barmanPlugin, "manifest.yaml"),
+  barman: {
+    // renovate: datasource=pypi depName=barman
+    version: "3.20.0",
+    sources: [wheels("barman", ["boto3", "psycopg2-binary", "python-dateutil"], pythonVersion)],
+    files: true,
+    diskMegabytes: 50,
+  },
+  python: {
+    version: pythonVersion,
+    sources: [condaProgram("python", ["bin", "lib"])],
+    program: "bin/python3",
+    diskMegabytes: 170,
+  },
+  postgres: {
+    version: "17.10",
+    sources: [condaProgram("postgresql", ["bin", "lib", "share"])],
+    program: "bin/postgres",
+    askVersion: ["--version"],
+    diskMegabytes: 110,
   },
   "cert-manager-controller": {
     version: certManagerVersion,

@@ -60,6 +60,9 @@ async function install(project: string, scratch: string, { version, run }: Work)
   return installation;
 }
 
+/** The path that an installation's programs contain. */
+export const prefixOf = (installation: string): string => readFileSync(join(installation, madeAt), "utf8");
+
 /**
  * Copies an installation to the place where its programs run.
  *
@@ -67,7 +70,7 @@ async function install(project: string, scratch: string, { version, run }: Work)
  */
 export function copyInstallation(from: string, to: string): boolean {
   if (!existsSync(join(from, madeAt))) return false;
-  const path = readFileSync(join(from, madeAt), "utf8");
+  const path = prefixOf(from);
   cpSync(from, to, { recursive: true, verbatimSymlinks: true });
   for (const folder of ["bin", "lib"]) {
     for (const entry of readdirSync(join(to, folder), { withFileTypes: true })) {

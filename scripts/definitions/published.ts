@@ -24,12 +24,21 @@ export const publishedDefinitions = {
   "argo-rollouts": inModule("github.com/argoproj/argo-rollouts", catalog["rollouts-controller"].version, [
     "manifests/crds",
   ]),
+  "barman-cloud": inModule("github.com/cloudnative-pg/plugin-barman-cloud", catalog["plugin-barman-cloud"].version, [
+    "config/crd/bases",
+  ]),
   "cert-manager": inModule("github.com/cert-manager/cert-manager", catalog["cert-manager-controller"].version, [
     "deploy/crds",
   ]),
   "chaos-mesh": inModule("github.com/chaos-mesh/chaos-mesh", catalog["chaos-controller-manager"].version, [
     "config/crd/bases",
   ]),
+  // Those that stacks use. Real nodes get all of them with the operator.
+  "cloudnative-pg": inModule(
+    "github.com/cloudnative-pg/cloudnative-pg",
+    catalog["cloudnative-pg"].version,
+    ["backups", "clusters", "scheduledbackups"].map((kind) => `config/crd/bases/postgresql.cnpg.io_${kind}.yaml`),
+  ),
   "gateway-api": inModule("sigs.k8s.io/gateway-api", "1.6.1", ["config/crd/standard"]),
   istio: inModule("istio.io/api", "1.31.4", ["kubernetes/customresourcedefinitions.gen.yaml"]),
   karpenter: inModule("sigs.k8s.io/karpenter", "1.14.0", ["NOTICE", "pkg/apis/crds/karpenter.sh_nodepools.yaml"]),

@@ -15,6 +15,8 @@ const titles = {
   argoRollouts: "Argo Rollouts",
   strimzi: "Strimzi",
   dragonfly: "Dragonfly's operator",
+  cloudNativePg: "CloudNativePG",
+  barmanCloud: "CloudNativePG's Barman Cloud plug-in",
 } as const;
 export type OperatorName = keyof typeof titles;
 const isOperator = (name: string): name is OperatorName => name in titles;
@@ -74,6 +76,9 @@ function reasonFor(operator: OperatorName, sections: Sections): string | undefin
       return events?.engine === EventBusEngine.Strimzi ? "events.engine is strimzi" : undefined;
     case "dragonfly":
       return cache?.engine === CacheEngine.Dragonfly ? "cache.engine is dragonfly" : undefined;
+    case "cloudNativePg":
+    case "barmanCloud":
+      return undefined;
   }
 }
 

@@ -20,6 +20,8 @@ const noOperators: RegionOperators = {
   argoRollouts: [],
   strimzi: [],
   dragonfly: [],
+  cloudNativePg: [],
+  barmanCloud: [],
 };
 
 /** So that services do not evict what they depend on. The scope `services` has no priorities. */
@@ -42,6 +44,8 @@ export function buildOperators(
     argoRollouts: installs("argoRollouts", config),
     strimzi: installs("strimzi", config),
     dragonfly: installs("dragonfly", config),
+    cloudNativePg: installs("cloudNativePg", config),
+    barmanCloud: installs("barmanCloud", config),
   };
   if (config.scope === Scope.Services && !Object.values(wanted).includes(true)) return noOperators;
   const args = { ...wanted, highlyAvailable, metrics, isMonitored: wanted.prometheus || isMonitored(config) };

@@ -30,6 +30,8 @@ export const operatorsSchema = z
     argoRollouts: required("Argo Rollouts, which services with a release need"),
     strimzi: required("Strimzi, which events.engine strimzi needs"),
     dragonfly: required("Dragonfly's operator, which cache.engine dragonfly needs"),
+    cloudNativePg: required("CloudNativePG, which database.engine postgres needs on other clusters than EKS"),
+    barmanCloud: required("CloudNativePG's Barman Cloud plug-in, which database.postgres.backups needs"),
     metrics: argumentsOf("MetricsStorage", {
       retentionDays: whole(metricsBounds.retentionDays).default(metricsDefaults.retentionDays),
       gibibytes: whole(metricsBounds.gibibytes).default(metricsDefaults.gibibytes),

@@ -9,6 +9,7 @@ export const chartImages: Record<string, Record<string, string>> = {
     "images.registry": "ghcr.io",
     "controllerManager.podChaos.podFailure.pauseImage": "gcr.io/google-containers/pause:latest",
   },
+  "cloudnative-pg": { "image.repository": "ghcr.io/cloudnative-pg/cloudnative-pg" },
   cni: { "global.hub": "docker.io/istio" },
   "dragonfly-operator": {
     "manager.image.repository": "docker.dragonflydb.io/dragonflydb/operator",
@@ -31,6 +32,7 @@ export const chartImages: Record<string, Record<string, string>> = {
     "prometheusOperator.thanosImage.registry": "quay.io",
   },
   "metrics-server": { "image.repository": "registry.k8s.io/metrics-server/metrics-server" },
+  "plugin-barman-cloud": { "image.registry": "ghcr.io", "sidecarImage.registry": "ghcr.io" },
   "strimzi-drain-cleaner": { "image.registry": "quay.io" },
   "strimzi-kafka-operator": { defaultImageRegistry: "quay.io" },
 };

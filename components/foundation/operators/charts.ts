@@ -10,7 +10,7 @@ export interface Chart {
   /** Undefined, unless it is in an OCI registry: the chart is in this folder. */
   repository?: string;
   namespace: string;
-  /** Pod Security Standard of its namespace; undefined: the namespace is the cluster's own. */
+  /** Pod Security Standard of its namespace; undefined: the namespace is the cluster's own, or another chart's. */
   podSecurity?: "restricted" | "privileged";
 }
 
@@ -83,6 +83,20 @@ export const charts = {
     version: "v1.6.1",
     namespace: "dragonfly-operator",
     podSecurity: "restricted",
+  },
+  cloudNativePg: {
+    chart: "cloudnative-pg",
+    version: "0.29.1",
+    repository: "https://cloudnative-pg.github.io/charts",
+    namespace: "cnpg-system",
+    podSecurity: "restricted",
+  },
+  // The operator finds only plug-ins of its own namespace.
+  barmanCloud: {
+    chart: "plugin-barman-cloud",
+    version: "0.8.1",
+    repository: "https://cloudnative-pg.github.io/charts",
+    namespace: "cnpg-system",
   },
 } as const satisfies Record<string, Chart>;
 

@@ -187,3 +187,19 @@ export function dragonflyValues({ highlyAvailable, isMonitored, priorityClassNam
     },
   };
 }
+
+/** Of all namespaces. No database fails over while it is away. The chart restricts its containers, and keeps its CRDs. */
+export function cloudNativePgValues({ highlyAvailable, isMonitored, priorityClassName }: ValuesArgs) {
+  return {
+    replicaCount: highlyAvailable ? 2 : 1,
+    priorityClassName,
+    topologySpreadConstraints: zoneSpread({ "app.kubernetes.io/name": "cloudnative-pg" }),
+    monitoring: { podMonitorEnabled: isMonitored },
+    resources: resources("50m", 128),
+  };
+}
+
+/** One replica, because only the leader ever gets ready. cert-manager makes its certificates. */
+export function barmanCloudValues({ priorityClassName }: ValuesArgs) {
+  return { priorityClassName, resources: resources("10m", 64) };
+}

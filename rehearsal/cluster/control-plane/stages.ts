@@ -37,7 +37,7 @@ const ownFolder = join(packageRoot, "rehearsal/cluster/control-plane/stages");
 
 /** Groups of kinds whose operators, or stand-ins for them, run on real nodes. */
 const reported =
-  /^(cert-manager\.io|dragonflydb\.io|gateway\.networking\.k8s\.io|kafka\.strimzi\.io|planetscale\.com)\//;
+  /^(cert-manager\.io|dragonflydb\.io|gateway\.networking\.k8s\.io|kafka\.strimzi\.io|planetscale\.com|postgresql\.cnpg\.io)\//;
 
 /** Our own stages, mostly for operators' kinds. */
 const ownStages = (hasRealNodes: boolean): Stage[] =>

@@ -14,10 +14,12 @@ const definitionSets: Record<string, DefinitionSet> = {
   base: { set: "istio", upgraded: true },
   "cert-manager": { set: "cert-manager", upgraded: true },
   "chaos-mesh": { set: "chaos-mesh", upgraded: false },
+  "cloudnative-pg": { set: "cloudnative-pg", upgraded: true },
   "dragonfly-operator": { set: "dragonfly-operator", upgraded: true },
   keda: { set: "keda", upgraded: true },
   // In its `crds` folder, and upgraded by a job of its own.
   "kube-prometheus-stack": { set: "prometheus-operator", upgraded: true },
+  "plugin-barman-cloud": { set: "barman-cloud", upgraded: true },
   "strimzi-kafka-operator": { set: "strimzi", upgraded: false },
 };
 

@@ -7,8 +7,10 @@ import { packageRoot } from "../../../plan/shared/paths";
 /** Projects whose published definitions are here. */
 export type PublishedSet =
   | "argo-rollouts"
+  | "barman-cloud"
   | "cert-manager"
   | "chaos-mesh"
+  | "cloudnative-pg"
   | "gateway-api"
   | "istio"
   | "karpenter"

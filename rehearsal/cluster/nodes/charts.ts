@@ -7,17 +7,22 @@ import { replaceLink } from "../../../plan/shared/files";
 import { packageRoot } from "../../../plan/shared/paths";
 import { chartName } from "../definitions/charts";
 import { provideTools } from "../../toolchain";
+import { catalog } from "../../toolchain/catalog";
+import { type ManifestImages, writeManifestChart } from "./manifest-chart";
+import { operatorImage, pluginImage, sidecarImage } from "./postgres-images";
+
+/** The chart's folder, or where no package registry has one, its project's manifest. */
+type ChartSource = { folder(): Promise<string> } | { manifest(): Promise<string>; replaced: ManifestImages };
 
 /** A chart whose programs are built here. */
-interface BuiltChart {
-  folder(): Promise<string>;
+type BuiltChart = ChartSource & {
   /** Images that its pods have, by `own-images.ts`. */
   images: string[];
   /** Values in place of the chart's own. The stack's values win. */
   defaults?: object;
   /** Objects that are installed with it. */
   further?: object[];
-}
+};
 
 const istio = async (chart: string): Promise<string> =>
   join((await provideTools(["istio-charts"]))["istio-charts"], "manifests/charts", chart);
@@ -79,6 +84,20 @@ const builtCharts: Record<string, BuiltChart> = {
     folder: async () => join(packageRoot, "rehearsal/cluster/nodes/cert-manager"),
     images: ["omega.local/cert-manager:1"],
   },
+  "cloudnative-pg": {
+    manifest: async () => {
+      const folder = (await provideTools(["cloudnative-pg-manifest"]))["cloudnative-pg-manifest"];
+      return join(folder, `releases/cnpg-${catalog["cloudnative-pg"].version}.yaml`);
+    },
+    images: [operatorImage],
+    replaced: { image: operatorImage, variables: { OPERATOR_IMAGE_NAME: operatorImage } },
+  },
+  "plugin-barman-cloud": {
+    manifest: async () =>
+      join((await provideTools(["plugin-barman-cloud-manifest"]))["plugin-barman-cloud-manifest"], "manifest.yaml"),
+    images: [pluginImage, sidecarImage],
+    replaced: { image: pluginImage, variables: { SIDECAR_IMAGE: sidecarImage } },
+  },
 };
 
 /** Folder of a cluster's prepared charts, with Helm. */
@@ -109,7 +128,8 @@ export async function prepareCharts(clusterFolder: string, names: readonly strin
     if (chart === undefined) continue;
     images.push(...chart.images);
     const copy = join(folder, name);
-    cpSync(await chart.folder(), copy, { recursive: true });
+    if ("folder" in chart) cpSync(await chart.folder(), copy, { recursive: true });
+    else writeManifestChart(copy, await chart.manifest(), chart.replaced);
     if (chart.defaults !== undefined) {
       const file = join(copy, "values.yaml");
       writeFileSync(file, stringify({ ...parse(readFileSync(file, "utf8")), ...chart.defaults }));

@@ -4,10 +4,11 @@ import { availableParallelism, platform, totalmem } from "node:os";
 import { option, optionName } from "../../../plan/shared/command-line";
 import type { PlannedResource } from "../../../plan/plan";
 import { UserError } from "../../../plan/shared/errors";
+import { valueAtPath } from "../../../plan/shared/property-path";
 import { findOnPath } from "../../toolchain/command";
 import { builtImage } from "./own-images";
 import { answers, ownRegistry, registryOf } from "./registries";
-import { needBeyondNode } from "./small-stack";
+import { isLargeChart, needBeyondNode } from "./small-stack";
 
 /** By OMEGA_NODES. Undefined: the command chooses. */
 export function chosenNodes(): "real" | "simulated" | undefined {
@@ -63,14 +64,17 @@ export function obstacleOfMachine(): string | undefined {
 
 /** Images of all pods, without those that repeat and without Istio's proxies. */
 export function imagesOf(resources: PlannedResource[]): string[] {
-  const objects = resources.filter(({ type }) => /^kubernetes:(apps|batch|core)\//.test(type));
-  const found = [...JSON.stringify(objects.map(({ props }) => props)).matchAll(/"image":"([^"]+)"/g)];
+  const objects = resources.filter(({ type }) => /^kubernetes:(apps|batch|core|postgresql\.cnpg\.io)\//.test(type));
+  const found = [...JSON.stringify(objects.map(({ props }) => props)).matchAll(/"image(?:Name)?":"([^"]+)"/g)];
   return [...new Set(found.flatMap(([, image]) => image ?? []))].filter((image) => image !== "auto");
 }
 
-/** A region has three zones. One node is enough for a stack without a mesh. */
+/** A region has three zones. One node is enough for a stack without a mesh and without replicas of a database. */
 export const nodesFor = (resources: PlannedResource[]): number =>
-  resources.some(({ type }) => type === "kubernetes:helm.sh/v3:Release") ? 3 : 1;
+  resources.some((resource) => isLargeChart(resource) || hasReplicas(resource)) ? 3 : 1;
+
+const hasReplicas = ({ type, props }: PlannedResource): boolean =>
+  type === "kubernetes:postgresql.cnpg.io/v1:Cluster" && valueAtPath(props, "spec.instances") !== 1;
 
 async function obstacleOfImages(images: string[]): Promise<string | undefined> {
   const hosts = new Set(images.filter((image) => builtImage(image) === undefined).map(registryOf));

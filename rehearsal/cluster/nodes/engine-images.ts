@@ -10,7 +10,7 @@ export const etcdImage = `${ownRegistry}/etcd:1`;
 export const vitessImage = `${ownRegistry}/vitess:1`;
 
 /** A shell, and what the platform's scripts call in it. */
-const shell = Object.fromEntries([
+export const shell = Object.fromEntries([
   ["/bin/sh", "/bin/sh"],
   ...["basename", "cat", "grep", "sleep"].map((name) => [`/usr/bin/${name}`, `/usr/bin/${name}`]),
 ]) as Record<string, string>;

@@ -41,7 +41,7 @@ export function writeImageArchive(archive: string, images: readonly Image[]): vo
 /** @returns its digest */
 function writeLayer(folder: string, files: Image["files"]): string {
   const content = mkdtempSync(join(folder, "content-"));
-  const libraries = Object.values(files).flatMap(librariesOf);
+  const libraries = [...new Set(Object.values(files).flatMap(librariesOf))];
   for (const [path, source] of [
     ...Object.entries(files),
     ...libraries.map((path) => [libraryPath(path), path] as const),

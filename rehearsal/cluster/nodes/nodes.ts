@@ -80,7 +80,8 @@ export function prepareNodes(cluster: Cluster, { count }: RealNodes): Placement 
     apiServer: [
       "--bind-address=0.0.0.0",
       `--advertise-address=${controlPlaneAddress}`,
-      "--endpoint-reconciler-type=lease",
+      // system.yaml has its endpoint.
+      "--endpoint-reconciler-type=none",
       "--allow-privileged",
       `--client-ca-file=${nodeAuthority}`,
       "--kubelet-preferred-address-types=InternalIP",
@@ -151,8 +152,14 @@ export function realNodesOf(region: string, count: number): KubernetesObject[] {
   }));
 }
 
-/** Makes the API server answer on the machine's loopback address, as it does without real nodes. */
+/**
+ * Makes the API server answer on the machine's loopback address, as it does without real nodes. Pods reach it at its usual port,
+ * which network policies name.
+ */
 export async function forwardPort({ folder, port, processes }: Cluster, { tools }: RealNodes): Promise<void> {
+  const [command = "", ...within] = Network.within(new Network(folder).name);
+  const forPods = ["TCP4-LISTEN:6443,reuseaddr,fork,nodelay,backlog=128", `TCP4:127.0.0.1:${port},nodelay`];
+  await processes.startMissing({ name: `${forwarding}-for-pods`, command, args: [...within, tools.socat, ...forPods] });
   if (processes.isRunning(forwarding)) return;
   const listen = `TCP4-LISTEN:${port},bind=127.0.0.1,reuseaddr,fork`;
   const target = `TCP4:127.0.0.1:${port},netns=${new Network(folder).name}`;

@@ -6,11 +6,13 @@ import { messageOf, UserError } from "../../../plan/shared/errors";
 import { provideTools } from "../../toolchain";
 import type { Image } from "./images";
 import { containerdCommands, copyImages, importImages, type NodeTools } from "./nodes";
+import { postgresBuilders } from "./postgres-images";
 import { answers, ownRegistry, registryOf } from "./registries";
 
 /** Images that can be made here, by name without a tag. Others than ours are only made if their registry can't be reached. */
-const builders: Record<string, () => Promise<Omit<Image, "name">>> = {
+const builders: Record<string, (name: string) => Promise<Omit<Image, "name">>> = {
   ...engineBuilders,
+  ...postgresBuilders,
   "ghcr.io/stefanprodan/podinfo": async () => ({
     files: { "/home/app/podinfo": (await provideTools(["podinfo"])).podinfo },
     command: ["./podinfo"],
@@ -69,7 +71,7 @@ const withoutImages = `${commandLine("up", { nodes: "simulated" })} needs no ima
 /** Undefined for all other images. */
 export function builtImage(name: string): (() => Promise<Image>) | undefined {
   const build = builders[name.replace(/[:@][^/]*$/, "")];
-  return build && (async () => ({ name, ...(await build()) }));
+  return build && (async () => ({ name, ...(await build(name)) }));
 }
 
 /**

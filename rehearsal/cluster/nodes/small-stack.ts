@@ -3,6 +3,7 @@ import type { PlannedResource } from "../../../plan/plan";
 import { kindOf } from "../../../plan/shared/urn";
 import { valueAtPath } from "../../../plan/shared/property-path";
 import { quantity } from "../../../plan/shared/quantity";
+import { chartName } from "../definitions/charts";
 
 /** Cores and bytes. */
 type Capacity = Record<"cpu" | "memory", number>;
@@ -10,10 +11,21 @@ type Capacity = Record<"cpu" | "memory", number>;
 const builtIn =
   /^kubernetes:(core|apps|autoscaling|batch|policy|(networking|rbac\.authorization|scheduling)\.k8s\.io)\//;
 
+/** PostgreSQL's operator and cert-manager are a small pod each. */
+const smallCharts = ["cert-manager", "cloudnative-pg"];
+const ofSmallCharts = /^kubernetes:(cert-manager\.io|postgresql\.cnpg\.io)\//;
+const release = "kubernetes:helm.sh/v3:Release";
+
+export const isLargeChart = ({ type, props }: PlannedResource): boolean =>
+  type === release && !smallCharts.includes(chartName(String(props.chart)));
+
+const isSmall = (object: PlannedResource): boolean =>
+  object.type === release ? !isLargeChart(object) : builtIn.test(object.type) || ofSmallCharts.test(object.type);
+
 /** What a stack needs that one bare node lacks, if anything. */
 export function needBeyondNode(resources: PlannedResource[], node: Capacity): string | undefined {
   const objects = resources.filter(({ type }) => type.startsWith("kubernetes:"));
-  if (objects.some(({ type }) => !builtIn.test(type))) return "charts or operators";
+  if (!objects.every(isSmall)) return "charts or operators";
   if (awaitedSecrets(objects).length > 0) return "Secrets that it doesn't create";
   // An update runs old and new pods side by side.
   if (requested(objects, "cpu") > node.cpu / 2) return "more than half of this machine's CPU";

@@ -1,4 +1,11 @@
-# What every cluster has: names of Services, and the rights of the program that enforces network policies.
+# What every cluster has: the API server's endpoint, names of Services, and the rights of the program that enforces network policies.
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+metadata: { name: kubernetes, namespace: default, labels: { kubernetes.io/service-name: kubernetes } }
+addressType: IPv4
+endpoints: [{ addresses: [10.88.0.1], conditions: { ready: true } }]
+ports: [{ name: https, port: 6443, protocol: TCP }]
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata: { name: coredns, namespace: kube-system }

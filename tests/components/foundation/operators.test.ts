@@ -69,6 +69,8 @@ const choices = [
   "argoRollouts",
   "strimzi",
   "dragonfly",
+  "cloudNativePg",
+  "barmanCloud",
 ] as const;
 const chartsOf = {
   gatewayApi: ["gateway-api-crds"],
@@ -80,7 +82,11 @@ const chartsOf = {
   argoRollouts: ["argo-rollouts"],
   strimzi: ["strimzi-kafka-operator", "strimzi-drain-cleaner"],
   dragonfly: ["dragonfly-operator"],
+  cloudNativePg: ["cloudnative-pg"],
+  barmanCloud: ["plugin-barman-cloud"],
 };
+
+const operators = Object.fromEntries(choices.map((key) => [key, true]));
 
 test("each release is there exactly when it is wanted, and so is the output to depend on", async () => {
   const wanted = fc.subarray([...choices]);
@@ -97,7 +103,7 @@ test("each release is there exactly when it is wanted, and so is the output to d
 });
 
 test("every release is pinned, rolled back as a whole, and keeps few revisions", async () => {
-  const { releases } = await make({ chaosMesh: true, argoRollouts: true, strimzi: true, dragonfly: true });
+  const { releases } = await make(operators);
   expect(releases).toHaveLength(Object.keys(charts).length);
   for (const { props } of releases) {
     expect(props).toMatchObject({
@@ -123,7 +129,6 @@ describe("charts that are in no package registry, whose values are compared with
     async (name, { version, source, keys }) => {
       // A new version: look in its values.yaml and templates for the keys, then correct the list's version and source.
       expect([source, version]).toEqual([source, pinned.find(({ chart }) => chart.endsWith(name))?.version]);
-      const operators = { chaosMesh: true, argoRollouts: true, strimzi: true, dragonfly: true };
       const everything = { ...operators, priorityClassName: "high", metrics: { storageClassName: "gp3" } };
       for (const highlyAvailable of [true, false]) {
         const { releases } = await make({ ...everything, highlyAvailable, kedaRoleArn: "arn" });

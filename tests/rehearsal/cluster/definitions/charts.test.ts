@@ -9,7 +9,7 @@ const { OMEGA_CRDS_DIR } = process.env;
 
 beforeAll(() => {
   const sets = ["cert-manager", "chaos-mesh", "dragonfly-operator", "keda", "prometheus-operator"];
-  for (const set of [...sets, "argo-rollouts", "strimzi"]) mkdirSync(join(root, set));
+  for (const set of [...sets, "argo-rollouts", "strimzi", "cloudnative-pg", "barman-cloud"]) mkdirSync(join(root, set));
   process.env.OMEGA_CRDS_DIR = root;
 });
 

@@ -1,0 +1,54 @@
+import { backupDefaults, credentialKeys, type PostgresBackups } from "./settings";
+
+export const barmanPlugin = "barman-cloud.cloudnative-pg.io";
+
+/** How the Cluster names a folder of backups to the plug-in. */
+export const pluginFor = (objectStore: string, folder: string) => ({
+  name: barmanPlugin,
+  parameters: { barmanObjectName: objectStore, serverName: folder },
+});
+
+export function objectStoreSpec(backups: PostgresBackups, retentionDays: number) {
+  const { bucket, endpoint, region = backupDefaults.region, secretName: name = backupDefaults.secretName } = backups;
+  // Many other object stores refuse the checksums that AWS' library sends by default.
+  const checksums = ["AWS_REQUEST_CHECKSUM_CALCULATION", "AWS_RESPONSE_CHECKSUM_VALIDATION"];
+  return {
+    retentionPolicy: `${retentionDays}d`,
+    configuration: {
+      destinationPath: `s3://${bucket}/`,
+      endpointURL: endpoint,
+      s3Credentials: {
+        accessKeyId: { name, key: credentialKeys.accessKeyId },
+        secretAccessKey: { name, key: credentialKeys.secretAccessKey },
+      },
+      data: { compression: "gzip", immediateCheckpoint: true },
+      wal: { compression: "gzip", maxParallel: 2 },
+    },
+    instanceSidecarConfiguration: {
+      env: [
+        { name: "AWS_DEFAULT_REGION", value: region },
+        ...(endpoint === undefined ? [] : checksums.map((variable) => ({ name: variable, value: "when_required" }))),
+      ],
+      resources: { requests: { cpu: "10m", memory: "128Mi" }, limits: { memory: "1Gi" } },
+    },
+  };
+}
+
+export const scheduledBackupSpec = (cluster: string) => ({
+  cluster: { name: cluster },
+  // With seconds: each night at 03:17 UTC.
+  schedule: "0 17 3 * * *",
+  // The WAL is of no use without a base backup.
+  immediate: true,
+  // A replica's backup can't be restored until the primary happens to archive its last WAL segment.
+  target: "primary",
+  backupOwnerReference: "self",
+  method: "plugin",
+  pluginConfiguration: { name: barmanPlugin },
+});
+
+/** TCP port of the object store. */
+export function bucketPort({ endpoint = "https://s3.amazonaws.com" }: PostgresBackups): number {
+  const { port, protocol } = new URL(endpoint);
+  return Number(port) || (protocol === "http:" ? 80 : 443);
+}

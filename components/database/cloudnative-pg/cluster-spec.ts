@@ -1,0 +1,73 @@
+import { zoneSpread } from "../../shared/helm";
+import { pluginFor } from "./backups";
+import { type CloudNativePgArgs, imagesByVersion, instancesOf } from "./settings";
+
+/** Label that the operator gives a cluster's instances and jobs. */
+export const clusterLabels = (cluster: string): Record<string, string> => ({ "cnpg.io/cluster": cluster });
+export const instanceLabels = (cluster: string): Record<string, string> => ({
+  ...clusterLabels(cluster),
+  "cnpg.io/podRole": "instance",
+});
+
+/** The longest time until a write is in the bucket. */
+export const archiveSeconds = 300;
+
+/** Secret with the server's certificate, and with its CA in ca.crt. */
+export const certificateName = (cluster: string): string => `${cluster}-server-certificate`;
+
+const source = "backups";
+
+/** The ObjectStore has the cluster's name. */
+export function clusterSpec(cluster: string, args: CloudNativePgArgs) {
+  const { highAvailability, capacity, gibibytes, namespace } = args;
+  const { backups, restore } = args.settings;
+  const memory = `${capacity.memoryGibibytes}Gi`;
+  return {
+    instances: instancesOf(args),
+    imageName: imagesByVersion[args.version],
+    resources: { requests: { cpu: capacity.cpu, memory }, limits: { memory } },
+    storage: { size: `${gibibytes}Gi`, storageClass: args.storageClassName },
+    certificates: { serverTLSSecret: certificateName(cluster), serverCASecret: certificateName(cluster) },
+    bootstrap: bootstrap(args),
+    externalClusters: restore && [{ name: source, plugin: pluginFor(cluster, restore.folder) }],
+    plugins: backups && [{ ...pluginFor(cluster, backups.folder ?? namespace), isWALArchiver: true }],
+    postgresql: {
+      parameters: {
+        max_connections: String(capacity.maxConnections),
+        shared_buffers: `${capacity.memoryGibibytes * 256}MB`,
+        effective_cache_size: `${capacity.memoryGibibytes * 768}MB`,
+        archive_timeout: `${archiveSeconds}s`,
+        // A replica that is away must not fill the primary's volume.
+        max_slot_wal_keep_size: `${gibibytes * 256}MB`,
+      },
+      pg_hba: ["hostnossl all all all reject"],
+      // A commit waits for one of the two replicas. The operator promotes one only if it sees both, so the newest has every commit.
+      synchronous: highAvailability
+        ? { method: "any", number: 1, dataDurability: "required", failoverQuorum: true }
+        : undefined,
+    },
+    // Pools never close their connections, and new ones are refused while PostgreSQL waits for that.
+    smartShutdownTimeout: 10,
+    primaryUpdateMethod: highAvailability ? "switchover" : "restart",
+    // The budget of a single instance would block every drain of its node.
+    enablePDB: highAvailability,
+    affinity: { topologyKey: "kubernetes.io/hostname", podAntiAffinityType: "required" },
+    topologySpreadConstraints: zoneSpread(instanceLabels(cluster)),
+  };
+}
+
+/**
+ * The administrator is the owner, whose password the operator keeps equal to its Secret. As a managed role it would lose its
+ * memberships in the roles that it creates.
+ */
+function bootstrap({ admin, settings: { restore } }: CloudNativePgArgs) {
+  const owner = { database: "postgres", owner: admin.username, secret: { name: admin.secretName } };
+  if (restore !== undefined) {
+    const { targetTime } = restore;
+    return { recovery: { ...owner, source, recoveryTarget: targetTime === undefined ? undefined : { targetTime } } };
+  }
+  // The operator's default, C, would sort Z before a, and know no capitals beyond ASCII.
+  const locale = { localeProvider: "icu", icuLocale: "en-US", localeCType: "C.UTF-8", localeCollate: "C.UTF-8" };
+  const postInitSQL = [`ALTER ROLE ${admin.username} CREATEROLE CREATEDB`];
+  return { initdb: { ...owner, ...locale, dataChecksums: true, postInitSQL } };
+}

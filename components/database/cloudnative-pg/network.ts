@@ -1,0 +1,34 @@
+import type { types } from "@pulumi/kubernetes";
+import { clientPeers, inNamespace } from "../../service/network-policy";
+import { bucketPort } from "./backups";
+import { clusterLabels } from "./cluster-spec";
+import { type CloudNativePgArgs, defaultOperatorNamespace } from "./settings";
+
+export const postgresPort = 5432;
+/** The operator asks each instance for its state there. */
+const statusPort = 8000;
+/** Of managed clusters, kubeadm and k3s, minikube, and MicroK8s. */
+const apiServerPorts = [443, 6443, 8443, 16_443];
+
+const tcp = (port: number) => ({ port, protocol: "TCP" });
+
+/** Adds to the namespace's policy, by which the instances reach each other and DNS. */
+export function networkPolicySpec(
+  cluster: string,
+  args: CloudNativePgArgs,
+): types.input.networking.v1.NetworkPolicySpec {
+  const { backups, operatorNamespace = defaultOperatorNamespace } = args.settings;
+  const services = args.clients.map(({ service }) => service);
+  const clients = clientPeers(args.clientsNamespace, services, args.clientNamespaces);
+  return {
+    podSelector: { matchLabels: clusterLabels(cluster) },
+    policyTypes: ["Ingress", "Egress"],
+    ingress: [
+      // An empty `from` would admit everybody.
+      ...(clients.length === 0 ? [] : [{ from: clients, ports: [tcp(postgresPort)] }]),
+      { from: [inNamespace(operatorNamespace)], ports: [tcp(statusPort)] },
+    ],
+    // Each instance watches the API server. Its address may be public, and Cilium matches no ipBlock with it.
+    egress: [{ ports: [...new Set([...apiServerPorts, ...(backups ? [bucketPort(backups)] : [])])].map(tcp) }],
+  };
+}
