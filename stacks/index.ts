@@ -7,10 +7,12 @@ needPeers("omega-platform/stack", ["@pulumi/kubernetes", "@pulumi/pulumi"]);
 import { previousLayout } from "./configuration/previous";
 import { readConfiguration, writtenSections } from "./read";
 import { gatewayAddresses } from "./global";
-import { buildPlatform, type PlatformOutputs } from "./platform";
+import type { PlatformArgs } from "./links/link";
+import { buildPlatform, type Platform, type PlatformOutputs } from "./platform";
 import { findRelatedStacks } from "./teams/related-stacks";
 
-export type { PlatformOutputs };
+export type { Link, LinkContext, LinkHost, Links, PlatformProviders } from "./links/link";
+export type { Platform, PlatformArgs, PlatformOutputs };
 
 /**
  * Creates what the stack's file says, and returns the stack's outputs.
@@ -18,8 +20,8 @@ export type { PlatformOutputs };
  * @param directory folder of the stack files
  * @throws pulumi.RunError with every error of the configuration, each with its path
  */
-export async function platform(directory: string): Promise<PlatformOutputs> {
+export async function platform(directory: string, args: PlatformArgs = {}): Promise<Platform> {
   const relatedStacks = await findRelatedStacks(writtenSections(directory));
   const config = readConfiguration(directory, await previousLayout(), relatedStacks);
-  return buildPlatform(config, await gatewayAddresses(config));
+  return buildPlatform(config, await gatewayAddresses(config), args);
 }

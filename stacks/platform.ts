@@ -2,6 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import type { PlatformConfig } from "./configuration/platform-config";
 import { buildEdge, type EdgeOutputs } from "./edge/edge";
 import { buildGlobal, type GatewayAddresses } from "./global";
+import type { LinkContext, PlatformArgs, PlatformProviders } from "./links/link";
+import { withPatches } from "./patches/patches";
 import { buildRegion, outputsVersion, type RegionOutputs } from "./region";
 import { Scope } from "./schema";
 import { affectedBy } from "./teams/affected";
@@ -17,24 +19,55 @@ interface PreviewOutputs {
 
 export type PlatformOutputs = Outputs & PreviewOutputs;
 
+/** Outputs of every stack that has a cluster. */
+type InCluster = keyof RegionOutputs & keyof TeamOutputs;
+
+/**
+ * The stack's outputs, and its providers for your own resources, which are no output. `namespace`, `services` and `providers` can be
+ * read without narrowing the type. Only a stack with the scope `global` lacks them.
+ */
+export type Platform = (
+  | (RegionOutputs & Partial<EdgeOutputs>)
+  | TeamOutputs
+  | (EdgeOutputs & Record<InCluster, never>)
+) &
+  PreviewOutputs & { readonly providers: PlatformProviders };
+
 /**
  * Builds a stack by its scope: a whole platform, one region, the shared stack, or a team's services.
  *
  * @param addresses of the regions' gateways, for the shared stack
  */
-export function buildPlatform(config: PlatformConfig, addresses: GatewayAddresses = {}): PlatformOutputs {
-  if (config.scope === Scope.Global) return buildGlobal(config, addresses);
+export function buildPlatform(
+  config: PlatformConfig,
+  addresses: GatewayAddresses = {},
+  args: PlatformArgs = {},
+): Platform {
+  // Its file has the patches for the regions that inherit from it.
+  if (config.scope === Scope.Global) return withProviders(buildGlobal(config, addresses), {});
+  let providers: Partial<PlatformProviders> = {};
+  const links = (context: LinkContext) => {
+    ({ providers } = context);
+    return typeof args.links === "function" ? args.links(context) : (args.links ?? {});
+  };
   const affected = pulumi.runtime.isDryRun() ? affectedBy(config, config.relatedStacks) : [];
-  return { ...buildInRegion(config), ...(affected.length === 0 ? {} : { affected }) };
+  const outputs = withPatches(config, () => buildInRegion(config, { links }));
+  return withProviders({ ...outputs, ...(affected.length === 0 ? {} : { affected }) }, providers);
 }
 
-function buildInRegion(config: PlatformConfig): Outputs {
+/** Pulumi takes only enumerable properties as outputs. */
+function withProviders(outputs: PlatformOutputs, providers: Partial<PlatformProviders>): Platform;
+function withProviders(outputs: PlatformOutputs, providers: Partial<PlatformProviders>): PlatformOutputs {
+  return Object.defineProperty(outputs, "providers", { value: providers });
+}
+
+function buildInRegion(config: PlatformConfig, args: PlatformArgs): Outputs {
   const { joined } = config.relatedStacks;
-  if (joined !== undefined) return buildTeamStack(config, joined, outputsVersion);
+  if (joined !== undefined) return buildTeamStack(config, joined, outputsVersion, args);
   const isOneOfSeveral = config.scope === Scope.Region;
   const region = isOneOfSeveral ? config.regions.find(({ name }) => name === config.region) : config.regions[0];
   if (region === undefined) throw new pulumi.RunError(`region: ${String(config.region)} is not one of the regions`);
-  const built = buildRegion(config, region);
+  const built = buildRegion(config, region, args);
   const { edge, cloudflareAccountId: accountId } = config;
   if (isOneOfSeveral || edge === undefined || accountId === undefined) return built;
   const { gateway } = built;

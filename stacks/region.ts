@@ -16,6 +16,8 @@ import type { PlatformConfig } from "./configuration/platform-config";
 import { buildGateway } from "./gateway";
 import { namespaceOf } from "./configuration/isolation";
 import { isServing } from "./configuration/job-sections";
+import type { PlatformArgs } from "./links/link";
+import { withLinks } from "./links/links";
 import { buildNamespaces } from "./namespaces";
 import { operatorReasons } from "./configuration/operator-needs";
 import { buildMesh, buildOperators } from "./operators/operators";
@@ -63,7 +65,7 @@ export interface RegionOutputs {
 }
 
 /** Creates everything in one region. */
-export function buildRegion(config: PlatformConfig, region: RegionSection): RegionOutputs {
+export function buildRegion(config: PlatformConfig, region: RegionSection, args: PlatformArgs): RegionOutputs {
   const regional = regionCluster(config, region);
   const { name: cluster, options, withCloudObjects, defaults, cloud } = regional;
   const after = (...dependsOn: pulumi.Resource[]) => ({ ...options, dependsOn });
@@ -81,7 +83,14 @@ export function buildRegion(config: PlatformConfig, region: RegionSection): Regi
     : [];
   const beforeServices = [...namespaces.resources, ...priorities, ...tiers, ...operators.keda, ...releases];
   buildServiceSecrets(config, namespaces, after(...namespaces.resources));
-  const services = buildServices(config, namespaces, stores, cloud, after(...beforeServices));
+  const context = {
+    providers: regional.providers,
+    namespace: namespace.namespaceName,
+    awsRegion: region.aws,
+    vpc: cloud && { id: cloud.vpcId, cidrBlock: cloud.cidrBlock, dataSubnetIds: cloud.dataSubnetIds },
+  };
+  const linked = withLinks(stores, args, config, { context, namespaces, options: after(...namespaces.resources) });
+  const services = buildServices(config, namespaces, linked, cloud, after(...beforeServices));
   // Services first get settings without the tenant's own schema or database, which is dropped only then.
   const leaving = buildOffboarding(config, region.name, stores.database, after(...Object.values(services)));
   if (config.schemaRegistry !== undefined && stores.events !== undefined) {

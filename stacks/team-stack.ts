@@ -6,6 +6,8 @@ import type { JoinedRegion, PlatformConfig } from "./configuration/platform-conf
 import type { Contracts } from "./configuration/stack-outputs";
 import { clusterProvider } from "./foundation/cluster";
 import { routesOf } from "./gateway";
+import type { PlatformArgs } from "./links/link";
+import { withLinks } from "./links/links";
 import type { RegionNamespaces, ServicesNamespace } from "./namespaces";
 import { buildServiceSecrets } from "./secrets/service-secrets";
 import { isServing } from "./configuration/job-sections";
@@ -46,7 +48,12 @@ class FoundNamespace extends pulumi.ComponentResource implements ServicesNamespa
 }
 
 /** Everything that a team's stack runs in the region that it joins. */
-export function buildTeamStack(config: PlatformConfig, joined: JoinedRegion, outputsVersion: number): TeamOutputs {
+export function buildTeamStack(
+  config: PlatformConfig,
+  joined: JoinedRegion,
+  outputsVersion: number,
+  args: PlatformArgs,
+): TeamOutputs {
   const { namespace, services, cluster } = config;
   const { platform, kubeconfig } = joined;
   const provider = clusterProvider({
@@ -74,7 +81,9 @@ export function buildTeamStack(config: PlatformConfig, joined: JoinedRegion, out
   };
   reachExternal(namespaces, connectionsOf, options);
   buildServiceSecrets(config, namespaces, options);
-  const built = buildServices(config, namespaces, stores, undefined, options);
+  const context = { providers: { kubernetes: provider }, namespace: namespaceName };
+  const linked = withLinks(stores, args, config, { context, namespaces, options });
+  const built = buildServices(config, namespaces, linked, undefined, options);
   const routes = routesOf(services);
   if (platform.gateway !== undefined && routes.length > 0) {
     const after = { ...options, dependsOn: [shared, ...Object.values(built)] };

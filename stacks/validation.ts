@@ -20,9 +20,11 @@ import { foundationErrors } from "./foundation/foundation";
 import { gatewayErrors } from "./gateway";
 import { isolationErrors } from "./configuration/isolation";
 import type { ConfigurationError } from "./configuration/configuration-error";
+import { egressErrors } from "./configuration/egress";
 import { jobErrors, withJobs } from "./configuration/job-sections";
 import { lenient } from "./configuration/lenient";
 import { type DataLayout, emptyLayout } from "./configuration/previous";
+import { patchErrors } from "./patches/rules";
 import { ClusterSource, type PlatformSections, platformSchema, Scope, type SecretKey } from "./schema";
 import { sagaErrors } from "./events/sagas";
 import { registryNodes, schemaRegistryErrors } from "./events/schema-registry";
@@ -193,6 +195,8 @@ function errorsBetweenSections(
     ...callErrors(sections, relatedStacks),
     ...workloadErrors(sections),
     ...jobErrors(sections),
+    ...egressErrors(sections),
+    ...patchErrors(sections),
     ...gatewayErrors(sections),
     ...isolationErrors(sections),
     ...ofStores(eventsErrors(used, previous)),

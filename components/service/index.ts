@@ -37,6 +37,7 @@ export { callersOf } from "./contract-graph";
 export { ContractRegistry, type ContractRegistryArgs, type RegisteredService } from "./contract-registry";
 export type { ServiceFile, ServiceVolume } from "./files";
 export { dedicatedPlacement, type DedicatedPlacement, Isolation, isolationLabel } from "./isolation";
+export { Egress, type EgressArgs } from "./egress";
 export type { PodPatch } from "./pod-patch";
 export type { FurtherPort } from "./ports";
 export type { ReleaseArgs } from "./release";

@@ -1,7 +1,7 @@
-import * as pulumi from "@pulumi/pulumi";
 import { fieldProblems } from "../kubernetes/field-problems";
 import { annotationProblems, labelProblems } from "../kubernetes/names";
 import type { ArgumentProblem } from "../shared/arguments";
+import { isFields, merged, podMergeKeys } from "../shared/patch";
 
 /** Fields that are merged into a pod, in Kubernetes' own format. */
 export interface PodPatch {
@@ -49,7 +49,7 @@ export function podPatchProblems(patch: PodPatch | undefined, container: string)
 }
 
 /** The merge leaves out what is no map there, so the API server may never see it. */
-const isMergedEntry = (path: string): boolean => (/(\w+)\[\d+\]$/.exec(path)?.[1] ?? "") in mergeKeys;
+const isMergedEntry = (path: string): boolean => (/(\w+)\[\d+\]$/.exec(path)?.[1] ?? "") in podMergeKeys;
 
 interface Template {
   metadata: object;
@@ -61,51 +61,10 @@ export function patched<Pod extends Template>(template: Pod, patch: PodPatch | u
   if (patch === undefined) return template;
   const { labels = {}, annotations = {}, spec = {} } = patch;
   const changed = {
-    metadata: merged(template.metadata, { labels, annotations }),
-    spec: merged(template.spec, spec),
+    metadata: merged(template.metadata, { labels, annotations }, {}),
+    spec: merged(template.spec, spec, podMergeKeys),
   };
   return { ...template, ...Object.fromEntries(Object.entries(changed).map((entry): unknown[] => entry)) };
 }
 
-type Fields = Record<string, unknown>;
-
-/** Lists that are merged, and the field that identifies an entry, as in Kubernetes' own strategic merge. */
-const mergeKeys: Readonly<Record<string, string>> = {
-  containers: "name",
-  initContainers: "name",
-  volumes: "name",
-  env: "name",
-  imagePullSecrets: "name",
-  volumeMounts: "mountPath",
-  ports: "containerPort",
-  topologySpreadConstraints: "topologyKey",
-  hostAliases: "ip",
-};
-
-const isFields = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value) && !pulumi.Output.isInstance(value);
-
 const isNamed = (value: unknown): boolean => isFields(value) && typeof value.name === "string";
-
-/** @param field name of the field that has the value */
-export function merged(value: unknown, patch: unknown, field = ""): unknown {
-  const key = mergeKeys[field];
-  if (key !== undefined && Array.isArray(value) && Array.isArray(patch)) {
-    return byKey(key, value.filter(isFields), patch.filter(isFields));
-  }
-  if (!isFields(patch)) return patch;
-  const before = isFields(value) ? value : {};
-  const changed = Object.entries(patch)
-    .filter(([, each]) => each !== null)
-    .map(([name, each]) => [name, merged(before[name], each, name)]);
-  const left = Object.entries(before).filter(([name]) => !(name in patch));
-  return Object.fromEntries([...left, ...changed]);
-}
-
-function byKey(key: string, before: readonly Fields[], patch: readonly Fields[]): unknown[] {
-  const others = patch.filter((each) => before.every((own) => own[key] !== each[key]));
-  return [
-    ...before.map((own) => merged(own, patch.find((each) => each[key] === own[key]) ?? {})),
-    ...others.map((each) => merged(undefined, each)),
-  ];
-}

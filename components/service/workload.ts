@@ -5,6 +5,7 @@ import { type ArgumentProblem, wholeNumberProblems } from "../shared/arguments";
 import { dataOptions, deletableAnnotations } from "../shared/protection";
 import type { SecretVariable, StoreConnection } from "../shared/store-connection";
 import { configurationDigest } from "./configuration-digest";
+import { createEgressPolicy, type EgressArgs, withEgress } from "./egress";
 import { environmentOf } from "./environment";
 import {
   claimNameOf,
@@ -26,7 +27,7 @@ import { containerResources, type ResourceArgs, resourceProblems, Size } from ".
 import { storeAccess, storeAnnotations, storeProblems } from "./stores";
 
 /** Common arguments of services and jobs. */
-export interface WorkloadArgs extends SecretArgs {
+export interface WorkloadArgs extends SecretArgs, EgressArgs {
   /** Name of a namespace in the mesh. */
   namespace: pulumi.Input<string>;
   /** Whether its namespace is in a mesh. False: everybody may call it, and it may call everybody. Default true. */
@@ -122,7 +123,8 @@ export function workloadParts(
       automountServiceAccountToken: false,
       imagePullSecrets: args.imagePullSecretName === undefined ? [] : [{ name: args.imagePullSecretName }],
     },
-    child,
+    // Pods wait for their account, so none starts before the policy.
+    { ...child, dependsOn: createEgressPolicy(name, args, metadata, child) },
   );
   const access = storeAccess(stores, args.secrets);
   const { plain, composed } = environmentOf(configuration ?? {}, [
@@ -165,7 +167,7 @@ export function workloadParts(
       placement: args.placement,
     },
     annotations: {
-      ...storeAnnotations(stores, hasAwsRole),
+      ...withEgress(args, storeAnnotations(stores, hasAwsRole)),
       ...secrets.annotations,
       // New content changes the template, and so starts a rollout.
       ...(isPlain ? { "omega-platform/configuration": configurationDigest(sorted(plain)) } : {}),

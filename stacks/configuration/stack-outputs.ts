@@ -85,6 +85,8 @@ export const platformSchema = z.object({
   needsDigests: z.boolean(),
   /** Left out if it has none. */
   hasDedicatedNodes: z.boolean().exactOptional(),
+  /** Ranges that the egress `public` leaves out. */
+  clusterCidrs: z.array(z.string()).exactOptional(),
   teams: z.record(z.string(), team),
 });
 export type PlatformOutput = z.output<typeof platformSchema>;

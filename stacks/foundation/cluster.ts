@@ -14,6 +14,8 @@ import { modestPods } from "./shared-cluster";
 export interface RegionCluster {
   /** Name of the EKS cluster, or the kubeconfig's context. */
   name: pulumi.Output<string> | string;
+  /** The same as in the options, for resources of the user's program. */
+  providers: { kubernetes: kubernetes.Provider; aws?: aws.Provider };
   /** For resources in the cluster, which are deleted with it. */
   options: pulumi.ComponentResourceOptions;
   /** For resources that also have a part outside the cluster, such as a load balancer. They must be deleted before it. */
@@ -62,15 +64,14 @@ export function regionCluster(config: PlatformConfig, region: RegionSection): Re
     });
     const options = { providers: [provider], transformations };
     const name = context ?? stack ?? "current context";
-    return { name, options, withCloudObjects: options, defaults: [] };
+    return { name, providers: { kubernetes: provider }, options, withCloudObjects: options, defaults: [] };
   }
   const { aws: awsRegion, cidrBlock } = region;
   if (awsRegion === undefined || cidrBlock === undefined) {
     throw new pulumi.RunError(`regions: ${region.name} needs aws and cidrBlock where cluster.source is eks`);
   }
-  const awsOptions = {
-    providers: [new aws.Provider("aws", { region: awsRegion, defaultTags: { tags: awsTags(config, region) } })],
-  };
+  const awsProvider = new aws.Provider("aws", { region: awsRegion, defaultTags: { tags: awsTags(config, region) } });
+  const awsOptions = { providers: [awsProvider] };
   const keys = buildDataKeys(config, region, awsOptions);
   const network = regionNetwork(config, region, keys, awsOptions);
   const logKeyArn = keys?.keyArns[DataClass.Internal];
@@ -99,12 +100,14 @@ export function regionCluster(config: PlatformConfig, region: RegionSection): Re
   buildSafeguards(config, region, { clusterName, keys, alarmTopicArn }, awsOptions);
   // An EKS endpoint belongs to one cluster. Only if it changes, everything in the cluster must be created again.
   const clusterIdentifier = cluster.cluster.endpoint;
-  const providers = [clusterProvider({ kubeconfig: cluster.kubeconfig, clusterIdentifier })];
+  const provider = clusterProvider({ kubeconfig: cluster.kubeconfig, clusterIdentifier });
+  const providers = [provider];
   const options = { providers, transformations, deletedWith: cluster.cluster };
   const defaults = new AutoModeDefaults("auto-mode", { volumeTags: awsTags(config, region) }, options);
   const { vpcId, dataSubnetIds } = network;
   return {
     name: clusterName,
+    providers: { kubernetes: provider, aws: awsProvider },
     options,
     withCloudObjects: { providers, transformations },
     defaults: [defaults],

@@ -17,6 +17,7 @@ import { assessmentSections } from "./load";
 import { type JobRun, jobsSchema } from "./jobs";
 import { observabilitySchema } from "./observability";
 import { operatorsSchema } from "./operators";
+import { chartsSchema, patchesSchema } from "./patches";
 import { sagasSchema } from "./sagas";
 import { schemaRegistrySchema } from "./schema-registry";
 import { serviceSchema } from "./service";
@@ -25,6 +26,7 @@ import { teamsSchema } from "./teams";
 import { tenancySchema, tenantsSchema } from "./tenants";
 
 const isCidr = (text: string): boolean => z.union([z.cidrv4(), z.cidrv6()]).safeParse(text).success;
+const cidr = z.string().refine(isCidr, "must be a CIDR such as 10.0.0.0/16");
 
 const regionSchema = z.strictObject({
   name: dnsLabel.describe("Name of the region, e.g. us-east"),
@@ -105,7 +107,7 @@ export const sections = {
   networkPolicy: argumentsOf("NamespaceNetworkPolicy", {
     enabled: z.boolean(),
     allowedNamespaces: z.array(dnsLabel).exactOptional(),
-    allowedCidrs: z.array(z.string().refine(isCidr, "must be a CIDR such as 10.0.0.0/16")).exactOptional(),
+    allowedCidrs: z.array(cidr).exactOptional(),
   })
     .optional()
     .describe(
@@ -137,6 +139,12 @@ export const sections = {
         .describe(
           "eks: what happens after the 14 months of a version's standard support. true: the cluster keeps the version for another year, and EKS costs six times as much meanwhile. false: EKS upgrades the cluster by itself. Default: as AWS has it, which is true for new clusters",
         ),
+      cidrs: z
+        .array(cidr)
+        .exactOptional()
+        .describe(
+          "Ranges of its pods, Services and nodes that aren't private. Services with egress public can't reach them, and get IPv6 only if one of them is an IPv6 range",
+        ),
       dedicatedNodes: z
         .boolean()
         .default(false)
@@ -165,6 +173,8 @@ export const sections = {
       "OCI registry from which the platform's own charts and images come, e.g. registry.example.com/mirror, for clusters without internet. docs/operations.md says how to fill it. Images that this file names stay as they are",
     ),
   operators: operatorsSchema,
+  charts: chartsSchema,
+  patches: patchesSchema,
   observability: observabilitySchema.optional(),
   gateway: gatewaySchema.optional(),
   edge: edgeSchema.optional(),

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { Bulkhead, ExternalProtocol, Isolation, Protocol, Size } from "../../components";
+import { Bulkhead, Egress, ExternalProtocol, Isolation, Protocol, Size } from "../../components";
 import { breakerBounds, breakerDefaults } from "../../components/mesh/breaker";
 import { defaultTimeoutMilliseconds } from "../../components/mesh/bulkheads";
 import { callBounds, callDefaults } from "../../components/mesh/call-policy";
@@ -55,7 +55,7 @@ const text = z
   .union([z.string(), z.number(), z.boolean()], { error: "must be a text, a number, true or false" })
   .transform(String);
 
-const variable = z
+export const variable = z
   .string()
   .regex(
     /^[A-Za-z_][\w.-]*$/,
@@ -153,8 +153,13 @@ export const workloadKeys = {
     )
     .default([])
     .describe(
-      "Hosts outside the mesh that it calls. It can't reach others. Classes, timeouts and retries apply to http only",
+      "Hosts outside the mesh that it calls. It can't reach others, unless egress is public. Classes, timeouts and retries apply to http only",
     ),
+  egress: z.enum(Egress).exactOptional().meta({ default: Egress.Declared }),
+  links: z
+    .array(dnsLabel)
+    .exactOptional()
+    .describe("Names of links that your program gives to platform(). It gets their variables, rights and hosts"),
   database: serviceDatabaseSchema,
   cache: serviceCacheSchema,
   size: z.enum(Size).default(Size.Small),

@@ -26,14 +26,13 @@ import type { Workload } from "../schema";
 import { buildTenantFiles, settingsOf } from "./settings";
 import { serviceWarnings } from "./warnings";
 import { foreignCallers, foreignNodes } from "../teams/calls";
-import type { RegionStores } from "../stores";
 import { type ServiceContext, workloadArgs } from "./workloads";
 
 /** Creates the services of a region, the outside hosts that they call, and their published contracts. */
 export function buildServices(
   config: PlatformConfig,
   namespaces: RegionNamespaces,
-  stores: RegionStores,
+  stores: ServiceContext["stores"],
   cloud: RegionCloud | undefined,
   options: pulumi.ComponentResourceOptions,
 ): Record<string, AgenticService> {

@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { AgenticServiceArgs, WorkloadArgs } from "../../components";
 import { calledServices } from "../../components/service/contract-graph";
+import { clusterCidrs } from "../configuration/egress";
 import type { RegionCloud } from "../foundation/cluster";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { placementArgs, type RegionNamespaces } from "../namespaces";
@@ -8,11 +9,11 @@ import { hasMesh } from "../configuration/operator-needs";
 import { podRole } from "../foundation/pod-role";
 import { sagaEnvironment } from "../events/sagas";
 import type { Workload } from "../schema";
-import type { RegionStores } from "../stores";
+import type { LinkedStores } from "../links/links";
 
 export interface ServiceContext {
   namespaces: RegionNamespaces;
-  stores: RegionStores;
+  stores: LinkedStores;
   cloud: RegionCloud | undefined;
 }
 
@@ -34,8 +35,10 @@ export function workloadArgs(
     ...service,
     namespace: namespaceName,
     stores: connections,
+    secretConfiguration: stores.linkedSecretsOf(service),
     hasAwsRole: awsPolicies.length > 0,
     inMesh: hasMesh(config),
+    clusterCidrs: clusterCidrs(config),
     configuration: Object.keys(configuration).length === 0 ? undefined : configuration,
     ...placementArgs(service, calledServices(service), config, cloud),
     imagePullSecretName,

@@ -3,6 +3,7 @@ import { monitoringNamespace } from "../../components";
 import { filledBreaker } from "../../components/mesh/breaker";
 import { callPolicy } from "../../components/mesh/call-policy";
 import { collectorHost, otlpPort } from "../../components/shared/collector-address";
+import { clusterCidrs } from "../configuration/egress";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { Contracts, PlatformOutput, PublishedService } from "../configuration/stack-outputs";
 import { type PlatformSections, Scope, type Workload, type TeamSection } from "../schema";
@@ -28,6 +29,7 @@ export function platformOutput(
     hasImageRegistry: config.imageRegistry !== undefined,
     needsDigests: config.scope === Scope.Region,
     ...(hasDedicatedNodes(config) ? { hasDedicatedNodes: true } : {}),
+    clusterCidrs: clusterCidrs(config),
     ...(gateway === undefined ? {} : { gateway: { namespace: gateway.namespace, hosts: gateway.hosts } }),
     ...(observability === undefined
       ? {}

@@ -6,7 +6,7 @@ function listOf(cidrs: string[]): BlockList {
   const list = new BlockList();
   for (const cidr of cidrs) {
     const [address = "", bits] = cidr.split("/");
-    list.addSubnet(address, Number(bits));
+    list.addSubnet(address, Number(bits), address.includes(":") ? "ipv6" : "ipv4");
   }
   return list;
 }
@@ -26,5 +26,19 @@ test("an address is in the networks that remain, or in one that was left out, an
         expect(remaining.check(address)).toBe(!excluded.check(address));
       }
     }),
+  );
+});
+
+test("the same holds for IPv6, however an address is written", () => {
+  const block = fc.tuple(fc.ipV6(), fc.integer({ min: 1, max: 128 }));
+  fc.assert(
+    fc.property(fc.array(block, { maxLength: 2 }), fc.ipV6(), (blocks, random) => {
+      const networks = blocks.map((each) => each.join("/"));
+      const remaining = listOf(networksWithout(networks, "::/0"));
+      for (const address of [random, ...blocks.map(([first]) => first)]) {
+        expect(remaining.check(address, "ipv6")).toBe(!listOf(networks).check(address, "ipv6"));
+      }
+    }),
+    { numRuns: 30 },
   );
 });

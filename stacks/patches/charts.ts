@@ -1,0 +1,41 @@
+import { merged } from "../../components/shared/patch";
+import type { ConfigurationError } from "../configuration/configuration-error";
+import type { ChartSection } from "../schema/patches";
+
+type Fields = Record<string, unknown>;
+
+/** Applies `omega:charts` to Helm releases, and finds the entries that fit none. */
+export class ChartChanges {
+  private readonly installed = new Set<string>();
+  private readonly failures: ConfigurationError[] = [];
+
+  constructor(private readonly charts: Readonly<Record<string, ChartSection>>) {}
+
+  applyTo(release: Fields): Fields {
+    if (typeof release.name !== "string") return release;
+    // The names that Istio's own instructions give to its releases.
+    const name = release.name === "istio-istiod" ? "istiod" : release.name;
+    this.installed.add(name);
+    const ofIstio = ["istio-base", "istio-cni"].includes(name) ? this.charts.istiod?.version : undefined;
+    const { version = ofIstio, values } = this.charts[name] ?? {};
+    if (version !== undefined && typeof release.chart === "string" && /^\.{0,2}\//.test(release.chart)) {
+      const reason =
+        "can't be chosen, because the chart is a part of the package: turn it off in omega:operators, and install your own";
+      this.failures.push({ path: `charts.${name}.version`, reason });
+    }
+    return {
+      ...release,
+      version: version ?? release.version,
+      values: values === undefined ? release.values : merged(release.values, values, {}),
+    };
+  }
+
+  errors(): ConfigurationError[] {
+    const names = [...this.installed].sort();
+    const advice = names.length === 0 ? "remove it" : `remove it, or name one of ${names.join(", ")}`;
+    const unknown = Object.keys(this.charts)
+      .filter((name) => !this.installed.has(name))
+      .map((name) => ({ path: `charts.${name}`, reason: `isn't installed by this stack: ${advice}` }));
+    return [...this.failures, ...unknown];
+  }
+}

@@ -1,0 +1,128 @@
+import { evaluate } from "../policies/evaluate";
+import { errorsOf, image, objectOf, objectsOf, planOf } from "./extended";
+import { assortment, region } from "./teams/sections";
+
+const web = { name: "web", image, configuration: { URL: "$(HOST)/a", HOST: "h" } };
+const services = [web, { name: "worker", image, port: "none", dependencies: [{ service: "web" }] }];
+const ofContainer = (container: object) => ({ spec: { template: { spec: { containers: [container] } } } });
+
+test("patches and charts change what they name, and the policies see the result", async () => {
+  const rule = { to: [{ ipBlock: { cidr: "10.1.2.3/32" } }] };
+  const plan = await planOf({
+    services,
+    jobs: [{ name: "migrate", image, runs: "before-update" }],
+    patches: [
+      { kind: "Deployment", patch: { spec: { minReadySeconds: 5 } } },
+      { kind: "Deployment", name: "web", patch: { spec: { minReadySeconds: 20, progressDeadlineSeconds: null } } },
+      {
+        kind: "Deployment",
+        name: "web",
+        patch: ofContainer({
+          name: "web",
+          env: [{ name: "URL", $patch: "delete" }],
+          securityContext: { privileged: true },
+        }),
+      },
+      {
+        kind: "Service",
+        name: "web",
+        namespace: "own",
+        patch: { spec: { ports: [{ port: 8080, appProtocol: "http" }] } },
+      },
+      { kind: "Service", namespace: "own", patch: { metadata: { annotations: { team: "a" } } } },
+      { kind: "Job", name: "migrate", patch: { spec: { ttlSecondsAfterFinished: 60 } } },
+      { kind: "NetworkPolicy", name: "web", patch: [{ op: "add", path: "/spec/egress/-", value: rule }] },
+      { kind: "VirtualService", name: "web", patch: [{ op: "replace", path: "/spec/http/0/timeout", value: "9s" }] },
+    ],
+    charts: {
+      istiod: { version: "1.31.5", values: { pilot: { autoscaleMin: 3, env: { ENABLE_NATIVE_SIDECARS: null } } } },
+    },
+  });
+  const { spec } = objectOf(plan, "Deployment", "web");
+  expect([spec.minReadySeconds, objectOf(plan, "Deployment", "worker").spec.minReadySeconds]).toEqual([20, 5]);
+  expect(spec).not.toHaveProperty("progressDeadlineSeconds");
+  expect(spec.template.spec.containers).toMatchObject([{ image, securityContext: { readOnlyRootFilesystem: true } }]);
+  expect(spec.template.spec.containers[0].env.map(({ name }: { name: string }) => name)).toEqual(["OMEGA_SERVICE"]);
+  expect(objectOf(plan, "Service", "web")).toMatchObject({
+    metadata: { annotations: { team: "a" } },
+    spec: { ports: [{ port: 8080, appProtocol: "http", name: expect.any(String) }] },
+  });
+  expect(objectsOf(plan, "Job")).toMatchObject([{ spec: { ttlSecondsAfterFinished: 60 } }]);
+  expect(objectOf(plan, "NetworkPolicy", "web").spec.egress.slice(3)).toEqual([rule]);
+  expect(objectOf(plan, "VirtualService", "web").spec.http[0].timeout).toBe("9s");
+
+  expect(objectsOf(plan, "Release").map(({ version }) => version)).toEqual(["1.31.5", "1.31.5", "1.31.5"]);
+  const { pilot } = objectOf(plan, "Release", "istio-istiod").values;
+  expect(pilot).toMatchObject({ autoscaleMin: 3, cni: { enabled: true } });
+  expect(Object.keys(pilot.env)).toEqual(["PILOT_JWT_PUB_KEY_REFRESH_INTERVAL"]);
+
+  expect(evaluate(plan.resources).map(({ path }) => path)).toContain(
+    "spec.template.spec.containers[0].securityContext.privileged",
+  );
+});
+
+test("what matches nothing is an error", async () => {
+  const patch = { spec: { paused: true } };
+  const patches = [
+    { kind: "Deployment", name: "wbe", patch },
+    { kind: "Deploymnt", patch },
+    { kind: "Deployment", name: "web", patch: [{ op: "remove", path: "/spec/template/spec/containers/1/env" }] },
+  ];
+  expect(await errorsOf(planOf({ services: [web], patches, charts: { keda: { version: "2.22.0" } } }))).toEqual([
+    expect.stringMatching(/^patches\[2\].patch\[0\].path: Deployment web has no "1" there/),
+    "patches[0]: matches nothing, because no Deployment has the name wbe: did you mean web?",
+    "patches[1]: matches nothing, because the stack has no Deploymnt: did you mean Deployment?",
+    "charts.keda: isn't installed by this stack: remove it",
+  ]);
+});
+
+test("a patch can't rename an object, or be empty", async () => {
+  const patches = [
+    { metadata: { name: "b" } },
+    [{ op: "remove", path: "/metadata" }],
+    {},
+    [{ op: "add", path: "/spec/a" }],
+    "spec: {}",
+  ];
+  expect(await errorsOf(planOf({ services, patches: patches.map((patch) => ({ kind: "Service", patch })) }))).toEqual([
+    expect.stringMatching(/^patches\[4\].patch: must be a map/),
+    expect.stringMatching(/^patches\[0\].patch: can't change metadata.name/),
+    expect.stringMatching(/^patches\[1\].patch: can't change metadata,/),
+    expect.stringMatching(/^patches\[2\].patch: is empty/),
+    "patches[3].patch[0].value: is missing: add needs it",
+  ]);
+});
+
+test("a team patches its own objects, but not what its region limits", async () => {
+  const { outputs } = await planOf(
+    { ...region, cluster: { source: "existing", cidrs: ["11.0.0.0/8"] } },
+    {},
+    {},
+    "town",
+  );
+  const ofTeam = (more: object) => planOf({ ...assortment, ...more }, {}, { town: outputs }, "town-assortment");
+  const plan = await ofTeam({
+    services: [{ ...assortment.services[0], egress: "public" }],
+    patches: [
+      { kind: "Deployment", patch: { metadata: { labels: { replicas: "few" } }, spec: { minReadySeconds: 9 } } },
+    ],
+  });
+  expect(objectsOf(plan, "Deployment")).toMatchObject([{ spec: { minReadySeconds: 9 } }]);
+  // The region's ranges hold for it too.
+  expect(JSON.stringify(objectOf(plan, "NetworkPolicy", "catalog.egress"))).toMatch(
+    /"8.0.0.0\/7"}},{"ipBlock":{"cidr":"12.0.0.0/,
+  );
+
+  const patches = [
+    { kind: "Deployment", patch: { spec: { template: { spec: { priorityClassName: "system-node-critical" } } } } },
+    { kind: "Deployment", patch: [{ op: "replace", path: "/spec", value: { replicas: 500 } }] },
+    { kind: "HTTPRoute", patch: [{ op: "replace", path: "/spec/rules/0/matches/0/path/value", value: "/" }] },
+    { kind: "Service", patch: { spec: { type: "LoadBalancer" } } },
+  ];
+  expect(await errorsOf(ofTeam({ patches, charts: {} }))).toEqual([
+    'charts: comes from the stack "town": leave it out',
+    ...["priorityClassName", "replicas", "spec", "type"].map((field, index) =>
+      expect.stringContaining(`patches[${index}].patch: can't change ${field} of a team's`),
+    ),
+  ]);
+});
