@@ -77,6 +77,17 @@ const rehearse: Record<string, Command> = {
     further: "-- <arguments>",
     run: async ({ stack }, further) => (await machine()).kubectl(chosenStack(stack), further),
   }),
+  config: command({
+    summary: "Choose a secret's value for the rehearsal only, as with pulumi config",
+    options: {
+      ...stackOption,
+      secret: { type: "boolean", summary: "Encrypt the value. set needs it" },
+      path: { type: "boolean", summary: "The key is a path, e.g. omega:secrets.web.TOKEN" },
+    },
+    further: "set|get|rm <key> [value]",
+    run: async ({ stack, ...flags }, further) =>
+      (await import("./rehearse/config.js")).config(chosenStack(stack), further, flags),
+  }),
   operate: command({
     summary: "Stand in for operators here",
     options: {},

@@ -1,14 +1,14 @@
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import type { PulumiFn } from "@pulumi/pulumi/automation";
-import { Answers, leftOpen, type Unchecked, uncheckedLines } from "./answers";
+import { type AnswerOptions, Answers, leftOpen, type Unchecked, uncheckedLines } from "./answers";
 import { madeUpImages, withImages } from "./images";
 import { Monitor, type PlannedResource } from "./monitor";
 import { loadProgram } from "./program";
 import { readProject } from "./project";
 import { withQuickMocks } from "./quick-mocks";
 import { type Outputs, runProgram } from "./run-program";
-import { madeUpSecret, withMadeUpSecrets } from "./secrets";
+import { formIn, madeUpSecret, needsForm, type SecretsForm, withMadeUpSecrets } from "./secrets";
 import { messageOf, UserError } from "./shared/errors";
 import { backendIn, projectRoot, rehearsalFolder } from "./shared/paths";
 import { readStackFile, type StackFile, withInherited } from "./stack-file";
@@ -19,6 +19,7 @@ export type { PlannedResource };
 export interface Plan extends Outputs {
   resources: PlannedResource[];
   unchecked: Unchecked[];
+  secretsForm?: SecretsForm | undefined;
   /** The same for two programs that register the same, with the same options and outputs. */
   fingerprint(): string;
 }
@@ -29,13 +30,17 @@ export interface Plan extends Outputs {
  *
  * @throws UserError if the program refuses its configuration
  */
-export function planStack(directory: string, stack: string, areAnswersMadeUp = true): Promise<Plan> {
+export function planStack(
+  directory: string,
+  stack: string,
+  areAnswersMadeUp = true,
+  file = readStackFile(directory, stack),
+): Promise<Plan> {
   // Outputs of other stacks, from their last update in this rehearsal. How its data is divided is no limit for a plan.
   const outputsOf = (other: string) => {
     const outputs = storedOutputs({ state: backendIn(rehearsalFolder()) }, other);
     return outputs && { ...outputs, layout: undefined };
   };
-  const file = readStackFile(directory, stack);
   return planProgram(loadProgram(directory), stack, file, true, outputsOf, areAnswersMadeUp);
 }
 
@@ -46,12 +51,29 @@ export function planStack(directory: string, stack: string, areAnswersMadeUp = t
 export async function planProgram(
   program: PulumiFn,
   stack: string,
-  { config, secrets }: StackFile,
+  file: StackFile,
   isPreview = true,
   outputsOf: (stack: string) => Record<string, unknown> | undefined = () => undefined,
   areAnswersMadeUp = true,
 ): Promise<Plan> {
-  const madeUp = (path: string) => madeUpSecret(path, withInherited(projectRoot, config), placeholder);
+  const options = { isPreview, outputsOf, areAnswersMadeUp };
+  try {
+    return await planOnce(program, stack, file, options);
+  } catch (error) {
+    const secretsForm = needsForm(file.config) ? formIn(messageOf(error)) : undefined;
+    if (secretsForm === undefined) throw error;
+    return { ...(await planOnce(program, stack, file, options, secretsForm)), secretsForm };
+  }
+}
+
+async function planOnce(
+  program: PulumiFn,
+  stack: string,
+  { config, secrets }: StackFile,
+  { isPreview, outputsOf, areAnswersMadeUp }: Omit<AnswerOptions, "isShared">,
+  secretsForm?: SecretsForm,
+): Promise<Plan> {
+  const madeUp = (path: string) => madeUpSecret(path, secretsForm, placeholder);
   const inherited = withInherited(projectRoot, config);
   const complete = withImages(config, inherited, areAnswersMadeUp ? madeUpImages(inherited) : {});
   const values = Object.entries(withMadeUpSecrets(complete, madeUp)).map(([key, value]) => [key, encode(value)]);

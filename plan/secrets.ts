@@ -3,7 +3,7 @@ import { isRecord } from "./shared/records";
 type Config = Record<string, unknown>;
 
 /** How Pulumi writes an encrypted value into a stack file. */
-const isEncrypted = (value: unknown): boolean =>
+export const isEncrypted = (value: unknown): boolean =>
   isRecord(value) && typeof value.secure === "string" && Object.keys(value).length === 1;
 
 export const hasEncrypted = (value: unknown): boolean =>
@@ -20,43 +20,34 @@ export function withMadeUpSecrets(config: Config, madeUp: (path: string) => unkn
     if (isEncrypted(value)) return madeUp(path);
     if (Array.isArray(value)) return value.map((item, index) => replaced(item, `${path}[${index}]`));
     const step = (key: string): string => (/^[\w-]+$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`);
-    return Object.fromEntries(
-      Object.entries(value as Config).map(([key, item]) => [key, replaced(item, path + step(key))]),
-    );
+    return mapFields(value as Config, (item, key) => replaced(item, path + step(key)));
   };
-  return Object.fromEntries(Object.entries(config).map(([key, value]) => [key, replaced(value, key)]));
+  return mapFields(config, replaced);
 }
+
+/** Keys by Secret: the form of `omega:serviceSecrets`, if that is one encrypted text. */
+export type SecretsForm = Record<string, Record<string, unknown>>;
+
+/** The program refuses a text of another form, and its error has the right one. */
+export function formIn(error: string): SecretsForm | undefined {
+  const [, form] = /^ *serviceSecrets: must be JSON[^{\n]*(\{.*\})/m.exec(error) ?? [];
+  return form === undefined ? undefined : (JSON.parse(form) as SecretsForm);
+}
+
+/** Whether a plan must find the form. */
+export const needsForm = (config: Config): boolean => isEncrypted(config[serviceSecrets]);
+
+const serviceSecrets = "omega:serviceSecrets";
 
 /**
- * A made-up secret in the form of the real one. That of `omega:serviceSecrets` is JSON with each Secret and key that a service
- * names.
+ * A made-up secret in the form of the real one.
  *
- * @param sections the configuration with what it inherits
  * @param text of one value, by its path
  */
-export function madeUpSecret(path: string, sections: Config, text: (path: string) => string): string {
-  if (path !== "omega:serviceSecrets") return text(path);
-  const secrets = new Map<string, Record<string, string>>();
-  for (const { secretName, key } of namedSecrets(sections)) {
-    if (typeof secretName !== "string" || typeof key !== "string") continue;
-    secrets.set(secretName, { ...secrets.get(secretName), [key]: text(`${path}.${secretName}.${key}`) });
-  }
-  return JSON.stringify(Object.fromEntries(secrets));
+export function madeUpSecret(path: string, form: SecretsForm | undefined, text: (path: string) => string): string {
+  if (path !== serviceSecrets || form === undefined) return text(path);
+  return JSON.stringify(mapFields(form, (keys, name) => mapFields(keys, (_, key) => text(`${path}.${name}.${key}`))));
 }
 
-const recordOf = (value: unknown): Config => (isRecord(value) ? value : {});
-const recordsOf = (value: unknown): Config[] => (Array.isArray(value) ? value.filter(isRecord) : []);
-
-function namedSecrets(sections: Config): Config[] {
-  const overrides = recordOf(sections["omega:serviceOverrides"]);
-  const services = recordsOf(sections["omega:services"]).map((service) => ({
-    ...service,
-    ...recordOf(overrides[String(service.name)]),
-  }));
-  const { name, key } = recordOf(recordOf(recordOf(sections["omega:database"]).external).password);
-  return [...services, ...recordsOf(sections["omega:jobs"])].flatMap(({ secrets, files, database }) => [
-    ...recordsOf(secrets),
-    ...recordsOf(files),
-    ...(database === undefined ? [] : [{ secretName: name, key }]),
-  ]);
-}
+const mapFields = <From, To>(record: Record<string, From>, map: (value: From, key: string) => To): Record<string, To> =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]));

@@ -12,8 +12,8 @@ import {
   stackFiles,
 } from "./configuration/inheritance";
 import type { DataLayout } from "./configuration/previous";
-import { encryptedPaths, misplacedSecret, wasEncrypted } from "./secrets/misplaced-secrets";
-import { readServiceSecrets } from "./secrets/service-secrets";
+import { misplacedSecret, misplacedSecrets, wasEncrypted } from "./secrets/misplaced-secrets";
+import { readSecrets } from "./secrets/read-secrets";
 import { Scope, secretKeys } from "./schema";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { poolWarnings } from "./database/database";
@@ -45,10 +45,9 @@ export function readConfiguration(
   relatedStacks: RelatedStacks = noRelatedStacks,
 ): PlatformConfig {
   const own = ownSections(projectDirectory);
-  const ofServices = own.get("serviceSecrets");
   const given = Object.keys(secretKeys)
     .filter(isSecretKey)
-    .filter((key) => own.delete(key));
+    .filter((key) => own.has(key));
   const chain = readChain(projectDirectory, own);
   const resolved = resolveWorkloads(chain.sections);
   const written = resolved.sections;
@@ -62,8 +61,8 @@ export function readConfiguration(
     pulumi.getStack(),
   );
   const { sections, errors: found } = validate(together, given, previous, relatedStacks);
-  const { secrets: serviceSecrets, errors: misplaced } = readServiceSecrets(ofServices, sections);
-  errors.push(...resolved.explain(found), ...misplaced);
+  const ofServices = readSecrets(own, readStack(projectDirectory, pulumi.getStack()), chain.ancestors, sections);
+  errors.push(...resolved.explain(found), ...ofServices.errors);
   if (sections === undefined || errors.length + chain.errors.length > 0) {
     throw refusal([...chain.errors, ...errors.map(chain.asWritten)], projectDirectory);
   }
@@ -79,6 +78,7 @@ export function readConfiguration(
   const warnings = [
     ...(scope === Scope.Global || scope === Scope.Region ? sampleWarnings(chain.layers) : []),
     ...resolved.warnings,
+    ...ofServices.warnings,
     ...sharedNamespaceWarnings(chain.layers),
     ...edgeWarnings(sections),
     // The shared stack has no engines.
@@ -97,7 +97,7 @@ export function readConfiguration(
   return {
     ...sections,
     secrets,
-    serviceSecrets,
+    ...ofServices.values,
     previous,
     relatedStacks,
     foreign: foreignServices(sections.services, relatedStacks),
@@ -129,12 +129,12 @@ function ownSections(projectDirectory: string): Map<string, unknown> {
       .map(([key, value]) => [key.slice(prefix.length), decode(value)]),
   );
   const decrypted = [...own.keys()].filter((key) => !isSecretKey(key) && wasEncrypted(`${prefix}${key}`));
-  const paths = decrypted.flatMap((key) => {
+  const errors = decrypted.flatMap((key) => {
     // The engine names only the section. The file has the place, unless the value comes from elsewhere, e.g. from Pulumi ESC.
-    const found = encryptedPaths(stackFiles(projectDirectory)[pulumi.getStack()]?.[key], key);
-    return found.length > 0 ? found : [key];
+    const found = misplacedSecrets(key, stackFiles(projectDirectory)[pulumi.getStack()]?.[key]);
+    return found.length > 0 ? found : [misplacedSecret(key)];
   });
-  if (paths.length > 0) throw refusal(paths.map(misplacedSecret), projectDirectory);
+  if (errors.length > 0) throw refusal(errors, projectDirectory);
   return own;
 }
 
@@ -164,8 +164,8 @@ function readChain(directory: string, own: ReadonlyMap<string, unknown>): Chain 
   const { layers: ancestors, errors } = isRoot ? { layers: [], errors: [] } : ancestorsOf(directory, heir);
   const layers = [heir, ...ancestors];
   const resolved = resolveChain(layers);
-  const encrypted = Object.entries(resolved.sections).flatMap(([key, value]) => encryptedPaths(value, key));
-  if (encrypted.length > 0) throw refusal(encrypted.map(misplacedSecret).map(resolved.asWritten), directory);
+  const encrypted = Object.entries(resolved.sections).flatMap(([key, value]) => misplacedSecrets(key, value));
+  if (encrypted.length > 0) throw refusal(encrypted.map(resolved.asWritten), directory);
   return { ...resolved, errors: [...errors, ...resolved.errors], layers, ancestors };
 }
 

@@ -82,7 +82,7 @@ export function buildRegion(config: PlatformConfig, region: RegionSection, args:
     ? [new ReleaseAnalysis("release-analysis", {}, after(...operators.argoRollouts))]
     : [];
   const beforeServices = [...namespaces.resources, ...priorities, ...tiers, ...operators.keda, ...releases];
-  buildServiceSecrets(config, namespaces, after(...namespaces.resources));
+  const secrets = buildServiceSecrets(config, namespaces, after(...namespaces.resources));
   const context = {
     providers: regional.providers,
     namespace: namespace.namespaceName,
@@ -90,7 +90,7 @@ export function buildRegion(config: PlatformConfig, region: RegionSection, args:
     vpc: cloud && { id: cloud.vpcId, cidrBlock: cloud.cidrBlock, dataSubnetIds: cloud.dataSubnetIds },
   };
   const linked = withLinks(stores, args, config, { context, namespaces, options: after(...namespaces.resources) });
-  const services = buildServices(config, namespaces, linked, cloud, after(...beforeServices));
+  const services = buildServices(config, namespaces, linked, cloud, after(...beforeServices, ...secrets));
   // Services first get settings without the tenant's own schema or database, which is dropped only then.
   const leaving = buildOffboarding(config, region.name, stores.database, after(...Object.values(services)));
   if (config.schemaRegistry !== undefined && stores.events !== undefined) {

@@ -80,10 +80,10 @@ export function buildTeamStack(
     layout: { partitions: {}, shards: {} },
   };
   reachExternal(namespaces, connectionsOf, options);
-  buildServiceSecrets(config, namespaces, options);
+  const secrets = buildServiceSecrets(config, namespaces, options);
   const context = { providers: { kubernetes: provider }, namespace: namespaceName };
   const linked = withLinks(stores, args, config, { context, namespaces, options });
-  const built = buildServices(config, namespaces, linked, undefined, options);
+  const built = buildServices(config, namespaces, linked, undefined, { ...options, dependsOn: [shared, ...secrets] });
   const routes = routesOf(services);
   if (platform.gateway !== undefined && routes.length > 0) {
     const after = { ...options, dependsOn: [shared, ...Object.values(built)] };

@@ -5,6 +5,7 @@ import { warnAbout } from "../../plan/shared/errors";
 import { checkStackFiles } from "../../plan/stack-checks";
 import { inRehearsal } from "../../rehearsal/providers/unlisted-type";
 import { commandLine } from "../../plan/shared/command-line";
+import { withChosenSecrets } from "../../rehearsal/pulumi/chosen-secrets";
 import * as engine from "../../rehearsal/pulumi/operations";
 import { type Plan, planStack } from "../../plan/plan";
 import { deletable, type Observation } from "../../rehearsal/pulumi/progress";
@@ -142,7 +143,7 @@ async function prepare(stack: string, times = new PhaseTimes()): Promise<Prepare
       await provideImages(folder, images, environment.realNodes.tools, log);
       if (ofOperators.length > 0) await startOperators(folder);
     }
-    const session = await openSession(paths, environment, stack);
+    const session = await openSession(paths, environment, stack, plan);
     return [session, environment, await recover(paths, session)];
   };
   const [session, environment, orphans] = await times.measure("clusters", () => during(() => "starting", start));
@@ -155,7 +156,7 @@ export async function checkConfiguration(stack: string, times: PhaseTimes): Prom
   step(`Configuration of ${stack}`);
   const check = async (): Promise<Plan> => {
     warnAbout(checkStackFiles(projectRoot, stack).warnings);
-    const plan = await planStack(projectRoot, stack);
+    const plan = await planStack(projectRoot, stack, true, withChosenSecrets(stack));
     screen.log("valid");
     for (const line of uncheckedLines(plan.unchecked, inRehearsal)) screen.log(line);
     return plan;

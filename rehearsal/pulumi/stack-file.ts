@@ -1,33 +1,52 @@
 import { createHmac } from "node:crypto";
 import { writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { parse } from "yaml";
-import { hasEncrypted, madeUpSecret, withMadeUpSecrets } from "../../plan/secrets";
-import { readFileIfExists } from "../../plan/shared/files";
-import { projectRoot } from "../../plan/shared/paths";
-import { readStackFile, withInherited } from "../../plan/stack-file";
+import { isEncrypted, madeUpSecret, type SecretsForm, withMadeUpSecrets } from "../../plan/secrets";
+import { readFileIfExists, writePrivateFile } from "../../plan/shared/files";
+import { valueAtPath } from "../../plan/shared/property-path";
 import { yamlText } from "../../plan/yaml";
+import { chosenSecrets, withChosenSecrets } from "./chosen-secrets";
 
 /**
- * Writes the rehearsal's copy of a stack file. Its secrets are made up, and the same in each run of one rehearsal.
+ * Writes the rehearsal's copy of a stack file. Secrets that nobody has chosen for the rehearsal are made up, and are the same in each
+ * run of one rehearsal. Those of `omega:secrets` change when they are set again, so that a rotation can be rehearsed.
  *
  * @param passphrase of the rehearsal
  * @returns the secrets that the CLI must still encrypt, by their paths
  */
-export function writeStackFile(file: string, stack: string, passphrase: string): Map<string, string> {
-  const { config } = readStackFile(projectRoot, stack);
+export function writeStackFile(
+  file: string,
+  stack: string,
+  passphrase: string,
+  form: SecretsForm | undefined,
+): Map<string, string> {
+  const { config } = withChosenSecrets(stack);
+  const chosen = chosenSecrets(stack);
   const previous = parse(readFileIfExists(file) ?? "") as { config?: Record<string, unknown> } | null;
   // A program can read them as a text, as a number and as JSON.
-  const digits = (path: string): string =>
-    BigInt(`0x1${createHmac("sha256", passphrase).update(`${stack} ${path}`).digest("hex").slice(0, 32)}`).toString();
+  const digits = (text: string): string =>
+    BigInt(`0x1${createHmac("sha256", passphrase).update(`${stack} ${text}`).digest("hex").slice(0, 32)}`).toString();
+  // Encrypting takes a start of the CLI. A stamp tells whether the last run's ciphertext still has the right value.
+  const stampsFile = join(dirname(file), "secret-stamps.json");
+  const lastStamps = JSON.parse(readFileIfExists(stampsFile) ?? "{}") as Record<string, string>;
+  const stamps: Record<string, string> = {};
   const missing = new Map<string, string>();
   const rehearsed = withMadeUpSecrets(config, (path) => {
-    const value = madeUpSecret(path, withInherited(projectRoot, config), digits);
-    // Encrypting takes a start of the CLI. A value with a form of its own may have changed.
-    const kept = value === digits(path) ? previous?.config?.[path] : undefined;
-    if (hasEncrypted(kept)) return kept;
+    const own = valueAtPath(chosen, path);
+    if (isEncrypted(own)) {
+      stamps[path] = "chosen";
+      return own;
+    }
+    const version = path.startsWith("omega:secrets.") ? JSON.stringify(valueAtPath(config, path)) : "";
+    const value = madeUpSecret(path, form, (each) => digits(each + version));
+    const stamp = (stamps[path] = digits(`stamp ${value}`));
+    const kept = valueAtPath(previous?.config, path);
+    if (isEncrypted(kept) && (lastStamps[path] ?? stamp) === stamp) return kept;
     missing.set(path, value);
     return "";
   });
   writeFileSync(file, yamlText({ ...previous, config: rehearsed }), { mode: 0o600 });
+  writePrivateFile(stampsFile, JSON.stringify(stamps));
   return missing;
 }

@@ -48,7 +48,7 @@ export const stackKubeconfig = (paths: RehearsalPaths, stack: string): string =>
   join(workPlace(paths, stack), "kubeconfig");
 
 /** Projects can share a rehearsal, by OMEGA_REHEARSAL_DIR. */
-const workPlace = (paths: RehearsalPaths, stack: string): string => join(paths.root, "stacks", inProject(stack));
+export const workPlace = (paths: RehearsalPaths, stack: string): string => join(paths.root, "stacks", inProject(stack));
 
 /** Folder of one stack, with its rehearsed stack file, its kubeconfig, and data about its last run. */
 export function workFolder(paths: RehearsalPaths, stack: string): string {

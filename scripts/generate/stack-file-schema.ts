@@ -5,6 +5,15 @@ import { secretKeys, sections } from "../../stacks/schema";
 
 export const stackFileSchemaPath = join(__dirname, "../../stacks/stack-file.schema.json");
 
+const encrypted = {
+  type: "object",
+  properties: { secure: { type: "string" } },
+  required: ["secure"],
+  additionalProperties: false,
+};
+const oneByOne = { type: "object", additionalProperties: { type: "object", additionalProperties: encrypted } };
+const secretForms: Record<string, object> = { secrets: oneByOne, serviceSecrets: { anyOf: [encrypted, oneByOne] } };
+
 /** JSON Schema of a whole `Pulumi.<stack>.yaml`, with which editors complete and check it. */
 export function stackFileSchema(): object {
   const own = Object.entries(sections).map(([key, schema]) => {
@@ -12,14 +21,8 @@ export function stackFileSchema(): object {
     return [`omega:${key}`, { ...describedSchema(schema), $schema: undefined }] as const;
   });
   const secrets = Object.entries(secretKeys).map(([key, description]) => {
-    const secret = {
-      description: `${description}, encrypted: pulumi config set --secret`,
-      type: "object",
-      properties: { secure: { type: "string" } },
-      required: ["secure"],
-      additionalProperties: false,
-    };
-    return [`omega:${key}`, secret] as const;
+    const form = secretForms[key] ?? encrypted;
+    return [`omega:${key}`, { description: `${description}. Encrypted: pulumi config set --secret`, ...form }] as const;
   });
   const properties = Object.fromEntries([...own, ...secrets]);
   return {

@@ -10,7 +10,10 @@ export interface PlatformConfig extends Omit<PlatformSections, "imageRegistry"> 
   imageRegistry: ImageRegistry | undefined;
   /** Only the ones that are set. */
   secrets: Partial<Record<SecretKey, pulumi.Output<string>>>;
+  secretVariables: SecretVariables;
   serviceSecrets: ServiceSecrets;
+  /** Secrets that a parent stack fills and this one doesn't. */
+  expectedSecrets: string[];
   /** How data was divided at the last update. */
   previous: DataLayout;
   relatedStacks: RelatedStacks;
@@ -46,6 +49,9 @@ export interface ForeignService extends PublishedService {
   name: string;
   team: string;
 }
+
+/** Values by service or job, and variable. */
+export type SecretVariables = ReadonlyMap<string, Record<string, pulumi.Output<string>>>;
 
 /** Values by Secret and key. */
 export type ServiceSecrets = Record<string, Record<string, pulumi.Output<string>>>;

@@ -128,7 +128,7 @@ export const workloadKeys = {
     )
     .exactOptional()
     .describe(
-      "Environment variables from Secrets of the service's namespace. The secret serviceSecrets fills them, or you create them. Pods wait until they exist",
+      "Environment variables from Secrets of the service's namespace. For Secrets that services share, or that another tool creates. omega:serviceSecrets fills them. Pods wait until they exist",
     ),
   dependencies: z
     .array(

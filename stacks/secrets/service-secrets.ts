@@ -1,10 +1,13 @@
+import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
 import { ClusterSecret } from "../../components";
-import type { PlatformConfig, ServiceSecrets } from "../configuration/platform-config";
+import { isRecord } from "../../components/shared/records";
+import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { RegionNamespaces } from "../namespaces";
 import type { PlatformSections, Workload } from "../schema";
+import { isEncrypted, keyPath, setCommand, type WrittenSecrets } from "./written";
 
 const given = z.record(z.string(), z.record(z.string(), z.string().min(1)));
 
@@ -25,47 +28,97 @@ function neededBy(
   ];
 }
 
+/** Keys by Secret. */
+function namedSecrets({ services, database }: Sections): Map<string, Set<string>> {
+  const named = new Map<string, Set<string>>();
+  for (const { secretName, key } of services.flatMap((service) => neededBy(service, database))) {
+    named.set(secretName, (named.get(secretName) ?? new Set<string>()).add(key));
+  }
+  return named;
+}
+
 /**
- * Reads the values for the services' Secrets. A Secret without values here comes from somebody else, e.g. External Secrets. One
- * with values must have all keys that its services need.
+ * Reads the values for the services' Secrets. A Secret with values must have all keys that its services need. One without may come
+ * from somebody else, e.g. External Secrets, and an empty map says that it does.
  *
- * @param sections of the configuration, unless it has errors itself
+ * @param parents the stacks that this one inherits from
+ * @param sections of the configuration, which has no errors
  */
 export function readServiceSecrets(
   value: unknown,
-  sections: Sections | undefined,
-): { secrets: ServiceSecrets; errors: ConfigurationError[] } {
+  parents: readonly WrittenSecrets[],
+  sections: Sections,
+): Pick<PlatformConfig, "serviceSecrets" | "expectedSecrets"> & { errors: ConfigurationError[]; warnings: string[] } {
+  const named = namedSecrets(sections);
   const parsed = given.safeParse(value ?? {});
   if (!parsed.success) {
-    const reason = 'must be JSON with texts by Secret and key, e.g. {"psp": {"key": "…"}}';
-    return { secrets: {}, errors: [{ path: "serviceSecrets", reason }] };
+    // A plan decrypts nothing, and makes up a value in this form.
+    const form = [...named].map(([name, keys]) => [name, Object.fromEntries([...keys].map((key) => [key, "…"]))]);
+    const reason = `must be JSON with texts by Secret and key: ${JSON.stringify(Object.fromEntries(form))}`;
+    return { serviceSecrets: {}, expectedSecrets: [], errors: [{ path: "serviceSecrets", reason }], warnings: [] };
   }
-  const wanted = (sections?.services ?? []).flatMap((service) => neededBy(service, sections?.database));
-  const errors = Object.entries(parsed.data).flatMap(([secretName, values]) => {
-    const keys = new Set(wanted.filter((secret) => secret.secretName === secretName).map(({ key }) => key));
+  const filled = Object.entries(parsed.data).filter(([, values]) => Object.keys(values).length > 0);
+  const errors = filled.flatMap(([secretName, values]) => {
+    const keys = named.get(secretName) ?? new Set();
     const unknown = Object.keys(values).filter((key) => !keys.has(key));
-    const missing = [...keys].filter((key) => !(key in values));
+    const missing = [...keys].filter((key) => !Object.hasOwn(values, key));
     return [
       ...unknown.map((key) => ({
-        path: `serviceSecrets.${secretName}.${key}`,
+        path: pathOf(secretName, key),
         reason: "isn't used: no service names it in secrets or files. Remove it",
       })),
-      ...missing.map((key) => ({ path: `serviceSecrets.${secretName}.${key}`, reason: "is missing" })),
+      ...missing
+        .map((key) => pathOf(secretName, key))
+        .map((path) => ({ path, reason: `is missing: ${setCommand(path)}` })),
     ];
   });
   const secretly = (values: Record<string, string>) =>
     Object.fromEntries(Object.entries(values).map(([key, text]) => [key, pulumi.secret(text)]));
-  const secrets = Object.entries(parsed.data).map(([secretName, values]) => [secretName, secretly(values)]);
-  return { secrets: Object.fromEntries(secrets), errors: sections === undefined ? [] : errors };
+  const unset = [...named].filter(([name]) => !Object.hasOwn(parsed.data, name));
+  const setterOf = (name: string) => parents.find(({ secrets }) => sets(secrets.serviceSecrets, name, value))?.stack;
+  return {
+    serviceSecrets: Object.fromEntries(filled.map(([name, values]) => [name, secretly(values)])),
+    expectedSecrets: unset.map(([name]) => name).filter((name) => setterOf(name) !== undefined),
+    errors,
+    warnings: unset.map(([name, keys]) => unsetWarning(name, [...keys], setterOf(name))),
+  };
 }
 
-/** Creates the Secrets in each namespace with a service that needs them. */
-export function buildServiceSecrets(
+const pathOf = (...keys: string[]): string => keyPath("serviceSecrets", ...keys);
+
+/** Whether a parent's `serviceSecrets` fills this Secret. One encrypted text hides the names, and counts if the heir has none. */
+function sets(written: unknown, secretName: string, ofHeir: unknown): boolean {
+  if (isEncrypted(written)) return ofHeir === undefined;
+  const values = isRecord(written) ? written[secretName] : undefined;
+  return isRecord(values) && Object.keys(values).length > 0;
+}
+
+function unsetWarning(name: string, keys: string[], parent: string | undefined): string {
+  const consequence =
+    parent === undefined
+      ? "pods wait until the Secret exists"
+      : `the preview fails unless the Secret exists: Pulumi.${parent}.yaml sets it, and secrets aren't inherited`;
+  return (
+    `${pathOf(name)}: has no value for ${keys.join(", ")}, so ${consequence}. ` +
+    `Run ${setCommand(pathOf(name, keys[0] ?? ""))}, or write ${name}: {} there if another tool creates it`
+  );
+}
+
+/** The values in this stack that a service's pods read from Secrets. */
+export const serviceSecretsOf = (
+  service: Workload,
   { serviceSecrets, database }: PlatformConfig,
-  { homes }: RegionNamespaces,
+): pulumi.Output<string>[] =>
+  neededBy(service, database).flatMap(({ secretName, key }) => serviceSecrets[secretName]?.[key] ?? []);
+
+/** Creates the Secrets in each namespace with a service that needs them. New pods must wait for the result, or they would get old values. */
+export function buildServiceSecrets(
+  { serviceSecrets, expectedSecrets, database }: PlatformConfig,
+  { homes, shared }: RegionNamespaces,
   options: pulumi.ComponentResourceOptions,
-): void {
+): ClusterSecret[] {
   const names = new Set<string>();
+  const secrets: ClusterSecret[] = [];
   for (const { namespaceName: namespace, prefix, services } of homes) {
     const needed = services.flatMap((service) => neededBy(service, database));
     const wanted = new Set(needed.map(({ secretName }) => secretName));
@@ -76,7 +129,14 @@ export function buildServiceSecrets(
       names.add(name);
       const former = `${prefix}${secretName}`;
       const aliases = names.has(former) ? [] : [{ name: former }];
-      new ClusterSecret(name, { namespace, secretName, data }, { ...options, aliases });
+      secrets.push(new ClusterSecret(name, { namespace, secretName, data }, { ...options, aliases }));
+    }
+    // Reading a missing Secret fails the preview. An update reads none, so the state gets no values that aren't its own.
+    for (const name of pulumi.runtime.isDryRun() ? expectedSecrets.filter((each) => wanted.has(each)) : []) {
+      kubernetes.core.v1.Secret.get(`${prefix}${pathOf(name)}`, pulumi.interpolate`${namespace}/${name}`, {
+        parent: shared,
+      });
     }
   }
+  return secrets;
 }

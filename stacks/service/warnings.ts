@@ -9,6 +9,7 @@ import { isRouted } from "../gateway";
 import { isServing } from "../configuration/job-sections";
 import { hasMesh } from "../configuration/operator-needs";
 import type { Workload } from "../schema";
+import { secretVariablesOf } from "../secrets/secret-variables";
 import { sagaEnvironment } from "../events/sagas";
 import { workloadPlaces } from "../tenancy/tier-pools";
 import { suggestion } from "../../components/shared/suggestion";
@@ -29,7 +30,11 @@ export function serviceWarnings(
     const { secrets = [] } = service;
     const given = variableNames({ stores: connectionsOf(service), secrets });
     return placed(`services[${index}]`, [
-      ...variableWarnings(service, [...given, ...Object.keys(sagaEnvironment(config, service.name))]),
+      ...variableWarnings(
+        service,
+        [...given, ...Object.keys(sagaEnvironment(config, service.name))],
+        Object.keys(secretVariablesOf(service, config)),
+      ),
       ...(hasMesh(config) ? callWarnings(service, services) : []),
       ...eventWarnings(service, config),
       ...volumeWarnings(service, services.slice(0, index)),
@@ -55,8 +60,9 @@ const ofServices = /_SERVICE_(HOST|PORT)$/;
 function variableWarnings(
   { configuration = {}, command = [], args = [], pod }: Workload,
   given: readonly string[],
+  secret: readonly string[],
 ): ConfigurationError[] {
-  const known = new Set([...given, ...Object.keys(configuration)]);
+  const known = new Set([...given, ...secret, ...Object.keys(configuration)]);
   const isSet = pod?.spec?.enableServiceLinks === true ? ofServices : ofKubernetes;
   const texts = [
     ...Object.entries(configuration).map(([name, text]) => ({ path: `configuration.${name}`, text })),
@@ -80,6 +86,12 @@ function variableWarnings(
     ...Object.keys(configuration)
       .filter((name) => given.includes(name))
       .map((name) => ({ path: `configuration.${name}`, reason: "is ignored, for the platform sets this variable" })),
+    ...Object.keys(configuration)
+      .filter((name) => secret.includes(name))
+      .map((name) => ({
+        path: `configuration.${name}`,
+        reason: "is ignored, because omega:secrets sets this variable",
+      })),
   ];
 }
 

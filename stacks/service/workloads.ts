@@ -10,6 +10,8 @@ import { podRole } from "../foundation/pod-role";
 import { sagaEnvironment } from "../events/sagas";
 import type { Workload } from "../schema";
 import type { LinkedStores } from "../links/links";
+import { secretVariablesOf } from "../secrets/secret-variables";
+import { serviceSecretsOf } from "../secrets/service-secrets";
 
 export interface ServiceContext {
   namespaces: RegionNamespaces;
@@ -35,11 +37,12 @@ export function workloadArgs(
     ...service,
     namespace: namespaceName,
     stores: connections,
-    secretConfiguration: stores.linkedSecretsOf(service),
     hasAwsRole: awsPolicies.length > 0,
     inMesh: hasMesh(config),
     clusterCidrs: clusterCidrs(config),
     configuration: Object.keys(configuration).length === 0 ? undefined : configuration,
+    secretConfiguration: { ...stores.linkedSecretsOf(service), ...secretVariablesOf(service, config) },
+    restartTriggers: serviceSecretsOf(service, config),
     ...placementArgs(service, calledServices(service), config, cloud),
     imagePullSecretName,
     before: [...stores.requiredBy(service), ...(role === undefined ? [] : [role])],

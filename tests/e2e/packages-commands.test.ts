@@ -114,6 +114,10 @@ describe.each([
     },
     "rehearse setup": () => says("kwok", "rehearse", "setup"),
     doctor: () => says("kube-apiserver", "doctor"),
+    "rehearse config": async () => {
+      await succeeded(omega("rehearse", "config", "set", "--secret", "--path", "omega:secrets.podinfo.PIN", "0123"));
+      await says("0123", "rehearse", "config", "get", "--path", "omega:secrets.podinfo.PIN");
+    },
     "rehearse up": () => says("Deployment podinfo-deployment", "rehearse", "up"),
     "rehearse preview": async () => {
       const changed = read("Pulumi.dev.yaml").replace("port: 9898", "port: 9898\n      replicas: 3");

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { entryPointOf } from "../../plan/entry-point";
 import { planStack } from "../../plan/plan";
-import { madeUpSecret, withMadeUpSecrets } from "../../plan/secrets";
+import { withMadeUpSecrets } from "../../plan/secrets";
 import { projectRoot } from "../../plan/shared/paths";
 import { checkStackFiles } from "../../plan/stack-checks";
 import { readStackFile, stackNames } from "../../plan/stack-file";
@@ -89,15 +89,18 @@ describe("encrypted values", () => {
     const { resources } = await plannedFile("dev", { config, secrets: ["omega:serviceSecrets"] });
     expect(resources.filter(({ type }) => type.endsWith(":Secret"))).toMatchObject([
       { props: { metadata: { name: "psp" } } },
+      { name: "api-secrets-version" },
     ]);
   });
 
-  test("are made up for what the overrides name", () => {
-    const sections = {
+  test("are made up for what the program asks for", async () => {
+    const config = {
       "omega:services": [{ ...service, secrets }],
-      "omega:serviceOverrides": { api: { secrets: [{ secretName: "other", key: "a" }] } },
+      "omega:serviceOverrides": { api: { secrets: [{ variable: "KEY", secretName: "other", key: "a" }] } },
+      "omega:serviceSecrets": secure,
     };
-    expect(madeUpSecret("omega:serviceSecrets", sections, () => "1")).toBe('{"other":{"a":"1"}}');
+    const { resources } = await plannedFile("dev", { config, secrets: ["omega:serviceSecrets"] });
+    expect(resources.find(({ name }) => name === "other-secret")?.props.stringData).toEqual({ a: "rehearsed" });
   });
 
   test("have the paths of Pulumi's CLI", () => {

@@ -38,7 +38,8 @@ test("each encrypted value of a service is refused with its place, and no error 
   for (const place of ["configuration.LICENCE", "args[1]", "size"]) {
     expect(read).toThrow(refused(`services[0].${place}`));
   }
-  expect(read).toThrow("pulumi config set --secret --path omega:serviceSecrets.<secretName>.<key>");
+  expect(read).toThrow("run: pulumi config set --secret --stack dev --path omega:secrets.api.LICENCE");
+  expect(read).toThrow("$(VARIABLE): pulumi config set --secret --stack dev --path omega:secrets.api.<VARIABLE>");
   expect(read).not.toThrow("hidden");
 });
 
