@@ -1,6 +1,7 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import type { Dialect } from "./dialect";
+import type { AuthoritySource } from "./authority";
+import { Dialect } from "./dialect";
 
 /** How a job in the database's namespace connects as administrator. */
 export interface DatabaseAdministration {
@@ -17,3 +18,63 @@ export interface DatabaseAdministration {
   volumes: types.input.core.v1.Volume[];
   volumeMounts: types.input.core.v1.VolumeMount[];
 }
+
+interface AdministratorLogin extends Pick<DatabaseAdministration, "dialect" | "namespace" | "port" | "image"> {
+  host: pulumi.Input<string>;
+  /** Secret with the keys `username` and `password`. */
+  secretName: pulumi.Input<string>;
+  /** PostgreSQL's database to connect to first. Default postgres. */
+  database?: string;
+  /** Default: public authorities. */
+  authority?: AuthoritySource;
+}
+
+export function administrationBy(login: AdministratorLogin): DatabaseAdministration {
+  const { dialect, namespace, host, port, image, secretName, database = "postgres", authority } = login;
+  const isMySql = dialect === Dialect.MySql;
+  const secret = (variable: string, key: string) => ({
+    name: variable,
+    valueFrom: { secretKeyRef: { name: secretName, key } },
+  });
+  const mount = { name: "authority", mountPath: "/authority", readOnly: true };
+  return {
+    dialect,
+    namespace,
+    port,
+    image,
+    run: isMySql ? runByMySql : runByPsql,
+    env: [
+      { name: "DATABASE_HOST", value: host },
+      { name: "DATABASE_PORT", value: String(port) },
+      { name: "ADMIN_DATABASE", value: isMySql ? "" : database },
+      {
+        name: "AUTHORITY",
+        value: authority === undefined ? publicAuthorities[dialect] : `${mount.mountPath}/ca.crt`,
+      },
+      secret("ADMIN_USERNAME", "username"),
+      // Clients read passwords from the environment or a file, because arguments are in the process list.
+      secret(isMySql ? "ADMIN_PASSWORD" : "PGPASSWORD", "password"),
+    ],
+    volumes: authority === undefined ? [] : [{ name: mount.name, ...volumeOf(authority) }],
+    volumeMounts: authority === undefined ? [] : [mount],
+  };
+}
+
+const volumeOf = ({ secretName, configMapName }: AuthoritySource) =>
+  secretName === undefined
+    ? { configMap: { name: configMapName } }
+    : { secret: { secretName, items: [{ key: "ca.crt", path: "ca.crt" }] } };
+
+/** File with the public authorities, in each client's image. */
+const publicAuthorities: Record<Dialect, string> = {
+  [Dialect.MySql]: "/etc/pki/tls/certs/ca-bundle.crt",
+  [Dialect.PostgreSql]: "system",
+};
+
+export const runByPsql = `  PGSSLMODE=verify-full PGSSLROOTCERT="$AUTHORITY" psql --no-psqlrc --quiet --tuples-only --no-align \\
+    --set ON_ERROR_STOP=1 --host "$DATABASE_HOST" --port "$DATABASE_PORT" --username "$ADMIN_USERNAME" \\
+    --dbname "$2" --file "$1"`;
+
+export const runByMySql = `  if [ ! -f /tmp/client.cnf ]; then printf '[client]\\npassword="%s"\\n' "$ADMIN_PASSWORD" > /tmp/client.cnf; fi
+  mysql --defaults-extra-file=/tmp/client.cnf --batch --skip-column-names --ssl-mode VERIFY_IDENTITY --ssl-ca "$AUTHORITY" \\
+    --host "$DATABASE_HOST" --port "$DATABASE_PORT" --user "$ADMIN_USERNAME" --database "$2" < "$1"`;

@@ -3,6 +3,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { ignoringDisruptions, jobOptions } from "../shared/jobs";
+import type { StoreEndpoint } from "../shared/store-connection";
 import { restricted, restrictedPod, undisturbed } from "../service/pod";
 import { type ContainerResources, resourceRequirements } from "../service/size";
 
@@ -35,6 +36,28 @@ const contentFolder = "/content";
 
 /** Labels by which the NetworkPolicy selects the jobs. */
 export const jobLabels = (name: string) => ({ "app.kubernetes.io/name": name, "app.kubernetes.io/component": "job" });
+
+/** Lets a job reach a database outside the cluster. */
+export function allowJobEgress(
+  job: string,
+  namespace: pulumi.Input<string>,
+  { port, cidrBlock: cidr }: StoreEndpoint,
+  options: pulumi.CustomResourceOptions,
+): kubernetes.networking.v1.NetworkPolicy {
+  const to = cidr === undefined ? undefined : [{ ipBlock: { cidr } }];
+  return new kubernetes.networking.v1.NetworkPolicy(
+    `${job}-network`,
+    {
+      metadata: { name: job, namespace },
+      spec: {
+        podSelector: { matchLabels: jobLabels(job) },
+        policyTypes: ["Egress"],
+        egress: [{ to, ports: [{ port, protocol: "TCP" }] }],
+      },
+    },
+    options,
+  );
+}
 
 export function jobPod(job: DatabaseJob): types.input.core.v1.PodTemplateSpec {
   const { userId } = job;

@@ -2,18 +2,19 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { dataOptions, deletableAnnotations, type ProtectionArgs } from "../../shared/protection";
 import { recoveryAnnotations, type RecoveryObjectives, recoveryProblems } from "../../data/recovery";
-import { applyDefaults, type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../../shared/arguments";
+import { applyDefaults, assertNoProblems, wholeNumberProblems } from "../../shared/arguments";
 import type { AwsPlacement } from "../../data/placement";
 import { keptLogs, type LogKeeping, retentionProblems } from "../../foundation/log-retention";
 import { Size } from "../../service/size";
+import { instanceAuthority, regionProblems } from "../amazon-rds/authorities";
+import { finalSnapshotName } from "../amazon-rds/final-snapshot";
+import { type Night, windowsOf } from "../amazon-rds/windows";
 import { transactionSeconds } from "../transactions";
 import { createAlarms } from "./alarms";
-import { instanceAuthority, isKnownRegion } from "./authorities";
 import { masterCredentials } from "./master";
 import { auroraPort, createGroups } from "./network";
 import { accountArn, DatabaseProxy } from "./proxy";
 import { auroraSize, instanceProblems } from "./sizes";
-import { type Night, windowsOf } from "./windows";
 
 export interface AuroraClusterArgs extends ProtectionArgs {
   /** Name of the cluster, unique in the account and region, e.g. `prod-us-east-database`. */
@@ -122,7 +123,8 @@ export class AuroraCluster extends pulumi.ComponentResource {
       ...wholeNumberProblems("retentionDays", retentionDays, ...auroraRetentionBounds),
       ...recoveryProblems("recovery", args.recovery),
       ...retentionProblems("logs.retentionDays", args.logs?.retentionDays),
-      ...authorityProblems(args),
+      // A region that only reads is reached without the proxy, whose certificate is public.
+      ...(isPrimary ? [] : regionProblems("placement.region", placement.region)),
     ]);
     const child = { parent: this };
     const kept = { ...child, ...dataOptions(args) };
@@ -284,20 +286,6 @@ export class AuroraCluster extends pulumi.ComponentResource {
     this.registerOutputs({ writerHost: this.connection.writerHost, readerHost: this.connection.readerHost });
   }
 }
-
-/** A region that only reads is reached without the proxy, whose certificate is public. */
-function authorityProblems({ isPrimary, placement: { region } }: AuroraClusterArgs): ArgumentProblem[] {
-  if (isPrimary || isKnownRegion(region)) return [];
-  const reason = `is ${region}, whose authority of Amazon RDS isn't in components/database/aurora/authorities.pem: add it`;
-  return [{ path: "placement.region", reason }];
-}
-
-/**
- * The final snapshot outlives its cluster. Its name contains the key's id, so that a later cluster of the same name has another
- * one. At most 63 characters.
- */
-const finalSnapshotName = (clusterName: string, keyId: string): string =>
-  `${clusterName.slice(0, 48).replace(/-$/, "")}-final-${keyId.slice(0, 8)}`;
 
 const clusterParameters = (major: number): aws.types.input.rds.ClusterParameterGroupParameter[] => [
   // From version 17 on, 1 is the default. RDS doesn't register a default, and reports it as pending-reboot: another method

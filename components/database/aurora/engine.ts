@@ -5,7 +5,8 @@ import { ExternalStore } from "../../mesh/external-store";
 import { PrometheusRule } from "../../observability/prometheus-operator";
 import { alertGroup } from "../alerts";
 import type { AuroraConnection } from "./aurora-cluster";
-import { auroraAuthorities } from "./authorities";
+import { auroraAuthorities } from "../amazon-rds/authorities";
+import { publishAuthorities } from "../authority";
 import { auroraPort } from "./network";
 import { restoreDrills } from "./restore-drill";
 import { postgreSqlSteps } from "../content/steps";
@@ -42,13 +43,7 @@ export class AuroraEngine implements DatabaseEngineAccess {
     options: pulumi.CustomResourceOptions,
   ) {
     const { connection, namespace, clientsNamespace, image } = args;
-    this.authoritiesName = `${name}-authorities`;
-    const data = { "ca.crt": auroraAuthorities(connection.region) };
-    for (const each of new Set([clientsNamespace, ...Object.values(args.clientNamespaces)])) {
-      const resource = each === clientsNamespace ? this.authoritiesName : `${this.authoritiesName}-${String(each)}`;
-      const metadata = { name: this.authoritiesName, namespace: each };
-      new kubernetes.core.v1.ConfigMap(resource, { metadata, data }, options);
-    }
+    this.authoritiesName = publishAuthorities(name, auroraAuthorities(connection.region), args, options);
     const { writerHost, readerHost, cidrBlock } = connection;
     this.writer = { host: writerHost, port: auroraPort, cidrBlock };
     this.reader = { host: readerHost, port: auroraPort, cidrBlock };

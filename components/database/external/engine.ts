@@ -1,4 +1,3 @@
-import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { StoreEndpoint } from "../../shared/store-connection";
 import { ExternalStore } from "../../mesh/external-store";
@@ -6,9 +5,9 @@ import type { SecretKeyReference } from "../backups";
 import type { ExternalProduct } from "../capabilities";
 import { mySqlSteps, postgreSqlSteps } from "../content/steps";
 import { Dialect, dialectPort } from "../dialect";
-import { jobLabels } from "../jobs";
+import { allowJobEgress } from "../jobs";
 import { applySteps, DatabaseMigration, stepFiles } from "../migration";
-import type { DatabaseAdministration } from "../administration";
+import { administrationBy, type DatabaseAdministration } from "../administration";
 import {
   type ClientAccess,
   type DatabaseClient,
@@ -103,18 +102,7 @@ export class ExternalEngine implements DatabaseEngineAccess {
     );
     const content = { keyspaces, tenants, tenantIsolations, users: unique };
     const migration = `${name}-migration`;
-    new kubernetes.networking.v1.NetworkPolicy(
-      `${migration}-network`,
-      {
-        metadata: { name: migration, namespace },
-        spec: {
-          podSelector: { matchLabels: jobLabels(migration) },
-          policyTypes: ["Egress"],
-          egress: [{ ports: [{ port: this.writer.port, protocol: "TCP" }] }],
-        },
-      },
-      options,
-    );
+    allowJobEgress(migration, namespace, this.writer, options);
     const { image, run, env, volumes, volumeMounts, dialect } = access;
     const steps = dialect === Dialect.MySql ? mySqlSteps(content) : postgreSqlSteps(content, false);
     const mounted = volumes.length === 0 ? {} : { volumes, volumeMounts };
@@ -130,55 +118,14 @@ function administrationOf(
   { settings, namespace, image }: ExternalEngineArgs,
   port: number,
 ): DatabaseAdministration | undefined {
-  const { dialect, writerHost, authoritySecretName, adminSecretName, adminDatabase = "postgres" } = settings;
-  if (adminSecretName === undefined) return undefined;
-  const isMySql = dialect === Dialect.MySql;
-  const secret = (variable: string, key: string) => ({
-    name: variable,
-    valueFrom: { secretKeyRef: { name: adminSecretName, key } },
-  });
-  const authority = { name: "authority", mountPath: "/authority", readOnly: true };
-  return {
+  const {
     dialect,
-    namespace,
-    port,
-    image,
-    run: isMySql ? runByMySql : runByPsql,
-    env: [
-      { name: "DATABASE_HOST", value: writerHost },
-      { name: "DATABASE_PORT", value: String(port) },
-      { name: "ADMIN_DATABASE", value: isMySql ? "" : adminDatabase },
-      {
-        name: "AUTHORITY",
-        value: authoritySecretName === undefined ? publicAuthorities[dialect] : `${authority.mountPath}/ca.crt`,
-      },
-      secret("ADMIN_USERNAME", "username"),
-      // Clients read passwords from the environment or a file, because arguments are in the process list.
-      secret(isMySql ? "ADMIN_PASSWORD" : "PGPASSWORD", "password"),
-    ],
-    volumes:
-      authoritySecretName === undefined
-        ? []
-        : [
-            {
-              name: authority.name,
-              secret: { secretName: authoritySecretName, items: [{ key: "ca.crt", path: "ca.crt" }] },
-            },
-          ],
-    volumeMounts: authoritySecretName === undefined ? [] : [authority],
-  };
+    writerHost: host,
+    authoritySecretName,
+    adminSecretName: secretName,
+    adminDatabase: database,
+  } = settings;
+  if (secretName === undefined) return undefined;
+  const authority = authoritySecretName === undefined ? undefined : { secretName: authoritySecretName };
+  return administrationBy({ dialect, namespace, host, port, image, secretName, database, authority });
 }
-
-/** File with the public authorities, in each client's image. */
-const publicAuthorities: Record<Dialect, string> = {
-  [Dialect.MySql]: "/etc/pki/tls/certs/ca-bundle.crt",
-  [Dialect.PostgreSql]: "system",
-};
-
-export const runByPsql = `  PGSSLMODE=verify-full PGSSLROOTCERT="$AUTHORITY" psql --no-psqlrc --quiet --tuples-only --no-align \\
-    --set ON_ERROR_STOP=1 --host "$DATABASE_HOST" --port "$DATABASE_PORT" --username "$ADMIN_USERNAME" \\
-    --dbname "$2" --file "$1"`;
-
-export const runByMySql = `  if [ ! -f /tmp/client.cnf ]; then printf '[client]\\npassword="%s"\\n' "$ADMIN_PASSWORD" > /tmp/client.cnf; fi
-  mysql --defaults-extra-file=/tmp/client.cnf --batch --skip-column-names --ssl-mode VERIFY_IDENTITY --ssl-ca "$AUTHORITY" \\
-    --host "$DATABASE_HOST" --port "$DATABASE_PORT" --user "$ADMIN_USERNAME" --database "$2" < "$1"`;

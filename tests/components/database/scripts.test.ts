@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import { runByDataApi } from "../../../components/database/aurora/engine";
-import { runByMySql, runByPsql } from "../../../components/database/external/engine";
+import { runByMySql, runByPsql } from "../../../components/database/administration";
 import { applySteps, stepFiles } from "../../../components/database/migration";
 import { vitessMigrationScript } from "../../../components/database/vitess/migration-script";
 import { run } from "./script-run";

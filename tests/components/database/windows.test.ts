@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { windowsOf } from "../../../components/database/aurora/windows";
+import { windowsOf } from "../../../components/database/amazon-rds/windows";
 
 test.each([
   ["Virginia", 0, -77.4, "07:00-07:59", "sun:09:00-sun:09:59"],

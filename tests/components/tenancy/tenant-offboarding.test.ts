@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ColumnType, KeyspaceIsolation, TenantIsolation, type TableDefinition } from "../../../components";
 import { exportSteps, removalSteps } from "../../../components/database/content/tenant-steps";
-import { runByPsql } from "../../../components/database/external/engine";
+import { runByPsql } from "../../../components/database/administration";
 import { exportFiles, readScript, sendScript } from "../../../components/tenancy/tenant-jobs";
 import { folder, run } from "../database/script-run";
 

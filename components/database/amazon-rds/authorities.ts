@@ -1,19 +1,28 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { ArgumentProblem } from "../../shared/arguments";
 import { sourceFolder } from "../../shared/sources";
 
-const certificates = readFileSync(join(sourceFolder, "database/aurora/authorities.pem"), "utf8");
+const certificates = readFileSync(join(sourceFolder, "database/amazon-rds/authorities.pem"), "utf8");
 
 const all = (certificates.match(/-----BEGIN[^]+?-----END CERTIFICATE-----/g) ?? []).map((text) => ({
   text,
   name: /CN=(.*)/.exec(new X509Certificate(text).subject)?.[1] ?? "",
 }));
 
-/** The authority that Aurora's instances are given. It has another certificate in each region. */
+/** The authority that instances are given. It has another certificate in each region. */
 export const instanceAuthority = "rds-ca-rsa2048-g1";
 
-export const isKnownRegion = (region: string): boolean => all.some(({ name }) => name === nameIn(region));
+export function regionProblems(path: string, region: string): ArgumentProblem[] {
+  if (regionAuthority(region) !== "") return [];
+  const file = "components/database/amazon-rds/authorities.pem";
+  return [{ path, reason: `is ${region}, whose authority of Amazon RDS isn't in ${file}: add it` }];
+}
+
+/** Certificate that signs a region's instances, as PEM. Empty for an unknown region. */
+export const regionAuthority = (region: string): string =>
+  all.flatMap(({ name, text }) => (name === nameIn(region) ? `${text}\n` : [])).join("");
 
 /**
  * Certificates by which clients check the hosts of a region's database, as PEM. Amazon RDS signs for the cluster itself. The proxy

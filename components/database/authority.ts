@@ -1,0 +1,24 @@
+import * as kubernetes from "@pulumi/kubernetes";
+import type * as pulumi from "@pulumi/pulumi";
+import type { EngineArgs } from "./engine";
+
+/** A Secret or a ConfigMap whose key `ca.crt` has the CA of a database's certificate. */
+export type AuthoritySource =
+  | { secretName: pulumi.Input<string>; configMapName?: undefined }
+  | { configMapName: pulumi.Input<string>; secretName?: undefined };
+
+/** Puts certificates into a ConfigMap in each namespace of clients. Returns its name. */
+export function publishAuthorities(
+  name: string,
+  certificates: string,
+  { clientsNamespace, clientNamespaces }: Pick<EngineArgs, "clientsNamespace" | "clientNamespaces">,
+  options: pulumi.CustomResourceOptions,
+): string {
+  const own = `${name}-authorities`;
+  for (const namespace of new Set([clientsNamespace, ...Object.values(clientNamespaces)])) {
+    const resource = namespace === clientsNamespace ? own : `${own}-${String(namespace)}`;
+    const data = { "ca.crt": certificates };
+    new kubernetes.core.v1.ConfigMap(resource, { metadata: { name: own, namespace }, data }, options);
+  }
+  return own;
+}
