@@ -66,6 +66,8 @@ export { DatabaseEdge, type DatabaseEdgeArgs } from "./database/database-edge";
 export { Dialect } from "./database/dialect";
 export type { DatabaseClient, Keyspace } from "./database/engine";
 export type { ExternalReader, ExternalSettings } from "./database/external/engine";
+export { type RdsConnection, RdsPostgres, type RdsPostgresArgs } from "./database/postgres/rds/rds-postgres";
+export type { PostgresSettings } from "./database/postgres/settings";
 export { ShardedDatabase } from "./database/sharded-database";
 export { type ColumnDefinition, ColumnType, type IndexDefinition, type TableDefinition } from "./database/tables";
 export { KeyspaceIsolation, TenantIsolation, type TenantIsolations } from "./database/tenancy";

@@ -5,3 +5,8 @@ export const protectsData = ({
   allowDataDeletion,
   scope,
 }: Pick<PlatformSections, "allowDataDeletion" | "scope">): boolean => !(allowDataDeletion ?? scope === Scope.Single);
+
+/** Whether a stack is production: it is one of several regions, or its environment has a name that the policy pack takes for it. */
+export const isProduction = ({ scope, environment }: Pick<PlatformSections, "scope" | "environment">): boolean =>
+  scope === Scope.Region ||
+  /^prod(?!uc)|(?<!\b(non|pre) )\b(prod|production|prd|live)\b/.test(environment.replace(/[^a-z]+/g, " "));

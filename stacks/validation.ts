@@ -10,6 +10,7 @@ import { cacheErrors } from "./cache";
 import { chaosErrors } from "./chaos";
 import type { RelatedStacks } from "./configuration/platform-config";
 import { databaseErrors } from "./database/database";
+import { withDatabaseReplicas } from "./database/replicas";
 import { edgeErrors, edgeContext } from "./edge/plan";
 import { entityErrors, entityTables } from "./entities";
 import { eventArchiveErrors } from "./events/archive";
@@ -55,11 +56,12 @@ export interface Validation {
  * only the first.
  */
 export function validate(
-  input: Record<string, unknown>,
+  given: Record<string, unknown>,
   secrets: readonly SecretKey[],
   previous: DataLayout = emptyLayout,
   relatedStacks: RelatedStacks = noRelatedStacks,
 ): Validation {
+  const input = withDatabaseReplicas(given);
   const result = platformSchema.safeParse(input, { reportInput: true });
   const schemaErrors = result.success ? [] : result.error.issues.flatMap(describeIssue);
   const lenientSections = lenientPlatform.parse(input);

@@ -63,6 +63,7 @@ function databaseSteps(stack: string, region: string): string[] {
   const steps: Record<string, string> = {
     aurora: `if ${region} writes, promote another region`,
     vitess: `only ${region} has its rows: bring it back, or restore them from its backups`,
+    postgres: `only ${region} has its rows: bring it back, or restore them from its backups`,
     external: "as its provider says",
   };
   const step = steps[database?.engine ?? ""];

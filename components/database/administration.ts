@@ -1,6 +1,5 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import type { AuthoritySource } from "./authority";
 import { Dialect } from "./dialect";
 
 /** How a job in the database's namespace connects as administrator. */
@@ -18,6 +17,11 @@ export interface DatabaseAdministration {
   volumes: types.input.core.v1.Volume[];
   volumeMounts: types.input.core.v1.VolumeMount[];
 }
+
+/** A Secret or a ConfigMap whose key `ca.crt` has the CA of a database's certificate. */
+export type AuthoritySource =
+  | { secretName: pulumi.Input<string>; configMapName?: undefined }
+  | { configMapName: pulumi.Input<string>; secretName?: undefined };
 
 interface AdministratorLogin extends Pick<DatabaseAdministration, "dialect" | "namespace" | "port" | "image"> {
   host: pulumi.Input<string>;

@@ -2,11 +2,6 @@ import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { EngineArgs } from "./engine";
 
-/** A Secret or a ConfigMap whose key `ca.crt` has the CA of a database's certificate. */
-export type AuthoritySource =
-  | { secretName: pulumi.Input<string>; configMapName?: undefined }
-  | { configMapName: pulumi.Input<string>; secretName?: undefined };
-
 /** Puts certificates into a ConfigMap in each namespace of clients. Returns its name. */
 export function publishAuthorities(
   name: string,

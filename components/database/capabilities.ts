@@ -6,6 +6,8 @@ export enum DatabaseEngine {
   Vitess = "vitess",
   /** PostgreSQL that AWS runs, in one or several regions. */
   Aurora = "aurora",
+  /** An ordinary PostgreSQL: Amazon RDS, or CloudNativePG in the cluster. */
+  Postgres = "postgres",
   /** A database that somebody else runs. */
   External = "external",
 }
@@ -107,6 +109,18 @@ const engineCapabilities: Record<Exclude<DatabaseEngine, DatabaseEngine.External
     consistency: consistency(Strong, Eventual),
     tenantIsolations: anyIsolation,
     recoveryInRegion: { pointSeconds: 0, timeSeconds: 60 },
+  },
+  [DatabaseEngine.Postgres]: {
+    name: "postgres",
+    sharding: Sharding.None,
+    spansRegions: false,
+    multiRegionWrites: false,
+    // With highAvailability.
+    failoverInRegion: Failover.Automatic,
+    failoverAcrossRegions: Failover.None,
+    consistency: consistency(Strong, Eventual),
+    tenantIsolations: anyIsolation,
+    recoveryInRegion: { pointSeconds: 0, timeSeconds: 120 },
   },
 };
 

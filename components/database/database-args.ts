@@ -10,6 +10,8 @@ import { Consistency, type DatabaseEngine, ReadPreference } from "./capabilities
 import type { DatabaseClient, EngineArgs, Keyspace } from "./engine";
 import type { ExternalSettings } from "./external/engine";
 import { usualConnections } from "./pools";
+import type { RdsConnection } from "./postgres/rds/rds-postgres";
+import type { PostgresSettings } from "./postgres/settings";
 import type { TenantIsolations } from "./tenancy";
 import type { VitessSettings } from "./vitess/settings";
 
@@ -35,9 +37,9 @@ export interface ShardedDatabaseArgs extends ProtectionArgs {
   clients: DatabaseClient[];
   /** Size of each instance. What it means depends on the engine. Default small. */
   size?: Size;
-  /** vitess: size of each replica's volume in GiB. Default 50, from 1 to 65,536. */
+  /** vitess, postgres: size of each replica's volume in GiB. Default 50, from 1 to 65,536. */
   gibibytes?: number;
-  /** vitess: StorageClass of these volumes. It must keep volumes whose claims are deleted. Default: the cluster's default. */
+  /** vitess, CloudNativePG: StorageClass of these volumes. It must keep volumes whose claims are deleted. Default: the cluster's default. */
   storageClassName?: pulumi.Input<string>;
   /** Days after which an alert reports that no test restore has succeeded. Default 14, from 7 to 365. */
   drillDays?: number;
@@ -53,6 +55,12 @@ export interface ShardedDatabaseArgs extends ProtectionArgs {
   runbooksUrl?: string;
   /** Image of the engine's jobs, and on Vitess of Vitess itself. Default: by engine. */
   image?: pulumi.Input<string>;
+  /** Whether the cluster has Prometheus' operator, for the alerts of CloudNativePG. Default false. */
+  isMonitored?: boolean;
+  /** Engine postgres only. */
+  postgres?: PostgresSettings;
+  /** Engine postgres only: `connection` of an `RdsPostgres`. Default: CloudNativePG runs it in the cluster. */
+  rds?: RdsConnection;
   /** Vitess only. */
   vitess?: VitessSettings;
   /** Aurora only: `connection` of an `AuroraCluster`. */

@@ -14,6 +14,8 @@ export interface EngineFacts {
   connectionBudget?: number;
   /** Connections of each replica by default, if there is room. */
   usualConnections: number;
+  /** Default of its services' `replicas.max`. Undefined: that of all services. */
+  usualMaxReplicas?: number;
   /** Keys of `omega:operators` that it needs. */
   operators: readonly string[];
   /** Keys of the section `database` that it doesn't read, apart from the sections of other engines. */

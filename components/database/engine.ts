@@ -69,12 +69,17 @@ export interface ClientAccess {
   tenantDatabase?: string;
   /** Database for all other reads. */
   readerDatabase: string;
+  /** Variables beside those of every engine. */
+  environment?: Record<string, pulumi.Input<string>>;
   secrets: SecretVariable[];
   authoritySecretName?: pulumi.Input<string>;
   /** The same as `authoritySecretName`, in a ConfigMap. */
   authorityConfigMapName?: pulumi.Input<string>;
   awsStatements?: AwsStatement[];
 }
+
+/** Where pods find the CA of the database. */
+export const caFile = "/etc/omega/database/ca.crt";
 
 /** Interface of an engine. */
 export interface DatabaseEngineAccess {

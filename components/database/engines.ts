@@ -3,12 +3,14 @@ import { DatabaseEngine } from "./capabilities";
 import { databaseDefaults, type ShardedDatabaseArgs } from "./database-args";
 import { type EngineChoice, type EngineDefinition, type EngineFacts, usualFacts } from "./definition";
 import { externalDefinition } from "./external/definition";
+import { postgresDefinition } from "./postgres/definition";
 import { vitessDefinition } from "./vitess/definition";
 
 export const engineDefinitions: Record<
   DatabaseEngine,
-  EngineDefinition<Pick<ShardedDatabaseArgs, `${DatabaseEngine}`>>
+  EngineDefinition<Pick<ShardedDatabaseArgs, `${DatabaseEngine}` | "rds" | "isMonitored">>
 > = {
+  [DatabaseEngine.Postgres]: postgresDefinition,
   [DatabaseEngine.Vitess]: vitessDefinition,
   [DatabaseEngine.Aurora]: auroraDefinition,
   [DatabaseEngine.External]: externalDefinition,

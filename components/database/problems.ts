@@ -15,7 +15,7 @@ import {
 } from "./tenancy";
 
 /** The arguments that are checked: all that a stack file decides. */
-export type DatabaseShape = Omit<ShardedDatabaseArgs, "namespace" | "clientsNamespace" | "issuer" | "aurora">;
+export type DatabaseShape = Omit<ShardedDatabaseArgs, "namespace" | "clientsNamespace" | "issuer" | "aurora" | "rds">;
 
 /** All problems of a database's arguments, in their order. */
 export function databaseProblems(args: DatabaseShape): ArgumentProblem[] {
@@ -143,7 +143,8 @@ function clientProblems(args: DatabaseShape, capabilities: Capabilities): Argume
     const at = `clients[${index}]`;
     const own = keyspaces.find(({ name }) => name === keyspace);
     if (own === undefined) {
-      return [{ path: `${at}.keyspace`, reason: `"${keyspace}" is no keyspace of this database` }];
+      const names = keyspaces.map(({ name }) => name).join(", ");
+      return [{ path: `${at}.keyspace`, reason: `"${keyspace}" is no keyspace of this database, which has: ${names}` }];
     }
     const found = unsupported(capabilities, { reads: { preference: reads, consistency } });
     return [

@@ -7,7 +7,7 @@ import { capabilitiesOf, ReadPreference } from "./capabilities";
 import { type ShardedDatabaseArgs, withDefaults } from "./database-args";
 import { missingFor } from "./definition";
 import type { DatabaseAdministration } from "./administration";
-import type { DatabaseEngineAccess, EngineArgs } from "./engine";
+import { caFile, type DatabaseEngineAccess, type EngineArgs } from "./engine";
 import { engineDefinitions, isEngine } from "./engines";
 import { poolVariables } from "./pools";
 import { databaseProblems } from "./problems";
@@ -101,7 +101,7 @@ export class ShardedDatabase extends pulumi.ComponentResource {
         DATABASE_USERNAME: access.username,
         DATABASE_READ_PREFERENCE: client.reads,
         DATABASE_CONSISTENCY: client.consistency,
-        ...(hasAuthority ? { DATABASE_CA_FILE: "/etc/omega/database/ca.crt" } : {}),
+        ...(hasAuthority ? { DATABASE_CA_FILE: caFile } : {}),
         ...(hasSharedRows ? { DATABASE_REGION: region } : {}),
         ...(isolation === undefined ? {} : { DATABASE_TENANT_ISOLATION: isolation }),
         ...(isolation === KeyspaceIsolation.ByTenant
@@ -112,6 +112,7 @@ export class ShardedDatabase extends pulumi.ComponentResource {
           client.connectionsPerReplica,
           isolation === undefined ? [] : (this.args.tiers ?? tierLimits()),
         ),
+        ...access.environment,
       },
       secrets: access.secrets,
       authoritySecretName,

@@ -5,7 +5,7 @@ interface Alarm {
   /** Section of docs/runbooks.md with the instructions. */
   section: string;
   description: string;
-  namespace: "AWS/Backup" | "AWS/ElastiCache" | "AWS/Firehose" | "AWS/Kafka";
+  namespace: "AWS/Backup" | "AWS/ElastiCache" | "AWS/Firehose" | "AWS/Kafka" | "AWS/RDS";
   metric: string;
   dimensions: Record<string, pulumi.Input<string>>;
   /** Which value of a period counts. Default the largest. */

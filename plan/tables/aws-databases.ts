@@ -6,6 +6,7 @@ import { type Described, type Facts, type ExistingResources, replaces, type Reso
 const subnet = "aws:ec2/subnet:Subnet";
 const subnetGroup = "aws:rds/subnetGroup:SubnetGroup";
 const parameterGroup = "aws:rds/clusterParameterGroup:ClusterParameterGroup";
+const instanceParameters = "aws:rds/parameterGroup:ParameterGroup";
 const cluster = "aws:rds/cluster:Cluster";
 const instance = "aws:rds/clusterInstance:ClusterInstance";
 const snapshot = "aws:rds/clusterSnapshot:ClusterSnapshot";
@@ -15,6 +16,18 @@ const engine = oneOf("aurora-mysql", "aurora-postgresql", "mysql", "postgres");
 const rdsArn = (kind: string) => (facts: Described) => arn("rds", facts, `${kind}:${facts.id}`);
 const resourceId = (prefix: string) => (facts: Described) =>
   `${prefix}-${digest(facts.id + regionOf(facts), 26).toUpperCase()}`;
+
+const masterSecrets = (kind: string) => (facts: Described) =>
+  facts.inputs.manageMasterUserPassword === true
+    ? [
+        {
+          kmsKeyId: facts.inputs.masterUserSecretKmsKeyId,
+          secretArn: arn("secretsmanager", facts, `secret:rds!${kind}-${digest(facts.id, 32)}`),
+          secretStatus: "active",
+        },
+      ]
+    : [];
+const instancePort = ({ inputs }: Facts) => Number(inputs.port ?? (inputs.engine === "postgres" ? 5432 : 3306));
 
 function refuseSubnets({ inputs }: Facts, existing: ExistingResources): string | undefined {
   const ids = listOf(inputs.subnetIds);
@@ -63,6 +76,45 @@ export const databaseTypes: Record<string, ResourceType> = {
     id: ({ inputs }) => String(inputs.name),
     taken: (id) => `DBParameterGroupAlreadyExists: Parameter group ${id} already exists`,
     outputs: { arn: rdsArn("cluster-pg"), tagsAll },
+  },
+  [instanceParameters]: {
+    inputs: { ...replaces("description family name namePrefix region"), ...updates("parameters tags") },
+    required: ["family"],
+    defaults: (settings) => ({ description: "Managed by Pulumi", ...regional(settings) }),
+    autonamed: { property: "name" },
+    id: ({ inputs }) => String(inputs.name),
+    taken: (id) => `DBParameterGroupAlreadyExists: Parameter group ${id} already exists`,
+    outputs: { arn: rdsArn("pg"), tagsAll },
+  },
+  "aws:rds/instance:Instance": {
+    inputs: {
+      ...replaces("availabilityZone dbName engine kmsKeyId region storageEncrypted username"),
+      ...updates("allocatedStorage allowMajorVersionUpgrade applyImmediately autoMinorVersionUpgrade"),
+      ...updates("backupRetentionPeriod backupWindow caCertIdentifier copyTagsToSnapshot dbSubnetGroupName"),
+      ...updates("deleteAutomatedBackups deletionProtection enabledCloudwatchLogsExports engineVersion"),
+      ...updates("finalSnapshotIdentifier identifier instanceClass maintenanceWindow maxAllocatedStorage multiAz"),
+      ...updates("parameterGroupName password port publiclyAccessible skipFinalSnapshot storageType tags"),
+      ...updates("vpcSecurityGroupIds"),
+    },
+    required: ["instanceClass"],
+    defaults: regional,
+    autonamed: { property: "identifier" },
+    checks: { backupRetentionPeriod: between(0, 35), backupWindow: dailyWindow },
+    id: (facts) => `db-${digest(String(facts.inputs.identifier), 26).toUpperCase()}`,
+    refuses: ({ inputs }, existing) =>
+      missing(existing, subnetGroup, inputs.dbSubnetGroupName, "DBSubnetGroupNotFoundFault"),
+    taken: () => "DBInstanceAlreadyExists: DB instance already exists",
+    outputs: {
+      address: (facts) => databaseHost(facts, String(facts.inputs.identifier)),
+      arn: (facts) => arn("rds", facts, `db:${String(facts.inputs.identifier)}`),
+      endpoint: (facts) => `${databaseHost(facts, String(facts.inputs.identifier))}:${instancePort(facts)}`,
+      engineVersionActual: ({ inputs }) => inputs.engineVersion,
+      masterUserSecrets: masterSecrets("db"),
+      port: instancePort,
+      resourceId: ({ id }) => id,
+      tagsAll,
+    },
+    secrets: ["password"],
   },
   "aws:rds/globalCluster:GlobalCluster": {
     inputs: {
@@ -130,16 +182,7 @@ export const databaseTypes: Record<string, ResourceType> = {
       endpoint: (facts) => databaseHost(facts, `${facts.id}.cluster`),
       engineVersionActual: ({ inputs }) => inputs.engineVersion,
       hostedZoneId: () => "Z2R2ITUGPM61AM",
-      masterUserSecrets: (facts) =>
-        facts.inputs.manageMasterUserPassword === true
-          ? [
-              {
-                kmsKeyId: facts.inputs.masterUserSecretKmsKeyId,
-                secretArn: arn("secretsmanager", facts, `secret:rds!cluster-${digest(facts.id, 32)}`),
-                secretStatus: "active",
-              },
-            ]
-          : [],
+      masterUserSecrets: masterSecrets("cluster"),
       readerEndpoint: (facts) => databaseHost(facts, `${facts.id}.cluster-ro`),
       tagsAll,
     },

@@ -98,7 +98,11 @@ export function isolationErrors(sections: PlatformSections): ConfigurationError[
     if (service.cache !== undefined) {
       report(`${at}.cache`, "is shared with other services, and its isolation is dedicated: leave it out");
     }
-    if (service.database !== undefined && database !== undefined && !engineFacts(database).canBeDedicated) {
+    if (
+      service.database !== undefined &&
+      database !== undefined &&
+      !engineFacts(database, sections.cluster.source === ClusterSource.Eks).canBeDedicated
+    ) {
       report(
         `${at}.isolation`,
         `is dedicated, and database.engine ${database.engine} is one database for all: use another engine`,

@@ -19,6 +19,7 @@ import { clientNamespaces } from "../namespaces";
 import type { EngineSections } from "./engine";
 import { stackEngineOf } from "./engines";
 import { type DatabasePart, databaseParts } from "./parts";
+import { isMonitored } from "../configuration/operator-needs";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { DataLayout } from "../configuration/previous";
@@ -241,6 +242,7 @@ function buildDatabase(
     issuer: authority.reference,
     ...clientNamespaces({ namespace: config.namespace, services }),
     protectData,
+    isMonitored: isMonitored(config),
     runbooksUrl: config.observability?.runbooksUrl,
   };
   const onAws = cloud && engine.buildOnAws?.({ part, config, args: common, cloud, namespace });

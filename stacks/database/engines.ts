@@ -3,6 +3,7 @@ import { isEngine } from "../../components/database/engines";
 import type { DatabaseSection } from "../schema";
 import { auroraInStack } from "./aurora";
 import type { StackEngine } from "./engine";
+import { postgresInStack } from "./postgres";
 import { vitessInStack } from "./vitess";
 
 /** For a database that somebody else runs, the stack only passes the settings on. */
@@ -12,6 +13,7 @@ const passedOn: StackEngine = {
 };
 
 const engines: Record<DatabaseEngine, StackEngine> = {
+  [DatabaseEngine.Postgres]: postgresInStack,
   [DatabaseEngine.Vitess]: vitessInStack,
   [DatabaseEngine.Aurora]: auroraInStack,
   [DatabaseEngine.External]: passedOn,

@@ -20,6 +20,7 @@ import {
   databaseDefaults,
 } from "../../components/database/database-args";
 import { usualConnections } from "../../components/database/pools";
+import { postgresBounds, postgresDefaults } from "../../components/database/postgres/settings";
 import { defaultTextLength, textLengthBounds } from "../../components/database/tables";
 import { vitessBounds, vitessDefaults } from "../../components/database/vitess/settings";
 import {
@@ -63,6 +64,8 @@ const tableSchema = argumentsOf("TableDefinition", {
     .default([]),
 });
 
+const defaultKeyspace = "app";
+
 const keyspaceSchema = argumentsOf("Keyspace", {
   name: identifier,
   shards: z.int().min(1).default(1),
@@ -103,6 +106,24 @@ const vitessSchema = argumentsOf("VitessSettings", {
 })
   .exactOptional()
   .describe("Settings of the engine vitess. The cluster must already have its operator");
+
+const postgresSchema = argumentsOf("PostgresSettings", {
+  highAvailability: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      "A standby in another zone takes over without losing a commit. RDS: Multi-AZ. CloudNativePG: three instances with quorum commit. Default: true if scope is region, or if environment is a name such as prod",
+    ),
+  version: whole(postgresBounds.version).default(postgresDefaults.version),
+  retentionDays: whole(postgresBounds.retentionDays).default(postgresDefaults.retentionDays),
+  instanceClass: z
+    .string()
+    .regex(/^db\.[a-z0-9-]+\.[a-z0-9]+$/, "must be a class of RDS such as db.m7g.large")
+    .exactOptional()
+    .describe("RDS: instance class, with at least the memory of database.size. Default: by database.size"),
+})
+  .prefault({})
+  .describe("Settings of the engine postgres");
 
 const auroraSchema = z
   .strictObject({
@@ -161,10 +182,13 @@ export const databaseSchema = argumentsOf("ShardedDatabaseArgs", {
   engine: z
     .enum(DatabaseEngine)
     .describe(
-      "vitess: MySQL in the cluster. aurora: PostgreSQL on AWS; needs cluster.source eks. external: a database that already exists",
+      "postgres: RDS if cluster.source is eks, otherwise CloudNativePG. vitess: MySQL in the cluster. aurora: PostgreSQL over AWS regions; needs cluster.source eks. external: a database that already exists",
     ),
   namespace: namespaceFor("database", "the database"),
-  keyspaces: z.array(keyspaceSchema).min(1),
+  keyspaces: z
+    .array(keyspaceSchema)
+    .min(1)
+    .prefault([{ name: defaultKeyspace }]),
   tenants: z
     .array(dnsLabel)
     .exactOptional()
@@ -173,19 +197,22 @@ export const databaseSchema = argumentsOf("ShardedDatabaseArgs", {
   gibibytes: whole(databaseBounds.gibibytes).default(databaseDefaults.gibibytes),
   storageClassName: storageClassName,
   drillDays: whole(databaseBounds.drillDays).default(databaseDefaults.drillDays),
+  postgres: postgresSchema,
   vitess: vitessSchema,
   aurora: auroraSchema,
   external: externalSchema,
 }).describe("The database of the services. A service gets access with its own section database");
 
 export const serviceDatabaseSchema = argumentsOf("DatabaseClient", {
-  keyspace: identifier,
+  keyspace: identifier
+    .default(defaultKeyspace)
+    .describe("Keyspace that the service reads and writes. It can't use others"),
   consistency: z.enum(Consistency).default(databaseClientDefaults.consistency),
   reads: z.enum(ReadPreference).default(databaseClientDefaults.reads),
   connectionsPerReplica: whole(connectionBounds)
     .exactOptional()
     .describe(
-      `Most connections from each replica of the service. Default: ${usualConnections}, or fewer if the database accepts fewer`,
+      `Most connections from each replica of the service. Default: ${usualConnections}, on the engine postgres twice that, or fewer if the database accepts fewer`,
     ),
   size: z
     .enum(Size)
@@ -193,4 +220,4 @@ export const serviceDatabaseSchema = argumentsOf("DatabaseClient", {
     .describe("Size of the service's own database, if its isolation is dedicated. Default: database.size"),
 })
   .exactOptional()
-  .describe("Lets the service use the database. Default: no access");
+  .describe("Lets the service use the database; {} is enough. Default: no access");

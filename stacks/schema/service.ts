@@ -71,7 +71,9 @@ const replicas = z
       whole([0, maxReplicas]),
       z.strictObject({
         min: replicaNumber.default(defaultReplicas.min).describe("Fewest replicas: at least 2, or 1 if max is 1 too"),
-        max: replicaNumber.default(defaultReplicas.max).describe("Most replicas"),
+        max: replicaNumber
+          .default(defaultReplicas.max)
+          .describe("Most replicas. With database.engine postgres the default is lower (docs/databases.md)"),
       }),
     ],
     { error: "must be a number, or a map with min and max" },

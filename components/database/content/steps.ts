@@ -88,7 +88,7 @@ function awsUserSteps({ name: user, consistency }: DatabaseUser): MigrationStep[
   ];
 }
 
-const roleStep = (role: string, login: "LOGIN" | "NOLOGIN"): MigrationStep => ({
+export const roleStep = (role: string, login: "LOGIN" | "NOLOGIN"): MigrationStep => ({
   // Without INHERIT a member has a tenant's rights only while it has taken the tenant's role.
   statement: `CREATE ROLE ${name(role)} ${login} NOINHERIT`,
   unless: `SELECT 1 FROM pg_roles WHERE rolname = ${text(role)}`,

@@ -14,6 +14,7 @@ import { TenantIsolation } from "../../../components/database/tenancy";
 const all = [
   capabilitiesOf(DatabaseEngine.Vitess),
   capabilitiesOf(DatabaseEngine.Aurora),
+  capabilitiesOf(DatabaseEngine.Postgres),
   ...Object.values(ExternalProduct).map((product) => capabilitiesOf(DatabaseEngine.External, product)),
 ];
 const reasonsOf = (engine: DatabaseEngine, wanted: Requirements) =>
@@ -36,7 +37,7 @@ test.each<[string, DatabaseEngine, Requirements, string]>([
     "a tenant isolation",
     DatabaseEngine.Vitess,
     { tenantIsolation: TenantIsolation.SchemaPerTenant },
-    "aurora, external yugabytedb",
+    "aurora, postgres, external yugabytedb",
   ],
   [
     "reads that replicas can't give",

@@ -74,7 +74,7 @@ test.each<[string, string[], string[]]>([
   [
     "an unknown keyspace",
     errorsOf(vitess, [service({ keyspace: "carts" })]),
-    ['services[0].database.keyspace: "carts" is no keyspace of this database'],
+    ['services[0].database.keyspace: "carts" is no keyspace of this database, which has: orders'],
   ],
   [
     "reads that can't see what they must",

@@ -1,0 +1,62 @@
+import { applyDefaults, type ArgumentProblem, boundsProblems } from "../../shared/arguments";
+import { images } from "../../shared/images";
+import type { EngineDefinition } from "../definition";
+import { Dialect } from "../dialect";
+import type { EngineArgs } from "../engine";
+import { PostgresEngine } from "./engine";
+import type { RdsConnection } from "./rds/rds-postgres";
+import { rdsServer } from "./rds/server";
+import type { PostgresServerArgs } from "./server";
+import { postgresBounds, postgresDefaults, type PostgresSettings } from "./settings";
+import { postgresSize } from "./sizes";
+
+interface OwnArgs {
+  postgres?: PostgresSettings;
+  rds?: RdsConnection;
+  isMonitored?: boolean;
+}
+
+export const postgresDefinition: EngineDefinition<OwnArgs> = {
+  facts: ({ size, isOnAws }) => ({
+    dialect: Dialect.PostgreSql,
+    connectionBudget: postgresSize(size).connectionBudget,
+    // The default pool of HikariCP and node-postgres.
+    usualConnections: 10,
+    usualMaxReplicas: postgresSize(size).replicas,
+    operators: isOnAws ? [] : ["certManager", "cloudNativePg"],
+    unusedSettings: ["drillDays", isOnAws ? "storageClassName" : "postgres.instanceClass"],
+    // RDS would accept only the dedicated nodes, and the Job that creates the logins doesn't run there.
+    canBeDedicated: !isOnAws,
+  }),
+  problems: (args) => [...boundsProblems("postgres.", args.postgres ?? {}, postgresBounds), ...nameProblems(args)],
+  requires: [],
+  create: (name, { postgres: settings = {}, rds, isMonitored = false, image = images.postgres, ...args }, options) => {
+    const filled: PostgresServerArgs = { ...args, ...applyDefaults(postgresDefaults, settings), settings, isMonitored };
+    const server = rds && rdsServer(name, filled, rds, options);
+    return server && new PostgresEngine(name, { ...args, server, image }, options);
+  },
+};
+
+const ownDatabases = /^(postgres|template[01]|rdsadmin)$/;
+const ownRoles = /^(postgres|public|none|rds(admin|repladmin|topmgr))$/;
+
+function nameProblems({ keyspaces, clients }: Pick<EngineArgs, "keyspaces" | "clients">): ArgumentProblem[] {
+  return [
+    ...keyspaces.flatMap(({ name }, index) =>
+      ownDatabases.test(name)
+        ? {
+            path: `keyspaces[${index}].name`,
+            reason: `"${name}" is a database of PostgreSQL itself: choose another name`,
+          }
+        : [],
+    ),
+    ...clients.flatMap(({ service }, index) =>
+      ownRoles.test(service)
+        ? {
+            path: `clients[${index}]`,
+            reason: `needs a login "${service}", which PostgreSQL reserves: rename the service`,
+          }
+        : [],
+    ),
+  ];
+}

@@ -1,0 +1,150 @@
+import { createHash } from "node:crypto";
+import * as kubernetes from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
+import type { StoreEndpoint } from "../../shared/store-connection";
+import { administrationBy, type DatabaseAdministration } from "../administration";
+import { Dialect } from "../dialect";
+import {
+  caFile,
+  type ClientAccess,
+  type DatabaseClient,
+  type DatabaseEngineAccess,
+  databaseNames,
+  type EngineArgs,
+  usersOf,
+} from "../engine";
+import { allowJobEgress } from "../jobs";
+import { DatabaseMigration, stepFiles } from "../migration";
+import { TenantIsolation } from "../tenancy";
+import { scramVerifier } from "./scram";
+import type { PostgresServer } from "./server";
+import { postgresSteps, setupScript } from "./steps";
+import { databaseUrl, jdbcUrl, jdbcUrlWithLogin, type Login } from "./urls";
+
+export interface PostgresEngineArgs extends EngineArgs {
+  server: PostgresServer;
+  /** Has `psql`. */
+  image: pulumi.Input<string>;
+}
+
+/** Databases and password logins on a PostgreSQL server, and the URLs that frameworks read. */
+export class PostgresEngine implements DatabaseEngineAccess {
+  readonly dialect = Dialect.PostgreSql;
+  readonly writer: StoreEndpoint;
+  readonly reader: StoreEndpoint;
+  readonly administration: DatabaseAdministration;
+  /** By service. */
+  private readonly secretNames = new Map<string, pulumi.Output<string>>();
+
+  constructor(
+    private readonly name: string,
+    private readonly args: PostgresEngineArgs,
+    private readonly options: pulumi.CustomResourceOptions,
+  ) {
+    const { server, namespace, image, clients } = args;
+    this.writer = server.writer;
+    this.reader = server.reader;
+    const { host, port } = server.writer;
+    const admin = { secretName: server.adminSecretName, authority: server.adminAuthority };
+    this.administration = administrationBy({ dialect: this.dialect, namespace, image, host, port, ...admin });
+    const verifiers = clients.map(
+      (client) => [client.service, this.createPassword(client).apply(scramVerifier)] as const,
+    );
+    this.createMigration(Object.fromEntries(verifiers));
+  }
+
+  accessOf({ service, keyspace, connectionsPerReplica }: Required<DatabaseClient>): ClientAccess {
+    const { keyspaces, server } = this.args;
+    const secret = (variable: string, key: string) => ({
+      variable,
+      key,
+      secretName: this.secretNames.get(service) ?? "",
+    });
+    const access = {
+      username: service,
+      ...databaseNames(keyspaces, keyspace),
+      secrets: [secret("DATABASE_PASSWORD", "password")],
+      authoritySecretName: server.authority.secretName,
+      authorityConfigMapName: server.authority.configMapName,
+    };
+    // A URL names one database.
+    const isolation = keyspaces.find(({ name }) => name === keyspace)?.tenantIsolation;
+    if (isolation === TenantIsolation.DatabasePerTenant) return access;
+    return {
+      ...access,
+      environment: {
+        SPRING_DATASOURCE_URL: this.placeOf(keyspace).apply(jdbcUrl),
+        SPRING_DATASOURCE_USERNAME: service,
+        SPRING_DATASOURCE_HIKARI_MAXIMUMPOOLSIZE: String(connectionsPerReplica),
+      },
+      secrets: [
+        ...access.secrets,
+        secret("DATABASE_URL", "url"),
+        secret("JDBC_DATABASE_URL", "jdbc-url"),
+        secret("SPRING_DATASOURCE_PASSWORD", "password"),
+      ],
+    };
+  }
+
+  private placeOf(database: string): pulumi.Output<Omit<Login, "username" | "password">> {
+    return pulumi.output({ host: this.writer.host, port: this.writer.port, database, caFile });
+  }
+
+  /** Also creates the service's Secret. */
+  private createPassword({ service, keyspace }: DatabaseClient): pulumi.Output<string> {
+    const { clientNamespaces, clientsNamespace } = this.args;
+    const name = `${this.name}-login-${service}`;
+    const password = new random.RandomPassword(name, { length: 32, special: false }, this.options).result;
+    const login = pulumi
+      .all([this.placeOf(keyspace), password])
+      .apply(([place, text]) => ({ ...place, username: service, password: text }));
+    const { metadata } = new kubernetes.core.v1.Secret(
+      name,
+      {
+        metadata: { name: `database-login-${service}`, namespace: clientNamespaces[service] ?? clientsNamespace },
+        stringData: { password, url: login.apply(databaseUrl), "jdbc-url": login.apply(jdbcUrlWithLogin) },
+      },
+      this.options,
+    );
+    this.secretNames.set(service, metadata.name);
+    return password;
+  }
+
+  private createMigration(verifiers: Record<string, pulumi.Output<string>>): void {
+    const { namespace, server, keyspaces, tenants, tenantIsolations, clients } = this.args;
+    const { image, run, env, volumes, volumeMounts } = this.administration;
+    const name = `${this.name}-setup`;
+    const logins = new kubernetes.core.v1.Secret(
+      `${name}-logins`,
+      { metadata: { name, namespace }, stringData: verifiers },
+      this.options,
+    );
+    const path = this.writer.pods === undefined ? [allowJobEgress(name, namespace, this.writer, this.options)] : [];
+    const mount = { name: "logins", mountPath: "/logins", readOnly: true };
+    // A new password changes the pod, so that the Job runs again.
+    const digest = pulumi
+      .jsonStringify(verifiers)
+      .apply((all) => createHash("sha256").update(all).digest("hex").slice(0, 10));
+    new DatabaseMigration(
+      name,
+      {
+        namespace,
+        files: stepFiles(postgresSteps({ keyspaces, tenants, tenantIsolations, users: usersOf(clients) })),
+        job: {
+          image,
+          script: setupScript(run),
+          env: [
+            ...env,
+            { name: "PGCONNECT_TIMEOUT", value: "5" },
+            { name: "LOGINS", value: mount.mountPath },
+            { name: "LOGINS_DIGEST", value: pulumi.unsecret(digest) },
+          ],
+          volumes: [...volumes, { name: mount.name, secret: { secretName: logins.metadata.name } }],
+          volumeMounts: [...volumeMounts, mount],
+        },
+      },
+      pulumi.mergeOptions(this.options, { dependsOn: [...server.ready, ...path] }),
+    );
+  }
+}

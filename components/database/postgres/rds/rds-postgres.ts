@@ -1,0 +1,188 @@
+import * as aws from "@pulumi/aws";
+import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
+import type { AwsPlacement } from "../../../data/placement";
+import { recoveryAnnotations } from "../../../data/recovery";
+import { keptLogs, type LogKeeping, retentionProblems } from "../../../foundation/log-retention";
+import { Size } from "../../../service/size";
+import { applyDefaults, type ArgumentProblem, assertNoProblems, boundsProblems } from "../../../shared/arguments";
+import { dataOptions, deletableAnnotations, type ProtectionArgs } from "../../../shared/protection";
+import { instanceAuthority, regionProblems } from "../../amazon-rds/authorities";
+import { finalSnapshotName } from "../../amazon-rds/final-snapshot";
+import { type Night, windowsOf } from "../../amazon-rds/windows";
+import { Dialect, dialectPort } from "../../dialect";
+import { adminUsername } from "../server";
+import { postgresBounds, postgresDefaults, type PostgresSettings } from "../settings";
+import { postgresSize } from "../sizes";
+import { createAlarms } from "./alarms";
+
+export interface RdsPostgresArgs
+  extends ProtectionArgs, Pick<PostgresSettings, "highAvailability" | "version" | "retentionDays"> {
+  /** Name of the instance, unique in the account and region, e.g. `prod-us-east-postgres`. */
+  identifier: string;
+  placement: Omit<AwsPlacement, "clusterName">;
+  /** Default small: 1 GiB of memory. */
+  size?: Size;
+  /** RDS: instance class, with at least the memory of the size. Default: db.t4g.micro, db.t4g.medium or db.m7g.xlarge, by size. */
+  instanceClass?: pulumi.Input<string>;
+  /** Storage in GiB. RDS grows it by itself, up to four times this. It can't shrink. Default 20, from 20 to 16,384. */
+  gibibytes?: number;
+  /** ARN of the SNS topic that gets the alarms. Default: only CloudWatch shows them. */
+  alarmTopicArn?: pulumi.Input<string>;
+  /** Time of backups and maintenance. Default: at two o'clock, and on Sundays at four, in UTC. */
+  night?: Night;
+  /** Retention of PostgreSQL's logs: errors, and slow statements with their values. */
+  logs?: LogKeeping;
+}
+
+/** What the engine postgres needs to use an instance. */
+export interface RdsConnection {
+  /** AWS region. */
+  region: string;
+  host: pulumi.Output<string>;
+  port: number;
+  /** IPv4 block that contains the host. */
+  cidrBlock: string;
+  /** Password of the master user `omega_admin`. A secret. */
+  adminPassword: pulumi.Output<string>;
+}
+
+const defaults = { ...postgresDefaults, size: Size.Small, gibibytes: 20 };
+const port = dialectPort[Dialect.PostgreSql];
+
+export function rdsProblems(args: Pick<RdsPostgresArgs, "identifier" | "gibibytes">): ArgumentProblem[] {
+  const reason = `"${args.identifier}" must be a name for RDS: up to 63 lower-case letters, digits and single dashes`;
+  return [
+    ...(/^(?=.{1,63}$)[a-z](-?[a-z0-9])*$/.test(args.identifier) ? [] : [{ path: "identifier", reason }]),
+    ...boundsProblems("", args, { gibibytes: [20, 16_384] }),
+  ];
+}
+
+/**
+ * One instance of Amazon RDS for PostgreSQL: private, encrypted, with TLS only, point-in-time recovery and alarms. Give its
+ * `connection` to a `ShardedDatabase` with the engine postgres, which creates the databases and the services' logins.
+ *
+ * @example
+ * import { RdsPostgres } from "omega-platform";
+ *
+ * new RdsPostgres("database", {
+ *   identifier: "shop-postgres",
+ *   placement: {
+ *     region: "us-east-1",
+ *     cidrBlock: "10.0.0.0/16",
+ *     vpcId: "vpc-0123456789abcdef0",
+ *     subnetIds: ["subnet-0123456789abcdef0", "subnet-0123456789abcdef1"],
+ *   },
+ *   highAvailability: true,
+ * });
+ */
+export class RdsPostgres extends pulumi.ComponentResource {
+  readonly instance: aws.rds.Instance;
+  readonly securityGroup: aws.ec2.SecurityGroup;
+  readonly connection: RdsConnection;
+
+  constructor(name: string, args: RdsPostgresArgs, options?: pulumi.ComponentResourceOptions) {
+    super("omega:index:RdsPostgres", name, {}, options);
+    const { identifier, placement, alarmTopicArn, protectData = true } = args;
+    const { highAvailability, version, retentionDays, size, gibibytes } = applyDefaults(defaults, args);
+    assertNoProblems(`RdsPostgres "${name}"`, [
+      ...rdsProblems(args),
+      ...boundsProblems("", args, postgresBounds),
+      ...retentionProblems("logs.retentionDays", args.logs?.retentionDays),
+      ...regionProblems("placement.region", placement.region),
+    ]);
+    const child = { parent: this };
+    const kept = { ...child, ...dataOptions(args) };
+    const { region, cidrBlock, vpcId, subnetIds } = placement;
+    const { connectionBudget, instanceClass } = postgresSize(size);
+    const key = new aws.kms.Key(
+      `${name}-key`,
+      { description: `Database ${identifier}`, enableKeyRotation: true, deletionWindowInDays: 30 },
+      kept,
+    );
+    const subnets = new aws.rds.SubnetGroup(
+      `${name}-subnets`,
+      { name: identifier, description: "Data subnets", subnetIds },
+      child,
+    );
+    const fromVpc = { protocol: "tcp", fromPort: port, toPort: port, cidrBlocks: [cidrBlock] };
+    this.securityGroup = new aws.ec2.SecurityGroup(
+      `${name}-group`,
+      {
+        description: "Instance of the database",
+        vpcId,
+        ingress: [{ ...fromVpc, description: "Clients of the VPC, by TLS" }],
+      },
+      child,
+    );
+    const parameters = new aws.rds.ParameterGroup(
+      `${name}-parameters`,
+      {
+        // An upgrade needs the group of the new version while the old one is still in use.
+        name: `${identifier}-${version}`,
+        family: `postgres${version}`,
+        description: "TLS only; slow statements are logged",
+        parameters: [
+          // RDS reports a value that equals its default as pending-reboot: another method would show as drift.
+          { name: "rds.force_ssl", value: "1", applyMethod: "pending-reboot" },
+          { name: "log_min_duration_statement", value: "1000" },
+        ],
+      },
+      child,
+    );
+    const logs = new aws.cloudwatch.LogGroup(
+      `${name}-logs`,
+      { name: `/aws/rds/instance/${identifier}/postgresql`, ...keptLogs(args.logs ?? {}) },
+      child,
+    );
+    const adminPassword = new random.RandomPassword(`${name}-master`, { length: 40, special: false }, child).result;
+    const windows = windowsOf(args.night ?? { place: 0 });
+    this.instance = new aws.rds.Instance(
+      `${name}-instance`,
+      {
+        identifier,
+        engine: "postgres",
+        // Without a minor version AWS chooses one, and its upgrades are no drift.
+        engineVersion: String(version),
+        autoMinorVersionUpgrade: true,
+        allowMajorVersionUpgrade: true,
+        instanceClass: args.instanceClass ?? instanceClass,
+        multiAz: highAvailability,
+        storageType: "gp3",
+        allocatedStorage: gibibytes,
+        maxAllocatedStorage: 4 * gibibytes,
+        storageEncrypted: true,
+        kmsKeyId: key.arn,
+        username: adminUsername,
+        password: adminPassword,
+        port,
+        publiclyAccessible: false,
+        dbSubnetGroupName: subnets.name,
+        vpcSecurityGroupIds: [this.securityGroup.id],
+        parameterGroupName: parameters.name,
+        caCertIdentifier: instanceAuthority,
+        backupRetentionPeriod: retentionDays,
+        backupWindow: windows.preferredBackupWindow,
+        maintenanceWindow: windows.preferredMaintenanceWindow,
+        copyTagsToSnapshot: true,
+        deleteAutomatedBackups: !protectData,
+        deletionProtection: protectData,
+        skipFinalSnapshot: false,
+        finalSnapshotIdentifier: key.keyId.apply((id) => finalSnapshotName(identifier, id)),
+        // Otherwise a change waits for the maintenance window, and the update ends before it is done.
+        applyImmediately: true,
+        enabledCloudwatchLogsExports: ["postgresql"],
+        // RDS saves the transaction log every five minutes.
+        tags: {
+          ...recoveryAnnotations({ pointSeconds: 300, timeSeconds: 4 * 3600 }),
+          ...deletableAnnotations(args),
+          Name: identifier,
+        },
+      },
+      { ...kept, dependsOn: [logs], customTimeouts: { create: "60m", update: "120m", delete: "60m" } },
+    );
+    createAlarms(name, { identifier: this.instance.identifier, connectionBudget, gibibytes, alarmTopicArn }, child);
+    this.connection = { region, host: this.instance.address, port, cidrBlock, adminPassword };
+    this.registerOutputs({ host: this.connection.host });
+  }
+}
