@@ -1,4 +1,5 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { checkPostgresClusters } from "../resources/cloudnative-pg";
 import { stores } from "../resources/data-stores";
 import { entryForKind } from "../resources/kubernetes";
 import {
@@ -28,6 +29,7 @@ export const encryptedConnections = definePolicy<object>({
   resource: (resource) => [
     ...checkRequirements(resource, requirements),
     ...(entryForKind(checks, resource)?.(resource) ?? []),
+    ...checkPostgresClusters([resource], checkHostRules),
   ],
 });
 
@@ -118,6 +120,16 @@ function hasParameter(parameters: Value, name: string, wanted: RegExp): Answer {
 function withoutParameter(resource: Resource, name: string): Finding {
   const path = "parameters";
   return { resource, path, reason: `don't turn ${name} on, ${optionalReason}`, fix: `set ${name} to 1 in ${path}` };
+}
+
+/** CloudNativePG ends pg_hba.conf with a rule that accepts passwords without TLS too. The first rule that matches counts. */
+function checkHostRules(resource: Resource): Finding[] {
+  const path = "spec.postgresql.pg_hba";
+  const rules = at(resource.props, ...path.split("."));
+  const first = (rules === unknown ? [rules] : list(rules)).find((rule) => rule === unknown || /^\s*host(nossl)?\s/.test(textOf(rule)));
+  if (first === unknown || /^\s*\w+\s+all\s+all\s+(all|0\.0\.0\.0\/0)\s+reject\b/.test(textOf(first))) return [];
+  const fix = `begin ${path} with "hostnossl all all all reject"`;
+  return [{ resource, path, reason: `doesn't reject connections without TLS, ${optionalReason}`, fix }];
 }
 
 /** Checks that need more than one property. */

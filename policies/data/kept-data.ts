@@ -2,6 +2,7 @@ import { stacksSetting } from "../pack/config";
 import { definePolicy, type Finding, isInStacks, type Resource } from "../pack/policy";
 import { aws } from "../resources/aws";
 import { cloudflare } from "../resources/cloudflare";
+import { checkPostgresClusters } from "../resources/cloudnative-pg";
 import { stores } from "../resources/data-stores";
 import { isDeadLetter, isRetry, topicsOf } from "../resources/kafka";
 import { hasReason, objectName, ofKind } from "../resources/kubernetes";
@@ -43,7 +44,8 @@ export const keptData = definePolicy<KeptConfig>({
         const findings = [
           ...checkRequirements(resource, requirements, deletableExplanation(resource)),
           ...checkDatabase(resource),
-          ...checkProtection(resource),
+          ...(holdsData(resource) ? checkProtection(resource) : []),
+          ...checkPostgresClusters([resource], checkProtection),
         ];
         return findings.length > 0 && isDeletable(resource, resources) === false ? findings : [];
       }),
@@ -135,13 +137,16 @@ const dataTypes: string[] = [
   cloudflare.d1Database,
 ];
 
-function checkProtection(resource: Resource): Finding[] {
+function holdsData(resource: Resource): boolean {
   // Retry and dead-letter topics belong to a consumer, and are deleted with it.
   const kept = topicsOf([resource]).filter((topic) => some([isRetry(topic), isDeadLetter(topic)]) === false);
-  const holds = ofKind([resource], ...dataTypes).length > 0 || kept.length > 0;
+  return ofKind([resource], ...dataTypes).length > 0 || kept.length > 0;
+}
+
+function checkProtection(resource: Resource): Finding[] {
   const reason = "is off, so an update without this resource deletes the data";
   const fix = withAlternative("set the option protect: true", deletableExplanation(resource));
-  return holds && resource.isProtected === false ? [{ resource, path: "options.protect", reason, fix }] : [];
+  return resource.isProtected === false ? [{ resource, path: "options.protect", reason, fix }] : [];
 }
 
 /** Whether the resource, its namespace or a topic's MSK cluster says why the data may be deleted. */

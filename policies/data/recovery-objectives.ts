@@ -1,4 +1,5 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { checkPostgresClusters, hasBackupLocation } from "../resources/cloudnative-pg";
 import { stores } from "../resources/data-stores";
 import { kindOf } from "../resources/kubernetes";
 import { describeValue } from "../resources/requirements";
@@ -38,12 +39,15 @@ export const recoveryObjectives = definePolicy<ObjectivesConfig>({
       : annotatedTypes.includes(kindOf(resource))
         ? "metadata.annotations"
         : undefined;
-    return place === undefined
-      ? []
-      : [
-          ...checkObjective(resource, `${place}.omega-platform/recovery-point-seconds`, maxPointSeconds),
-          ...checkObjective(resource, `${place}.omega-platform/recovery-time-seconds`, maxTimeSeconds),
-        ];
+    const checkAt = (path: string): Finding[] => [
+      ...checkObjective(resource, `${path}.omega-platform/recovery-point-seconds`, maxPointSeconds),
+      ...checkObjective(resource, `${path}.omega-platform/recovery-time-seconds`, maxTimeSeconds),
+    ];
+    if (place !== undefined) return checkAt(place);
+    // Without backups there is no recovery, which scheduled-backups reports.
+    return checkPostgresClusters([resource], (cluster) =>
+      hasBackupLocation(cluster) === true ? checkAt("metadata.annotations") : [],
+    );
   },
 });
 

@@ -1,9 +1,10 @@
 import { stacksSetting } from "../pack/config";
 import { definePolicy, type Finding, isInStacks, type Resource } from "../pack/policy";
 import { aws, idOf } from "../resources/aws";
+import { checkPostgresClusters, hasBackupLocation } from "../resources/cloudnative-pg";
 import { stores } from "../resources/data-stores";
 import { secondsOf } from "../resources/istio";
-import { ofKind } from "../resources/kubernetes";
+import { objectName, ofKind } from "../resources/kubernetes";
 import {
   checkRequirements,
   isAbsent,
@@ -32,7 +33,7 @@ export const scheduledBackups = definePolicy<BackupsConfig>({
   fix: "configure a location outside the cluster, a schedule and a retention",
   url: "https://vitess.io/docs/user-guides/operating-vitess/backup-and-restore/overview/",
   settings: {
-    stacks: stacksSetting("Stacks whose databases, tables and file systems in AWS need backups"),
+    stacks: stacksSetting("Stacks whose databases, tables and file systems in AWS or on CloudNativePG need backups"),
     minRetentionDays: {
       type: "integer",
       minimum: 1,
@@ -47,11 +48,19 @@ export const scheduledBackups = definePolicy<BackupsConfig>({
       ? checkRequirements(resource, retentionRequirements(minRetentionDays))
       : []),
   ],
+  stack: (resources, { stacks, minRetentionDays }) =>
+    [
+      ...checkTablesAndFiles(resources),
+      ...checkPostgresClusters(resources, (cluster) => checkPostgresBackups(cluster, resources, minRetentionDays)),
+    ].filter(({ resource }) => isInStacks(resource, stacks)),
+});
+
+const lossReason = "so data can't be restored after a mistake";
+
+function checkTablesAndFiles(resources: readonly Resource[]): Finding[] {
   // An AWS Backup plan selects resources by tags or ARNs, so it may include every table and file system.
-  stack: (resources, { stacks }) =>
-    ofKind(resources, aws.backupPlan).length > 0
-      ? []
-      : [
+  if (ofKind(resources, aws.backupPlan).length > 0) return [];
+  return [
           ...ofKind(resources, stores.dynamodbTable).flatMap((table) =>
             checkRequirements(table, { [stores.dynamodbTable]: [["pointInTimeRecovery.enabled", isTrue, lossReason]] }),
           ),
@@ -63,10 +72,39 @@ export const scheduledBackups = definePolicy<BackupsConfig>({
               reason: `has no BackupPolicy that is ENABLED, ${lossReason}`,
               fix: "add a BackupPolicy with its fileSystemId and backupPolicy.status: ENABLED",
             })),
-        ].filter(({ resource }) => isInStacks(resource, stacks)),
-});
+        ];
+}
 
-const lossReason = "so data can't be restored after a mistake";
+/** Days of each unit of Barman's retention policies. */
+const retentionUnits: Record<string, number> = { d: 1, w: 7, m: 30 };
+
+function checkPostgresBackups(cluster: Resource, resources: readonly Resource[], minDays: number): Finding[] {
+  const beside = (kind: string): Resource[] =>
+    ofKind(resources, kind).filter(
+      ({ props }) => equal(at(props, "metadata", "namespace") ?? "", at(cluster.props, "metadata", "namespace") ?? "") !== false,
+    );
+  if (hasBackupLocation(cluster) === false) {
+    const fix = "set database.postgres.backups in the stack file, or add the Barman Cloud plug-in to spec.plugins";
+    return [{ resource: cluster, path: "spec.plugins", reason: `has no WAL archiver, ${lossReason}`, fix }];
+  }
+  const isScheduled = beside(stores.postgresBackupSchedule).some(
+    ({ props }) => at(props, "spec", "suspend") !== true && equal(at(props, "spec", "cluster", "name"), objectName(cluster)) !== false,
+  );
+  if (!isScheduled) {
+    const reason = "is in no ScheduledBackup that runs, so no backup is made automatically";
+    return [{ resource: cluster, path: "metadata.name", reason, fix: "add a ScheduledBackup that isn't suspended" }];
+  }
+  const used = list(at(cluster.props, "spec", "plugins")).map((plugin) => at(plugin, "parameters", "barmanObjectName"));
+  // Without a retention policy nothing is deleted.
+  const isLong = isLike(`${minDays}d`, (value) => {
+    const [, number, unit = ""] = /^(\d+)([dwm])$/.exec(textOf(value)) ?? [];
+    return number === undefined || Number(number) * (retentionUnits[unit] ?? 1) >= minDays;
+  });
+  const reason = `must be at least ${count(minDays, "day")}, or older mistakes can't be undone`;
+  return beside(stores.postgresObjectStore)
+    .filter((store) => used.includes(objectName(store)))
+    .flatMap((store) => checkRequirements(store, { [stores.postgresObjectStore]: [["spec.retentionPolicy", isLong, reason]] }));
+}
 
 function hasBackupPolicy(files: Resource, policies: readonly Resource[]): Answer {
   const id = idOf(files);

@@ -27,6 +27,8 @@ const chaosMeshVersion = "0.9.1-0.20260902003049-47411975a8cb";
 // renovate: datasource=conda depName=conda-forge/terraform-provider-aws
 const awsProviderVersion = "6.46.0";
 const awsProvider = `plugins/registry.terraform.io/hashicorp/aws/${awsProviderVersion}/linux_amd64/terraform-provider-aws_v${awsProviderVersion}`;
+// renovate: datasource=pypi depName=django
+const djangoVersion = "5.2.8";
 
 function newestKubernetes(name: string, diskMegabytes: number): Tool {
   const version = newestKubernetesVersion;
@@ -87,9 +89,8 @@ export const catalog = {
     diskMegabytes: 200,
   },
   django: {
-    // renovate: datasource=pypi depName=django
-    version: "5.2.8",
-    sources: [wheels("django", ["asgiref", "sqlparse", "psycopg[binary]"], pythonVersion)],
+    version: djangoVersion,
+    sources: [wheels("django", [`django==${djangoVersion}`, "dj-database-url", "gunicorn", "psycopg[binary]"], pythonVersion)],
     files: true,
     diskMegabytes: 55,
   },

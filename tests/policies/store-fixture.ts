@@ -11,6 +11,18 @@ const pools = [
 const databases: readonly ResourceUnderTest[] = [
   kept(
     annotated(
+      resource("postgresql.cnpg.io/v1:Cluster", "notes", {
+        instances: 3,
+        plugins: [{ name: "barman-cloud.cloudnative-pg.io", isWALArchiver: true, parameters: { barmanObjectName: "notes" } }],
+        postgresql: { pg_hba: ["hostnossl all all all reject"], synchronous: { method: "any", number: 1 } },
+      }),
+      objectives,
+    ),
+  ),
+  kept(resource("barmancloud.cnpg.io/v1:ObjectStore", "notes", { retentionPolicy: "14d" })),
+  resource("postgresql.cnpg.io/v1:ScheduledBackup", "notes", { cluster: { name: "notes" }, schedule: "0 0 3 * * *" }),
+  kept(
+    annotated(
       resource(
         "planetscale.com/v2:VitessCluster",
         "shop",

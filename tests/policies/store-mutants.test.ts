@@ -16,6 +16,14 @@ testWeakened([
   ["encrypted-connections", "VitessCluster/shop", `${gateway}.secureTransport.tls`, undefined],
   ["encrypted-connections", "VitessCluster/shop", `${gateway}.secureTransport.required`, undefined, false],
   ["encrypted-connections", "VitessCluster/shop", `${gateway}.authentication.static.secret`, undefined],
+  [
+    ...(["encrypted-connections", "Cluster/notes", "spec.postgresql.pg_hba"] as const),
+    ...[undefined, ["hostnossl app all all reject"], ["host all all all md5", "hostnossl all all all reject"]],
+  ],
+  ["redundant-stores", "Cluster/notes", "spec.instances", 1],
+  ["redundant-stores", "Cluster/notes", "spec.postgresql.synchronous", undefined],
+  ["scheduled-backups", "Cluster/notes", "spec.plugins", undefined, [{ name: "other" }]],
+  ["scheduled-backups", "ObjectStore/notes", "spec.retentionPolicy", "6d"],
   ["encrypted-connections", "Dragonfly/regional", "spec.tlsSecretRef", undefined],
   ["encrypted-connections", "Dragonfly/regional", "spec.authentication", undefined, {}],
   ["encrypted-connections", "Cluster/ledger", "dbClusterParameterGroupName", undefined, "default.aurora-postgresql17"],
@@ -63,7 +71,7 @@ testWeakened([
   ["scheduled-backups", "VitessCluster/shop", `${equalPools}[1].${retention}`, "167h", "soon"],
   ["scheduled-backups", "VitessCluster/shop", `${customPools}[0].${retention}`, "1h"],
   ["scheduled-backups", "Cluster/ledger", "backupRetentionPeriod", undefined, 0, 6],
-  ...["VitessCluster/shop", "Dragonfly/regional"].flatMap((target): Weakened[] => [
+  ...["VitessCluster/shop", "Dragonfly/regional", "Cluster/notes"].flatMap((target): Weakened[] => [
     ["recovery-objectives", target, `metadata.annotations.${objectives}-point-seconds`, undefined, "86401"],
     ["recovery-objectives", target, `metadata.annotations.${objectives}-time-seconds`, undefined, "1 h"],
   ]),
@@ -86,6 +94,14 @@ testWeakened([
 ]);
 
 testSevered([
+  ...Object.entries({ "spec.suspend": true, "spec.cluster.name": "other", "metadata.namespace": "other" }).map(
+    ([path, value]): Severed => [
+      `a ScheduledBackup with ${path} ${value}`,
+      "scheduled-backups",
+      [["ScheduledBackup/notes", path, value]],
+      ["Cluster/notes", "metadata.name"],
+    ],
+  ),
   [
     "the encryption of another bucket",
     "encrypted-storage",
@@ -137,6 +153,9 @@ testSevered([
 ]);
 
 testTolerated([
+  ["Cluster/notes", "spec.postgresql.pg_hba", ["hostssl app app all cert", "host all all all reject"]],
+  ["ObjectStore/notes", "spec.retentionPolicy", "1w"],
+  ["ObjectStore/notes", "spec.retentionPolicy", undefined],
   ["Dragonfly/regional", "spec.args", ["--cache_mode", "--maxmemory=1gb"]],
   ["Dragonfly/regional", "metadata.annotations.omega-policies/refuses-when-full", "it counts requests"],
   ["ServerlessCache/regional", "subnetIds", undefined],
@@ -173,7 +192,7 @@ describe("data in production", () => {
 
   test.each([
     ...["Kafka/omega", "KafkaNodePool/broker", "KafkaTopic/orders", "VitessCluster/shop", "Cluster/events"],
-    ...["Topic/payments", "Cluster/ledger", "GlobalCluster/ledger", "Bucket/archive"],
+    ...["Topic/payments", "Cluster/ledger", "GlobalCluster/ledger", "Bucket/archive", "Cluster/notes"],
   ])("%s must be protected", (target) => {
     expect(reports(unprotected(target), "kept-data")).toEqual([`${target} options.protect`]);
   });
