@@ -38,7 +38,9 @@ export const redundantStores = definePolicy<RedundancyConfig>({
   fix: "add replicas and spread them over zones",
   url: "https://docs.aws.amazon.com/wellarchitected/latest/reliability-pillar/use-fault-isolation-to-protect-your-workload.html",
   settings: {
-    stacks: stacksSetting("Stacks in which databases, caches and search domains of AWS, and CloudNativePG, need a second zone"),
+    stacks: stacksSetting(
+      "Stacks in which databases, caches and search domains of AWS, and CloudNativePG, need a second zone",
+    ),
     topologyKey: topologyKeySetting,
     minBrokers: {
       type: "integer",
@@ -51,7 +53,11 @@ export const redundantStores = definePolicy<RedundancyConfig>({
   resource: (resource, config) => [
     ...checkRequirements(resource, requirementsFor(config)),
     ...(isInStacks(resource, config.stacks)
-      ? [...checkRequirements(resource, productionRequirements), ...checkSingleNode(resource), ...checkPostgresClusters([resource], checkPostgresReplicas)]
+      ? [
+          ...checkRequirements(resource, productionRequirements),
+          ...checkSingleNode(resource),
+          ...checkPostgresClusters([resource], checkPostgresReplicas),
+        ]
       : []),
     ...(entryForKind(checks, resource)?.(resource, config) ?? []),
   ],
@@ -158,11 +164,15 @@ function checkSingleNode(resource: Resource): Finding[] {
 /** Without synchronous replication a failover loses the newest commits. */
 function checkPostgresReplicas(cluster: Resource): Finding[] {
   if (isSingleReplica(cluster) !== false) return [];
-  const few = checkRequirements(cluster, { [stores.postgresCluster]: [["spec.instances", isAtLeast(2), singleNodeReason]] });
+  const few = checkRequirements(cluster, {
+    [stores.postgresCluster]: [["spec.instances", isAtLeast(2), singleNodeReason]],
+  });
   if (few.length > 0 || isFilled(at(cluster.props, "spec", "minSyncReplicas")) !== false) return few;
   const quorum = isSetTo("{ method: any, number: 1, failoverQuorum: true }");
   return checkRequirements(cluster, {
-    [stores.postgresCluster]: [["spec.postgresql.synchronous", quorum, "so the newest writes are lost with the primary"]],
+    [stores.postgresCluster]: [
+      ["spec.postgresql.synchronous", quorum, "so the newest writes are lost with the primary"],
+    ],
   });
 }
 

@@ -61,18 +61,18 @@ function checkTablesAndFiles(resources: readonly Resource[]): Finding[] {
   // An AWS Backup plan selects resources by tags or ARNs, so it may include every table and file system.
   if (ofKind(resources, aws.backupPlan).length > 0) return [];
   return [
-          ...ofKind(resources, stores.dynamodbTable).flatMap((table) =>
-            checkRequirements(table, { [stores.dynamodbTable]: [["pointInTimeRecovery.enabled", isTrue, lossReason]] }),
-          ),
-          ...ofKind(resources, stores.efsFileSystem)
-            .filter((files) => hasBackupPolicy(files, ofKind(resources, stores.efsBackupPolicy)) === false)
-            .map((resource) => ({
-              resource,
-              path: "id",
-              reason: `has no BackupPolicy that is ENABLED, ${lossReason}`,
-              fix: "add a BackupPolicy with its fileSystemId and backupPolicy.status: ENABLED",
-            })),
-        ];
+    ...ofKind(resources, stores.dynamodbTable).flatMap((table) =>
+      checkRequirements(table, { [stores.dynamodbTable]: [["pointInTimeRecovery.enabled", isTrue, lossReason]] }),
+    ),
+    ...ofKind(resources, stores.efsFileSystem)
+      .filter((files) => hasBackupPolicy(files, ofKind(resources, stores.efsBackupPolicy)) === false)
+      .map((resource) => ({
+        resource,
+        path: "id",
+        reason: `has no BackupPolicy that is ENABLED, ${lossReason}`,
+        fix: "add a BackupPolicy with its fileSystemId and backupPolicy.status: ENABLED",
+      })),
+  ];
 }
 
 /** Days of each unit of Barman's retention policies. */
@@ -81,14 +81,17 @@ const retentionUnits: Record<string, number> = { d: 1, w: 7, m: 30 };
 function checkPostgresBackups(cluster: Resource, resources: readonly Resource[], minDays: number): Finding[] {
   const beside = (kind: string): Resource[] =>
     ofKind(resources, kind).filter(
-      ({ props }) => equal(at(props, "metadata", "namespace") ?? "", at(cluster.props, "metadata", "namespace") ?? "") !== false,
+      ({ props }) =>
+        equal(at(props, "metadata", "namespace") ?? "", at(cluster.props, "metadata", "namespace") ?? "") !== false,
     );
   if (hasBackupLocation(cluster) === false) {
     const fix = "set database.postgres.backups in the stack file, or add the Barman Cloud plug-in to spec.plugins";
     return [{ resource: cluster, path: "spec.plugins", reason: `has no WAL archiver, ${lossReason}`, fix }];
   }
   const isScheduled = beside(stores.postgresBackupSchedule).some(
-    ({ props }) => at(props, "spec", "suspend") !== true && equal(at(props, "spec", "cluster", "name"), objectName(cluster)) !== false,
+    ({ props }) =>
+      at(props, "spec", "suspend") !== true &&
+      equal(at(props, "spec", "cluster", "name"), objectName(cluster)) !== false,
   );
   if (!isScheduled) {
     const reason = "is in no ScheduledBackup that runs, so no backup is made automatically";
@@ -103,7 +106,9 @@ function checkPostgresBackups(cluster: Resource, resources: readonly Resource[],
   const reason = `must be at least ${count(minDays, "day")}, or older mistakes can't be undone`;
   return beside(stores.postgresObjectStore)
     .filter((store) => used.includes(objectName(store)))
-    .flatMap((store) => checkRequirements(store, { [stores.postgresObjectStore]: [["spec.retentionPolicy", isLong, reason]] }));
+    .flatMap((store) =>
+      checkRequirements(store, { [stores.postgresObjectStore]: [["spec.retentionPolicy", isLong, reason]] }),
+    );
 }
 
 function hasBackupPolicy(files: Resource, policies: readonly Resource[]): Answer {

@@ -90,7 +90,9 @@ export const catalog = {
   },
   django: {
     version: djangoVersion,
-    sources: [wheels("django", [`django==${djangoVersion}`, "dj-database-url", "gunicorn", "psycopg[binary]"], pythonVersion)],
+    sources: [
+      wheels("django", [`django==${djangoVersion}`, "dj-database-url", "gunicorn", "psycopg[binary]"], pythonVersion),
+    ],
     files: true,
     diskMegabytes: 55,
   },

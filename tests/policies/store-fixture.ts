@@ -13,7 +13,9 @@ const databases: readonly ResourceUnderTest[] = [
     annotated(
       resource("postgresql.cnpg.io/v1:Cluster", "notes", {
         instances: 3,
-        plugins: [{ name: "barman-cloud.cloudnative-pg.io", isWALArchiver: true, parameters: { barmanObjectName: "notes" } }],
+        plugins: [
+          { name: "barman-cloud.cloudnative-pg.io", isWALArchiver: true, parameters: { barmanObjectName: "notes" } },
+        ],
         postgresql: { pg_hba: ["hostnossl all all all reject"], synchronous: { method: "any", number: 1 } },
       }),
       objectives,

@@ -51,9 +51,9 @@ export const scenarios: Scenario[] = [
     "DatabasePrimaryMissing",
   ),
   quiet(
-    "a failover of 45 s",
-    { [inRecovery(1)]: "0x8 stale", [inRecovery(2)]: `1x11 ${always(0)}` },
-    3.5,
+    "a failover of a minute",
+    { [inRecovery(1)]: "0x8 stale", [inRecovery(2)]: `1x12 ${always(0)}` },
+    3,
     "DatabasePrimaryMissing",
   ),
   firing("81 of 100 connections", { [backends("idle")]: always(71) }, 6, "DatabaseConnectionsNearBudget"),
