@@ -14,7 +14,7 @@ config:
       image: us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/frontend:v0.10.6
       port: 80
       targetPort: 8080
-      resources: &light { cpu: 100m, memory: 128Mi }
+      resources: { cpu: 100m, memory: 128Mi }
       health: { path: /_healthz }
       routes: [{ path: /, isPublic: true }]
       dependencies:
@@ -49,7 +49,7 @@ config:
       image: us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/currencyservice:v0.10.6
       port: 7000
       protocol: grpc
-      resources: *light
+      resources: { cpu: 100m, memory: 128Mi }
       configuration: { PORT: 7000, DISABLE_PROFILER: 1 }
 
     - name: cartservice
@@ -75,7 +75,7 @@ config:
       image: us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/checkoutservice:v0.10.6
       port: 5050
       protocol: grpc
-      resources: *light
+      resources: { cpu: 100m, memory: 128Mi }
       dependencies:
         - { service: productcatalogservice }
         - { service: shippingservice }
@@ -97,28 +97,28 @@ config:
       port: 5000
       targetPort: 8080
       protocol: grpc
-      resources: *light
+      resources: { cpu: 100m, memory: 128Mi }
       configuration: { PORT: 8080, DISABLE_PROFILER: 1 }
 
     - name: paymentservice
       image: us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/paymentservice:v0.10.6
       port: 50051
       protocol: grpc
-      resources: *light
+      resources: { cpu: 100m, memory: 128Mi }
       configuration: { PORT: 50051, DISABLE_PROFILER: 1 }
 
     - name: shippingservice
       image: us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/shippingservice:v0.10.6
       port: 50051
       protocol: grpc
-      resources: *light
+      resources: { cpu: 100m, memory: 128Mi }
       configuration: { PORT: 50051, DISABLE_PROFILER: 1 }
 
     - name: productcatalogservice
       image: us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/productcatalogservice:v0.10.6
       port: 3550
       protocol: grpc
-      resources: *light
+      resources: { cpu: 100m, memory: 128Mi }
       configuration: { PORT: 3550, DISABLE_PROFILER: 1 }
 
     - name: loadgenerator

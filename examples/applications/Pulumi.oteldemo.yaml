@@ -15,7 +15,7 @@ config:
       # The image writes this file beside its template, where nothing may be written here.
       command: [sh, -c, "envsubst < envoy.tmpl.yaml > /tmp/envoy.yaml && exec envoy -c /tmp/envoy.yaml"]
       runAsUser: 101
-      resources: &light { cpu: 100m, memory: 160Mi }
+      resources: { cpu: 100m, memory: 160Mi }
       health: { tcp: true }
       routes:
         - { path: /, isPublic: true }
@@ -74,7 +74,9 @@ config:
         - { service: flagd }
         - { service: otel-collector }
       configuration:
-        <<: &grpc { FLAGD_HOST: flagd, FLAGD_PORT: 8013, OTEL_EXPORTER_OTLP_ENDPOINT: "http://otel-collector:4317" }
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4317
         PORT: 8080
         FRONTEND_ADDR: frontend:8080
         AD_ADDR: ad:9555
@@ -93,9 +95,11 @@ config:
       port: 9555
       protocol: grpc
       resources: { cpu: 100m, memory: 300Mi }
-      dependencies: &usual [{ service: flagd }, { service: otel-collector }]
+      dependencies: [{ service: flagd }, { service: otel-collector }]
       configuration:
-        <<: &http { FLAGD_HOST: flagd, FLAGD_PORT: 8013, OTEL_EXPORTER_OTLP_ENDPOINT: "http://otel-collector:4318" }
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4318
         AD_PORT: 9555
         OTEL_SERVICE_NAME: ad
 
@@ -103,10 +107,12 @@ config:
       image: ghcr.io/open-telemetry/demo:3.0.0-cart
       port: 7070
       protocol: grpc
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       dependencies: [{ service: valkey-cart }, { service: flagd }, { service: otel-collector }]
       configuration:
-        <<: *grpc
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4317
         CART_PORT: 7070
         ASPNETCORE_URLS: http://*:7070
         VALKEY_ADDR: valkey-cart:6379
@@ -116,7 +122,7 @@ config:
       image: ghcr.io/open-telemetry/demo:3.0.0-checkout
       port: 5050
       protocol: grpc
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       dependencies:
         - { service: cart }
         - { service: currency }
@@ -128,7 +134,9 @@ config:
         - { service: flagd }
         - { service: otel-collector }
       configuration:
-        <<: *http
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4318
         CHECKOUT_PORT: 5050
         CART_ADDR: cart:7070
         CURRENCY_ADDR: currency:7001
@@ -145,22 +153,34 @@ config:
       image: ghcr.io/open-telemetry/demo:3.0.0-currency
       port: 7001
       protocol: grpc
-      resources: *light
-      dependencies: *usual
-      configuration: { <<: *grpc, CURRENCY_PORT: 7001, IPV6_ENABLED: false, OTEL_SERVICE_NAME: currency }
+      resources: { cpu: 100m, memory: 160Mi }
+      dependencies: [{ service: flagd }, { service: otel-collector }]
+      configuration:
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4317
+        CURRENCY_PORT: 7001
+        IPV6_ENABLED: false
+        OTEL_SERVICE_NAME: currency
 
     - name: email
       image: ghcr.io/open-telemetry/demo:3.0.0-email
       port: 6060
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       health: { tcp: true }
-      dependencies: *usual
-      configuration: { <<: *http, APP_ENV: production, EMAIL_PORT: 6060, OTEL_SERVICE_NAME: email }
+      dependencies: [{ service: flagd }, { service: otel-collector }]
+      configuration:
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4318
+        APP_ENV: production
+        EMAIL_PORT: 6060
+        OTEL_SERVICE_NAME: email
 
     - name: image-provider
       image: ghcr.io/open-telemetry/demo:3.0.0-image-provider
       # As the image does it, but for the folder of the file that it writes.
-      command: &nginx
+      command:
         - sh
         - -c
         - >-
@@ -168,7 +188,7 @@ config:
           < /nginx.conf.template | sed 's|mime.types|/etc/nginx/mime.types|' > /tmp/nginx.conf
           && exec nginx -c /tmp/nginx.conf -g 'daemon off;'
       port: 8081
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       health: { path: /status }
       writablePaths: [/var/cache/nginx]
       dependencies: [{ service: otel-collector }]
@@ -180,9 +200,15 @@ config:
 
     - name: telemetry-docs
       image: ghcr.io/open-telemetry/demo:3.0.0-telemetry-docs
-      command: *nginx
+      command:
+        - sh
+        - -c
+        - >-
+          envsubst '$OTEL_COLLECTOR_HOST $OTEL_COLLECTOR_PORT_GRPC $OTEL_SERVICE_NAME $IMAGE_PROVIDER_PORT $TELEMETRY_DOCS_PORT'
+          < /nginx.conf.template | sed 's|mime.types|/etc/nginx/mime.types|' > /tmp/nginx.conf
+          && exec nginx -c /tmp/nginx.conf -g 'daemon off;'
       port: 8000
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       health: { path: /status }
       writablePaths: [/var/cache/nginx]
       dependencies: [{ service: otel-collector }]
@@ -196,10 +222,12 @@ config:
       image: ghcr.io/open-telemetry/demo:3.0.0-payment
       port: 50051
       protocol: grpc
-      resources: *light
-      dependencies: *usual
+      resources: { cpu: 100m, memory: 160Mi }
+      dependencies: [{ service: flagd }, { service: otel-collector }]
       configuration:
-        <<: *grpc
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4317
         PAYMENT_PORT: 50051
         IPV6_ENABLED: false
         NODE_OPTIONS: --require @opentelemetry/auto-instrumentations-node/register
@@ -210,9 +238,9 @@ config:
       image: ghcr.io/open-telemetry/demo:3.0.0-product-catalog
       port: 3550
       protocol: grpc
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       dependencies: [{ service: astronomy-db }, { service: flagd }, { service: otel-collector }]
-      secrets: &database [{ variable: DB_PASSWORD, secretName: astronomy-db, key: application-password }]
+      secrets: [{ variable: DB_PASSWORD, secretName: astronomy-db, key: application-password }]
       files:
         - path: /otel-config.yml
           text: |
@@ -222,7 +250,9 @@ config:
             propagator: { composite: [{ tracecontext: }, { baggage: }] }
             resource: { detection/development: { detectors: [{ service: }] } }
       configuration:
-        <<: *grpc
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4317
         PRODUCT_CATALOG_PORT: 3550
         DB_CONNECTION_STRING: postgres://astronomy_user:$(DB_PASSWORD)@astronomy-db/astronomy_db?sslmode=disable
         OTEL_CONFIG_FILE: /otel-config.yml
@@ -231,11 +261,13 @@ config:
     - name: quote
       image: ghcr.io/open-telemetry/demo:3.0.0-quote
       port: 8090
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       health: { tcp: true }
-      dependencies: *usual
+      dependencies: [{ service: flagd }, { service: otel-collector }]
       configuration:
-        <<: *http
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4318
         QUOTE_PORT: 8090
         IPV6_ENABLED: false
         OTEL_PHP_AUTOLOAD_ENABLED: true
@@ -248,7 +280,9 @@ config:
       resources: { cpu: 100m, memory: 500Mi }
       dependencies: [{ service: product-catalog }, { service: flagd }, { service: otel-collector }]
       configuration:
-        <<: *grpc
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4317
         RECOMMENDATION_PORT: 9001
         PRODUCT_CATALOG_ADDR: product-catalog:3550
         PROTOCOL_BUFFERS_PYTHON_IMPLEMENTATION: python
@@ -257,11 +291,13 @@ config:
     - name: shipping
       image: ghcr.io/open-telemetry/demo:3.0.0-shipping
       port: 50050
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       health: { path: /health }
       dependencies: [{ service: quote }, { service: flagd }, { service: otel-collector }]
       configuration:
-        <<: *http
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4318
         SHIPPING_PORT: 50050
         IPV6_ENABLED: false
         QUOTE_ADDR: http://quote:8090
@@ -273,12 +309,14 @@ config:
       image: ghcr.io/open-telemetry/demo:3.0.0-accounting
       port: none
       runAsUser: 1654
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       writablePaths: [/var/log/opentelemetry/dotnet]
       dependencies: [{ service: kafka }, { service: astronomy-db }, { service: otel-collector }]
-      secrets: *database
+      secrets: [{ variable: DB_PASSWORD, secretName: astronomy-db, key: application-password }]
       configuration:
-        <<: *http
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4318
         KAFKA_ADDR: kafka:9092
         KAFKA_TOPIC: orders
         DB_CONNECTION_STRING: Host=astronomy-db;Username=astronomy_user;Password=$(DB_PASSWORD);Database=astronomy_db
@@ -289,7 +327,13 @@ config:
       port: none
       resources: { cpu: 100m, memory: 300Mi }
       dependencies: [{ service: kafka }, { service: flagd }, { service: otel-collector }]
-      configuration: { <<: *http, KAFKA_ADDR: "kafka:9092", KAFKA_TOPIC: orders, OTEL_SERVICE_NAME: fraud-detection }
+      configuration:
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4318
+        KAFKA_ADDR: kafka:9092
+        KAFKA_TOPIC: orders
+        OTEL_SERVICE_NAME: fraud-detection
 
     - name: load-generator
       image: ghcr.io/open-telemetry/demo:3.0.0-load-generator
@@ -299,7 +343,9 @@ config:
       resources: { cpu: 300m, memory: 512Mi }
       dependencies: [{ service: frontend-proxy }, { service: flagd }, { service: otel-collector }]
       configuration:
-        <<: *http
+        FLAGD_HOST: flagd
+        FLAGD_PORT: 8013
+        OTEL_EXPORTER_OTLP_ENDPOINT: http://otel-collector:4318
         FLAGD_OFREP_PORT: 8016
         LOAD_GENERATOR_VUS: 5
         K6_TARGET_URL: http://frontend-proxy:8080
@@ -322,7 +368,7 @@ config:
       protocol: tcp
       ports: [{ name: ofrep, port: 8016 }, { name: ui, port: 4000 }]
       replicas: 1
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       dependencies: [{ service: otel-collector }]
       pod:
         spec:
@@ -341,7 +387,7 @@ config:
                     } }
               volumeMounts: [{ name: flags, mountPath: /etc/flagd }]
               resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 16Mi } }
-              securityContext: &restricted
+              securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true
                 capabilities: { drop: [ALL] }
@@ -359,7 +405,10 @@ config:
                 - { name: SECRET_KEY_BASE, valueFrom: { secretKeyRef: { name: flagd-ui, key: secret-key-base } } }
               volumeMounts: [{ name: flags, mountPath: /app/data }, { name: tmp, mountPath: /tmp }]
               resources: { requests: { cpu: 100m, memory: 250Mi }, limits: { memory: 250Mi } }
-              securityContext: *restricted
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities: { drop: [ALL] }
               startupProbe: { tcpSocket: { port: 4000 }, periodSeconds: 5, failureThreshold: 30 }
               readinessProbe: { tcpSocket: { port: 4000 }, periodSeconds: 5 }
               livenessProbe: { tcpSocket: { port: 4000 }, periodSeconds: 5, failureThreshold: 6 }
@@ -404,7 +453,7 @@ config:
       protocol: tcp
       replicas: 1
       runAsUser: 999
-      resources: *light
+      resources: { cpu: 100m, memory: 160Mi }
       volumes: [{ path: /data, gibibytes: 1 }]
 
     # Some of the images speak OTLP by HTTP only, which the platform's collector doesn't take.

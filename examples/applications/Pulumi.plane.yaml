@@ -21,9 +21,7 @@ config:
       password: { name: plane, key: database-password }
       connectionBudget: 500
   omega:services:
-    # What a service says between & and the next name, others take over by <<.
-    - &api
-      name: api
+    - name: api
       image: makeplane/plane-backend:v1.2.0
       command: [./bin/docker-entrypoint-api.sh]
       port: 8000
@@ -58,19 +56,17 @@ config:
         AWS_REGION: eu-west-1
         AWS_S3_BUCKET_NAME: uploads
 
-    - <<: *api
-      name: worker
+    - name: worker
+      like: api
       command: [./bin/docker-entrypoint-worker.sh]
       port: none
-      routes: []
       replicas: { min: 2, max: 10 }
 
     # It sends what is due. Two would send everything twice.
-    - <<: *api
-      name: beat
+    - name: beat
+      like: api
       command: [./bin/docker-entrypoint-beat.sh]
       port: none
-      routes: []
       replicas: 1
       size: small
 
@@ -79,7 +75,7 @@ config:
       port: 3000
       health: { path: / }
       routes: [{ path: /, isPublic: true }]
-      writablePaths: &nginx [/var/cache/nginx, /run]
+      writablePaths: [/var/cache/nginx, /run]
 
     - name: space
       image: makeplane/plane-space:v1.2.0
@@ -94,7 +90,7 @@ config:
       port: 3000
       health: { path: /god-mode/ }
       routes: [{ path: /god-mode, isPublic: true }]
-      writablePaths: *nginx
+      writablePaths: [/var/cache/nginx, /run]
       # The image's own file would redirect /god-mode to port 3000 of the host.
       files:
         - path: /etc/nginx/nginx.conf

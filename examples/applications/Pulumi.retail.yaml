@@ -27,7 +27,7 @@ config:
       # The images have their programs in the home folder of this user.
       runAsUser: 1000
       resources: { cpu: 128m, memory: 512Mi }
-      health: &spring
+      health:
         startupPath: /actuator/health/liveness
         readinessPath: /actuator/health/readiness
         livenessPath: /actuator/health/liveness
@@ -35,7 +35,7 @@ config:
       routes: [{ path: /, isPublic: true }]
       dependencies: [{ service: catalog }, { service: carts }, { service: orders }, { service: checkout }]
       configuration:
-        JAVA_OPTS: &java -XX:MaxRAMPercentage=75.0 -Djava.security.egd=file:/dev/urandom
+        JAVA_OPTS: -XX:MaxRAMPercentage=75.0 -Djava.security.egd=file:/dev/urandom
         RETAIL_UI_ENDPOINTS_CATALOG: http://catalog:8080
         RETAIL_UI_ENDPOINTS_CARTS: http://carts:8080
         RETAIL_UI_ENDPOINTS_ORDERS: http://orders:8080
@@ -67,12 +67,16 @@ config:
       image: public.ecr.aws/aws-containers/retail-store-sample-cart:1.6.2
       runAsUser: 1000
       resources: { cpu: 256m, memory: 512Mi }
-      health: *spring
+      health:
+        startupPath: /actuator/health/liveness
+        readinessPath: /actuator/health/readiness
+        livenessPath: /actuator/health/liveness
+        startupSeconds: 300
       # Of the table retail-carts, and of its index.
       awsPolicies: ["arn:aws:iam::123456789012:policy/retail-carts-dynamo"]
       externalHosts: [{ host: dynamodb.us-east-1.amazonaws.com, protocol: tls }]
       configuration:
-        JAVA_OPTS: *java
+        JAVA_OPTS: -XX:MaxRAMPercentage=75.0 -Djava.security.egd=file:/dev/urandom
         RETAIL_CART_PERSISTENCE_PROVIDER: dynamodb
         RETAIL_CART_PERSISTENCE_DYNAMODB_TABLE_NAME: retail-carts
         AWS_REGION: us-east-1
@@ -96,12 +100,16 @@ config:
       image: public.ecr.aws/aws-containers/retail-store-sample-orders:1.6.2
       runAsUser: 1000
       resources: { cpu: 256m, memory: 512Mi }
-      health: *spring
+      health:
+        startupPath: /actuator/health/liveness
+        readinessPath: /actuator/health/readiness
+        livenessPath: /actuator/health/liveness
+        startupSeconds: 300
       database: { keyspace: orders }
       externalHosts: [{ host: b-0000.mq.us-east-1.amazonaws.com, protocol: tcp, port: 5671 }]
       secrets: [{ variable: RETAIL_ORDERS_MESSAGING_RABBITMQ_PASSWORD, secretName: orders, key: rabbitmq-password }]
       configuration:
-        JAVA_OPTS: *java
+        JAVA_OPTS: -XX:MaxRAMPercentage=75.0 -Djava.security.egd=file:/dev/urandom
         RETAIL_ORDERS_PERSISTENCE_PROVIDER: postgres
         RETAIL_ORDERS_PERSISTENCE_ENDPOINT: $(DATABASE_WRITER_HOST):$(DATABASE_WRITER_PORT)
         RETAIL_ORDERS_PERSISTENCE_NAME: $(DATABASE_NAME)

@@ -33,9 +33,7 @@ config:
       health: { path: /health }
       dependencies: [{ service: catalogue-db }]
 
-    # What a service says between & and the next name, others take over by <<.
-    - &java
-      name: carts
+    - name: carts
       image: weaveworksdemos/carts:0.4.8
       port: 80
       resources: { cpu: 100m, memory: 500Mi }
@@ -44,8 +42,8 @@ config:
       configuration:
         JAVA_OPTS: -Xms64m -Xmx128m -XX:+UseG1GC -Djava.security.egd=file:/dev/urandom -Dspring.zipkin.enabled=false
 
-    - <<: *java
-      name: orders
+    - name: orders
+      like: carts
       image: weaveworksdemos/orders:0.4.7
       dependencies:
         - { service: orders-db }
@@ -54,14 +52,14 @@ config:
         - { service: shipping }
         - { service: user }
 
-    - <<: *java
-      name: shipping
+    - name: shipping
+      like: carts
       image: weaveworksdemos/shipping:0.4.8
       dependencies: [{ service: rabbitmq }]
 
     # It takes its work from RabbitMQ, and nobody calls it. Its port answers health checks only.
-    - <<: *java
-      name: queue-master
+    - name: queue-master
+      like: carts
       image: weaveworksdemos/queue-master:0.3.1
       port: none
       health: { port: 80, path: /health, startupSeconds: 300 }
@@ -81,8 +79,7 @@ config:
       dependencies: [{ service: user-db }]
       configuration: { MONGO_HOST: "user-db:27017" }
 
-    - &mongo
-      name: carts-db
+    - name: carts-db
       image: mongo:3.4
       port: 27017
       protocol: tcp
@@ -91,10 +88,10 @@ config:
       runAsUser: 999
       volumes: [{ path: /data/db, gibibytes: 10 }]
 
-    - { <<: *mongo, name: orders-db }
+    - { name: orders-db, like: carts-db, volumes: [{ path: /data/db, gibibytes: 10 }] }
 
     # The image has its customers in a volume of its own, which each new pod begins with.
-    - { <<: *mongo, name: user-db, image: "weaveworksdemos/user-db:0.3.0", volumes: [] }
+    - { name: user-db, like: carts-db, image: "weaveworksdemos/user-db:0.3.0" }
 
     - name: catalogue-db
       image: weaveworksdemos/catalogue-db:0.3.0
