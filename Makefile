@@ -19,11 +19,14 @@ export OMEGA_CHARTS := $(CHARTS)
 endif
 OMEGA := node bin/omega-platform.js
 
-.PHONY: node shop shop-down assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-edge bench-plan bench-bulkhead bench-teams bench-failures
+.PHONY: node build promote bench-change shop shop-down assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-edge bench-plan bench-bulkhead bench-teams bench-failures
 
 # MANIFESTS=<folder> also writes the Kubernetes objects there.
 plan doctor: node_modules
 	@$(OMEGA) $@ --stack $(STACK) $(if $(MANIFESTS),--manifests "$(MANIFESTS)")
+
+build promote: node_modules
+	@$(OMEGA) $@ --stack $(STACK) $(if $(FROM),--from "$(FROM)")
 
 up preview refresh down setup stop reset: node_modules
 	@$(OMEGA) rehearse $@ --stack $(STACK)
@@ -85,6 +88,10 @@ bench-teams: node_modules
 # Needs root on Linux.
 bench-failures: node_modules
 	@node --require tsx/cjs tests/bench/failures/failures.ts
+
+# Needs root on Linux.
+bench-change: node_modules
+	@node --require tsx/cjs tests/bench/change.ts
 
 node:
 	@command -v node >/dev/null || { echo "Node is missing. Install Node 24: https://nodejs.org/en/download" >&2; exit 1; }

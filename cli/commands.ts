@@ -23,6 +23,13 @@ const kubeconfigOption = {
   },
 };
 
+const builderOption = {
+  builder: {
+    ...text("<program>", "What builds images: docker, podman or buildah. Default: the first that works"),
+    variable: "OMEGA_BUILDER",
+  },
+};
+
 // Each command imports its code when it runs: `plan` must not wait for what only `up` needs.
 const machine = () => import("./rehearse/machine.js");
 
@@ -40,6 +47,12 @@ const operation = (name: "up" | "preview" | "refresh" | "down", summary: string)
       charts: {
         ...text("<how>", "In your own cluster: recorded, or installed by Helm. Default: recorded"),
         variable: "OMEGA_CHARTS",
+      },
+      ...builderOption,
+      "no-build": {
+        type: "boolean",
+        summary: "Run the images that omega:images names, instead of building them",
+        variable: "OMEGA_NO_BUILD",
       },
       part: { type: "boolean", summary: "Only this stack, as a part of a larger run", isHidden: true },
     },
@@ -141,6 +154,26 @@ export const program: Command = {
         },
       },
       run: async ({ stack, manifests }) => (await import("./plan.js")).plan(chosenStack(stack), manifests),
+    }),
+    build: command({
+      summary: "Build and push a stack's images, and write their digests into its file",
+      options: {
+        ...stackOption,
+        registry: {
+          ...text("<prefix>", "Where images go whose names have no registry, e.g. ghcr.io/acme. Default: as last time"),
+          variable: "OMEGA_REGISTRY",
+        },
+        ...builderOption,
+        "no-push": { type: "boolean", summary: "Keep the images on this machine, where only rehearsals can run them" },
+      },
+      run: async ({ stack, "no-push": isLocal }) =>
+        (await import("./images/build.js")).build(chosenStack(stack), isLocal === true),
+    }),
+    promote: command({
+      summary: "Give a stack the images of another one",
+      options: { ...stackOption, from: text("<stack>", "Stack whose omega:images are copied") },
+      run: async ({ stack, from }) =>
+        (await import("./images/promote.js")).promote(from && chosenStack(from), chosenStack(stack)),
     }),
     assess: command({
       summary: "Estimate a stack's costs, limits and failures",

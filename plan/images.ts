@@ -40,11 +40,25 @@ export function namedImages(config: Config): NamedImage[] {
   });
 }
 
-/** Reference of an image that only this machine has. @param id of the image, without `sha256:` */
-export function localReference(image: string, id: string): string {
-  const path = repositoryOf(image).replace(`${ownRegistry}/`, "").replace(":", "-").toLowerCase();
-  return `${ownRegistry}/${path}@sha256:${id}`;
-}
+/** Whether the name begins with a registry's host. Podman's `localhost/` stands for its own store. */
+export const hasRegistry = (image: string): boolean => /^[^/]*[.:][^/]*\//.test(image);
+
+export const isOnLoopback = (image: string): boolean => /^(localhost|127(\.\d+){3}):\d+(\/|$)/.test(image);
+
+/** Name of an image that only this machine has. */
+export const localRepository = (image: string): string =>
+  `${ownRegistry}/${repositoryOf(image)
+    .toLowerCase()
+    .split("/")
+    .map((part) => part.replace(/[^a-z0-9]+/g, "-").replace(/^-|-$/g, ""))
+    .join("/")}`;
+
+/** @param id of the image in the builder's store, without `sha256:` */
+export const localReference = (image: string, id: string): string => `${localRepository(image)}@sha256:${id}`;
+
+/** Keys of `omega:images` that would apply to an image of the stack. */
+export const imageKeys = (config: Config): string[] =>
+  namedImages(config).flatMap(({ written }) => [written, repositoryOf(written)]);
 
 /** Names of the images that have a `build`, but neither a tag nor a digest. */
 export const unbuiltImages = (config: Config): string[] => [

@@ -15,7 +15,7 @@ import { readFileIfExists, writePrivateFile } from "../plan/shared/files";
 import { projectRoot } from "../plan/shared/paths";
 import { type RehearsalPaths, stackKubeconfig, workFolder } from "./shared/paths";
 import { chartsFolder, helmIn } from "./cluster/nodes/charts";
-import { chosenNodes, nodesFor, reasonToSimulate } from "./cluster/nodes/choice";
+import { chosenNodes, type IsLocal, nodesFor, reasonToSimulate } from "./cluster/nodes/choice";
 import { realCluster, type RealNodes } from "./cluster/nodes/nodes";
 import { provideNodeTools, toolsOfEachNode } from "./cluster/nodes/tools";
 import type { Screen } from "./shared/screen";
@@ -129,12 +129,13 @@ export async function chooseNodes(
   paths: RehearsalPaths,
   stack: string,
   resources: PlannedResource[],
+  isLocal: IsLocal,
   log: Log,
 ): Promise<number> {
   if (ownKubeconfig() !== undefined || rehearsedClusters(projectRoot, stack).length === 0) return 0;
   const exists = existsSync(clusterFile(paths, stack)) || storedResources(paths, stack).length > 0;
   if (exists && chosenNodes() === undefined) return hasRealNodes(paths, stack) ? nodesFor(resources) : 0;
-  const reason = await reasonToSimulate(resources);
+  const reason = await reasonToSimulate(resources, isLocal);
   if (reason !== undefined) {
     log(`nodes: simulated, because ${reason}`);
     return 0;

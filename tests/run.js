@@ -21,6 +21,8 @@ const optionsOf = (project) =>
 const results = mkdtempSync(join(tmpdir(), "omega-results-"));
 // In MiB. A plan makes many objects that are gone at its end: with Node's own 16, a fifth of its time goes into them.
 const youngSpace = "--max-semi-space-size=128";
+// No test uses the machine's Docker.
+const ownBuilder = { OMEGA_BUILDER: "buildah", OMEGA_BUILDAH_DIR: join(results, "buildah") };
 const times = [];
 const failures = [];
 let passed = 0;
@@ -40,7 +42,7 @@ for (const project of only.split(",")) {
       ...further,
     ],
     // The folder also has what the tests of one run share.
-    { stdio: ["inherit", "ignore", "inherit"], env: { ...process.env, OMEGA_TEST_FOLDER: results } },
+    { stdio: ["inherit", "ignore", "inherit"], env: { ...process.env, ...ownBuilder, OMEGA_TEST_FOLDER: results } },
   );
   if (!existsSync(file)) {
     console.log(`Jest ended before its tests did, with ${signal ?? `exit code ${status}`}.`);

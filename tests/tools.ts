@@ -22,9 +22,11 @@ const ofLongTests: string[] = [
 ] satisfies ToolName[];
 /** For tests/e2e/nodes and tests/e2e/shop, which not every machine can run. */
 const ofNodes: string[] = [
+  "buildah",
   "cloudnative-pg",
   "cloudnative-pg-manifest",
   "coredns",
+  "docker-registry",
   "install-cni",
   "istio-bootstrap",
   "istio-cni",
@@ -32,6 +34,7 @@ const ofNodes: string[] = [
   "kube-router",
   "kubelet",
   "metrics-server",
+  "netavark",
   "node-packages",
   "pilot-agent",
   "podinfo",

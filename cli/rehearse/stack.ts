@@ -10,6 +10,7 @@ import * as engine from "../../rehearsal/pulumi/operations";
 import { type Plan, planStack } from "../../plan/plan";
 import { deletable, type Observation } from "../../rehearsal/pulumi/progress";
 import { type NamedResource, whatStays } from "../../rehearsal/pulumi/state";
+import { keepImages } from "../../rehearsal/pulumi/images";
 import { refuseSecondRun } from "../../rehearsal/pulumi/lock";
 import type { PossibleOrphan } from "../../rehearsal/pulumi/orphans";
 import { forgetOrphans, recover } from "../../rehearsal/pulumi/recovery";
@@ -31,21 +32,25 @@ import {
 } from "../../rehearsal/environment";
 import { readFileIfExists, writePrivateFile } from "../../plan/shared/files";
 import { projectRoot } from "../../plan/shared/paths";
-import { rehearsalPaths } from "../../rehearsal/shared/paths";
+import { rehearsalPaths, workFolder } from "../../rehearsal/shared/paths";
 import { PhaseTimes, screen } from "../../rehearsal/shared/screen";
+import { LocalImages } from "./images";
 import { summary } from "./summary";
 
 /** Only this stack, whatever others belong to it. @param isPart of a larger run, which prints the summary */
 export async function up(stack: string, isPart = false): Promise<void> {
   const times = new PhaseTimes();
-  const { session, environment, plan } = await prepare(stack, times);
+  const { session, environment, plan, images } = await prepare(stack, true, times);
   const planned = plan.resources.length;
   const fingerprint = plan.fingerprint();
   let resources = planned;
   const lastUpdate = join(session.workDirectory, "last-update");
+  const [lastFingerprint, lastImages = "{}"] = readFileIfExists(lastUpdate)?.split("\n") ?? [];
+  // A preview would show only the new images, and the policy pack checks the update too.
+  const isOnlyRebuilt = lastFingerprint === fingerprint && lastImages !== JSON.stringify(images);
   let isChecked = false;
   // The same variable as for `pulumi up --skip-preview`.
-  if (process.env.PULUMI_OPTION_SKIP_PREVIEW !== "true") {
+  if (process.env.PULUMI_OPTION_SKIP_PREVIEW !== "true" && !isOnlyRebuilt) {
     step("Preview, with the policy pack");
     const previewed = await times.measure("preview", () => report(engine.preview(session, planned)));
     resources = previewed.resources;
@@ -53,13 +58,13 @@ export async function up(stack: string, isPart = false): Promise<void> {
   }
   rememberCluster(rehearsalPaths(), stack, environment);
   // A preview doesn't show changed options, such as `protect`. Only an update stores them.
-  if (isChecked && readFileIfExists(lastUpdate) === fingerprint) {
+  if (isChecked && lastFingerprint === fingerprint) {
     console.log("  There is nothing to update.");
   } else {
     step(isChecked ? "Update" : "Update, with the policy pack");
     rmSync(lastUpdate, { force: true });
     await times.measure("update", () => report(engine.update(session, resources, isChecked)));
-    writePrivateFile(lastUpdate, fingerprint);
+    writePrivateFile(lastUpdate, `${fingerprint}\n${JSON.stringify(images)}`);
   }
   forgetOrphans(session);
   console.log(`\n${times}`);
@@ -70,7 +75,7 @@ export async function up(stack: string, isPart = false): Promise<void> {
 }
 
 export async function preview(stack: string): Promise<void> {
-  const { session, plan } = await prepare(stack);
+  const { session, plan } = await prepare(stack, true);
   step("Preview, with the policy pack");
   const { changes } = await report(engine.preview(session, plan.resources.length));
   for (const { operation, type, name, properties } of changes) {
@@ -79,13 +84,13 @@ export async function preview(stack: string): Promise<void> {
 }
 
 export async function refresh(stack: string): Promise<void> {
-  const { session } = await prepare(stack);
+  const { session } = await prepare(stack, false);
   step("Refresh: what exists against what the state says");
   await report(engine.refresh(session, storedResources(rehearsalPaths(), stack).length));
 }
 
 export async function down(stack: string): Promise<void> {
-  const { session, environment } = await prepare(stack);
+  const { session, environment } = await prepare(stack, false);
   const stays = listRemaining(stack);
   step("Destroy");
   await report(engine.destroy(session, storedResources(rehearsalPaths(), stack)));
@@ -115,40 +120,54 @@ interface Prepared {
   environment: Environment;
   /** What the program makes. */
   plan: Plan;
+  /** Entries of `omega:images` for images of this machine. */
+  images: Record<string, string>;
 }
 
-/** Does everything before the engine runs, so that errors in the configuration are found within seconds. */
-async function prepare(stack: string, times = new PhaseTimes()): Promise<Prepared> {
+/**
+ * Does everything before the engine runs, so that errors in the configuration are found within seconds.
+ *
+ * @param runsProgram false: the stack's own images aren't needed
+ */
+async function prepare(stack: string, runsProgram: boolean, times = new PhaseTimes()): Promise<Prepared> {
   const paths = rehearsalPaths();
   refuseSecondRun(paths, stack);
   const { log, during } = screen;
   const plan = await checkConfiguration(stack, times);
   const { resources } = plan;
   step("Tools");
-  const nodes = await chooseNodes(paths, stack, resources, log);
+  const local = new LocalImages(stack);
+  const nodes = await chooseNodes(paths, stack, resources, local.has, log);
   await times.measure("tools", () => prepareTools([stack], screen, nodes));
   log("ready");
   step("Clusters");
-  const start = async (): Promise<[Session, Environment, PossibleOrphan[]]> => {
+  const folder = join(paths.controlPlanes, realCluster);
+  const start = async (): Promise<Environment> => {
     const environment = await provideEnvironment(paths, stack, log, nodes);
     log(environment.cluster === undefined ? "none" : `Kubernetes: ${environment.cluster}`);
     if (environment.realNodes) {
-      const folder = join(paths.controlPlanes, realCluster);
       const ofOperators = imagesOfOperators(resources);
       const images = [
-        ...imagesOf(resources),
+        ...(runsProgram ? await local.others(imagesOf(resources)) : []),
         ...(await prepareCharts(folder, installedCharts(resources))),
         ...ofOperators,
       ];
       await provideImages(folder, images, environment.realNodes.tools, log);
       if (ofOperators.length > 0) await startOperators(folder);
     }
-    const session = await openSession(paths, environment, stack, plan);
-    return [session, environment, await recover(paths, session)];
+    return environment;
   };
-  const [session, environment, orphans] = await times.measure("clusters", () => during(() => "starting", start));
-  tellOrphans(orphans);
-  return { session, environment, plan };
+  const environment = await times.measure("clusters", () => during(() => "starting", start));
+  const { realNodes, hasSimulatedNodes, cluster } = environment;
+  let images = hasSimulatedNodes || cluster === undefined ? local.madeUp() : {};
+  if (runsProgram && realNodes && (await local.hasAny())) {
+    step("Images");
+    images = await times.measure("images", () => local.provide(folder, realNodes.tools));
+  }
+  if (runsProgram) keepImages(workFolder(paths, stack), images);
+  const session = await openSession(paths, environment, stack, plan);
+  tellOrphans(await recover(paths, session));
+  return { session, environment, plan, images };
 }
 
 /** Returns what the program makes. */

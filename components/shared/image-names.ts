@@ -1,6 +1,6 @@
 /** How a stack file names images. The program and the command line must agree on it. */
 
-/** Without tag and digest: `ghcr.io/acme/web` of `ghcr.io/acme/web:1.0`. */
+/** Without tag and digest: `ghcr.io/acme/web` of `ghcr.io/acme/web:stable`. */
 export const repositoryOf = (image: string): string => image.replace(/@.*$/, "").replace(/:[^/:]*$/, "");
 
 const host = String.raw`[A-Za-z0-9.-]+(:\d+)?`;
@@ -40,3 +40,5 @@ export function writtenImage({ name, image, build }: Readonly<Record<string, unk
 
 /** Whether the image has neither a tag nor a digest. */
 export const hasNoVersion = (image: string): boolean => repositoryOf(image) === image;
+
+export const buildDefaults = { context: ".", dockerfile: "Dockerfile", platform: "linux/amd64" } as const;

@@ -7,6 +7,7 @@ import { readFileIfExists, writePrivateFile } from "../../plan/shared/files";
 import { valueAtPath } from "../../plan/shared/property-path";
 import { yamlText } from "../../plan/yaml";
 import { chosenSecrets, withChosenSecrets } from "./chosen-secrets";
+import { withKeptImages } from "./images";
 
 /**
  * Writes the rehearsal's copy of a stack file. Secrets that nobody has chosen for the rehearsal are made up, and are the same in each
@@ -21,7 +22,7 @@ export function writeStackFile(
   passphrase: string,
   form: SecretsForm | undefined,
 ): Map<string, string> {
-  const { config } = withChosenSecrets(stack);
+  const config = withKeptImages(dirname(file), withChosenSecrets(stack).config);
   const chosen = chosenSecrets(stack);
   const previous = parse(readFileIfExists(file) ?? "") as { config?: Record<string, unknown> } | null;
   // A program can read them as a text, as a number and as JSON.

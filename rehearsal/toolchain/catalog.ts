@@ -206,6 +206,22 @@ export const catalog = {
     files: true,
     diskMegabytes: 157,
   },
+  // Builds images for root, where the machine has no builder.
+  buildah: {
+    // renovate: datasource=conda depName=conda-forge/buildah
+    version: "1.43.0",
+    sources: [condaProgram("buildah", ["bin/buildah", "bin/runc", "etc/containers/policy.json", "lib"])],
+    program: "bin/buildah",
+    diskMegabytes: 190,
+  },
+  // buildah doesn't start without it.
+  netavark: {
+    // renovate: datasource=conda depName=conda-forge/netavark
+    version: "1.17.1",
+    sources: [condaProgram("netavark", ["lib"])],
+    program: "lib/podman/netavark",
+    diskMegabytes: 25,
+  },
   // The service of the first steps, where its image can't be had.
   podinfo: {
     version: "1.8.1-0.20250910200901-e86405a8674e",

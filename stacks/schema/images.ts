@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { imageVersion } from "../../components/shared/image-names";
+import { buildDefaults, imageVersion } from "../../components/shared/image-names";
 
 const folder = z.string().min(1);
 
@@ -8,8 +8,8 @@ export const buildSchema = z
     [
       folder,
       z.strictObject({
-        context: folder.default(".").describe("Folder that is built, from the project's folder"),
-        dockerfile: folder.default("Dockerfile").describe("Path of the Dockerfile, from the context"),
+        context: folder.default(buildDefaults.context).describe("Folder that is built, from the project's folder"),
+        dockerfile: folder.default(buildDefaults.dockerfile).describe("Path of the Dockerfile, from the context"),
         target: z.string().min(1).exactOptional().describe("Stage of the Dockerfile. Default: the last one"),
         args: z
           .record(
@@ -24,7 +24,7 @@ export const buildSchema = z
           .array(z.string().regex(/^linux\/\w+(\/\w+)?$/, "must be a platform such as linux/amd64"))
           .min(1)
           .max(1, "must have one platform: build an image for several yourself")
-          .default(["linux/amd64"])
+          .default([buildDefaults.platform])
           .describe("Platform of the cluster's nodes. A rehearsal builds for its own machine"),
       }),
     ],

@@ -12,6 +12,7 @@ import {
   pythonVersion,
 } from "../../rehearsal/toolchain/catalog";
 import { condaProgram } from "../../rehearsal/toolchain/conda";
+import { debianPackages } from "../../rehearsal/toolchain/debian";
 import { goProgram } from "../../rehearsal/toolchain/go";
 import { mavenArchive } from "../../rehearsal/toolchain/maven";
 import { provideFrom, type ProvideOptions, type Tools } from "../../rehearsal/toolchain/provide";
@@ -58,6 +59,12 @@ export const catalog = {
     sources: pulumi("pulumi", "github.com/pulumi/pulumi/pkg/v3", "cmd"),
     askVersion: ["version"],
     diskMegabytes: 170,
+  },
+  "docker-registry": {
+    version: "system",
+    sources: [debianPackages(["docker-registry"])],
+    program: "usr/bin/docker-registry",
+    diskMegabytes: 25,
   },
   actionlint: fromModule("1.7.7", "github.com/rhysd/actionlint", "cmd/actionlint", 6),
   "pulumi-language-yaml": fromModule("1.25.0", "github.com/pulumi/pulumi-yaml", "cmd/pulumi-language-yaml", 32),

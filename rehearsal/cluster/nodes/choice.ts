@@ -10,6 +10,8 @@ import { builtImage } from "./own-images";
 import { answers, ownRegistry, registryOf } from "./registries";
 import { isLargeChart, needBeyondNode } from "./small-stack";
 
+export type IsLocal = (image: string) => Promise<boolean>;
+
 /** By OMEGA_NODES. Undefined: the command chooses. */
 export function chosenNodes(): "real" | "simulated" | undefined {
   const chosen = process.env.OMEGA_NODES || undefined;
@@ -21,16 +23,17 @@ export function chosenNodes(): "real" | "simulated" | undefined {
  * Why a new stack's pods are simulated. Undefined: they run in containers on this machine. OMEGA_NODES chooses, and by default
  * small stacks run where they can.
  *
+ * @param isLocal whether an image comes from this machine
  * @throws UserError if real nodes were chosen, and can't be had
  */
-export async function reasonToSimulate(resources: PlannedResource[]): Promise<string | undefined> {
+export async function reasonToSimulate(resources: PlannedResource[], isLocal: IsLocal): Promise<string | undefined> {
   const chosen = chosenNodes();
   if (chosen === "simulated") return `you chose ${option("nodes", chosen)}`;
   const obstacle =
     obstacleInStack(resources) ??
     obstacleOfMachine() ??
     (chosen === undefined ? obstacleOfDefault(resources) : undefined) ??
-    (await obstacleOfImages(imagesOf(resources)));
+    (await obstacleOfImages(imagesOf(resources), isLocal));
   if (chosen === "real" && obstacle !== undefined) throw new UserError(`${option("nodes", "real")}: ${obstacle}`);
   return obstacle;
 }
@@ -76,8 +79,11 @@ export const nodesFor = (resources: PlannedResource[]): number =>
 const hasReplicas = ({ type, props }: PlannedResource): boolean =>
   type === "kubernetes:postgresql.cnpg.io/v1:Cluster" && valueAtPath(props, "spec.instances") !== 1;
 
-async function obstacleOfImages(images: string[]): Promise<string | undefined> {
-  const hosts = new Set(images.filter((image) => builtImage(image) === undefined).map(registryOf));
+async function obstacleOfImages(images: string[], isLocal: IsLocal): Promise<string | undefined> {
+  const hosts = new Set<string>();
+  for (const image of images) {
+    if (builtImage(image) === undefined && !(await isLocal(image))) hosts.add(registryOf(image));
+  }
   // These were given to the nodes.
   hosts.delete(ownRegistry);
   const unreachable = await Promise.all([...hosts].map(async (host) => ((await answers(host)) ? [] : [host])));

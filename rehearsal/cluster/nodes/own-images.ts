@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
+import { isOnLoopback } from "../../../plan/images";
 import { commandLine } from "../../../plan/shared/command-line";
 import { engineBuilders } from "./engine-images";
 import { messageOf, UserError } from "../../../plan/shared/errors";
@@ -110,13 +111,17 @@ export async function provideImages(
     }
     if (isOwn) {
       throw new UserError(
-        `the nodes have no image ${name}, and ${ownRegistry} is no registry. Push it to one that this machine reaches, and use that name.\n${withoutImages}`,
+        `the nodes have no image ${name}, and ${ownRegistry} is no registry. Give the service a build, or the name of an image that Docker, Podman or a registry has.\n${withoutImages}`,
       );
     }
     log(`pulling ${name}`);
     for (const [command = "", ...args] of commands) {
       try {
-        execFileSync(command, [...args, "images", "pull", fullName(name)], { stdio: "pipe" });
+        execFileSync(
+          command,
+          [...args, "images", "pull", ...(isOnLoopback(name) ? ["--plain-http"] : []), fullName(name)],
+          { stdio: "pipe" },
+        );
       } catch (error) {
         throw new UserError(`${name} can't be pulled: ${messageOf(error)}\n${withoutImages}`);
       }

@@ -1,7 +1,8 @@
-import { request } from "node:https";
+import * as http from "node:http";
+import * as https from "node:https";
+import { isOnLoopback } from "../../../plan/images";
 
-/** Stands before the names of images that exist only here. */
-export const ownRegistry = "omega.local";
+export { ownRegistry } from "../../../plan/images";
 
 /** Host of the registry that an image's name stands for. */
 export function registryOf(image: string): string {
@@ -13,7 +14,8 @@ export function registryOf(image: string): string {
 /** Whatever it answers: most registries first ask for a login. */
 export function answers(host: string): Promise<boolean> {
   return new Promise((resolve) => {
-    const sent = request(`https://${host}/v2/`, { method: "HEAD", timeout: 5_000 }, (response) => {
+    const [{ request }, scheme] = isOnLoopback(host) ? [http, "http"] : [https, "https"];
+    const sent = request(`${scheme}://${host}/v2/`, { method: "HEAD", timeout: 5_000 }, (response) => {
       response.resume();
       resolve(true);
     });

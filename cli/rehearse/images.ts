@@ -1,0 +1,120 @@
+import { repositoryOf } from "../../components/shared/image-names";
+import { buildsOf } from "../../plan/builds";
+import {
+  hasRegistry,
+  localReference,
+  localRepository,
+  madeUpImages,
+  namedImages,
+  ownRegistry,
+} from "../../plan/images";
+import { UserError } from "../../plan/shared/errors";
+import { projectRoot } from "../../plan/shared/paths";
+import { readProject } from "../../plan/project";
+import { readStackFile, withInherited } from "../../plan/stack-file";
+import { Builder } from "../../rehearsal/builder/builder";
+import { installedBuilder, provideBuilder } from "../../rehearsal/builder/programs";
+import { isOnNodes, loadImage } from "../../rehearsal/cluster/nodes/local-images";
+import type { NodeTools } from "../../rehearsal/cluster/nodes/nodes";
+import { screen } from "../../rehearsal/shared/screen";
+
+/** `--no-build`: services run what `omega:images` says. */
+const builds = (): boolean => !process.env.OMEGA_NO_BUILD;
+
+/** The id in a reference that `build --no-push` has written. */
+const idIn = (reference: string): string | undefined =>
+  reference.startsWith(`${ownRegistry}/`) ? reference.split("@sha256:")[1] : undefined;
+
+/** The images of a stack that come from this machine: built from their sources, or found in the builder's store. */
+export class LocalImages {
+  private readonly config: Record<string, unknown>;
+  /** Ids in the builder's store, by reference. */
+  private readonly found = new Map<string, Promise<string | undefined>>();
+  private installed: Promise<Builder | undefined> | undefined;
+  private lastLine = "";
+
+  constructor(stack: string) {
+    this.config = withInherited(projectRoot, readStackFile(projectRoot, stack).config);
+  }
+
+  /** Entries of `omega:images` for simulated pods, which run any image. */
+  madeUp(): Record<string, string> {
+    return builds() ? madeUpImages(this.config) : {};
+  }
+
+  /** Whether an image of the plan needs no registry. */
+  readonly has = async (reference: string): Promise<boolean> => {
+    if (idIn(reference) !== undefined) return true;
+    const named = namedImages(this.config);
+    const built = named.filter(({ build }) => builds() && build !== undefined).map(({ written }) => written);
+    const uses = named.filter((each) => each.reference === reference);
+    if (uses.some(({ written }) => built.map(repositoryOf).includes(repositoryOf(written)))) return true;
+    return uses.length > 0 && (await this.inStore(reference)) !== undefined;
+  };
+
+  /** Those of the plan's images that need one. */
+  async others(references: readonly string[]): Promise<string[]> {
+    const areLocal = await Promise.all(references.map(this.has));
+    return references.filter((_, index) => !areLocal[index]);
+  }
+
+  async hasAny(): Promise<boolean> {
+    const references = namedImages(this.config).map(({ reference }) => reference);
+    return (await this.others(references)).length < references.length;
+  }
+
+  /**
+   * Builds what has changed, and gives the nodes what they lack.
+   *
+   * @param folder the cluster's
+   * @returns entries of `omega:images`. Each has its image's id, so pods restart when it changes
+   */
+  async provide(folder: string, tools: NodeTools): Promise<Record<string, string>> {
+    const ids = new Map<string, string>();
+    const wanted = builds() ? buildsOf(projectRoot, this.config) : [];
+    if (wanted.length > 0) {
+      const builder = new Builder(await provideBuilder(), (line) => (this.lastLine = line));
+      this.installed = Promise.resolve(builder);
+      for (const build of wanted) {
+        const tag = `${localRepository(`${readProject().name}/${build.name}`)}:rehearsal`;
+        const building = () => builder.build({ ...build, platform: undefined }, tag);
+        ids.set(build.name, await screen.during(() => `building ${build.name}: ${this.lastLine}`, building));
+      }
+    }
+    const entries: Record<string, string> = {};
+    for (const { written, reference } of namedImages(this.config)) {
+      if (Object.hasOwn(entries, written)) continue;
+      const built = ids.get(repositoryOf(written));
+      const id = built ?? idIn(reference) ?? (await this.inStore(reference));
+      if (id === undefined) continue;
+      const local = localReference(written, id);
+      entries[written] = local;
+      const isLoaded = isOnNodes(folder, local, tools);
+      if (!isLoaded) await this.load(id, local, folder, tools);
+      const origin = built === undefined ? `${reference} of this machine` : "built";
+      screen.log(`${written}: ${id.slice(0, 12)}, ${isLoaded ? "on the nodes already" : `${origin}, and loaded`}`);
+    }
+    return entries;
+  }
+
+  private async load(id: string, reference: string, folder: string, tools: NodeTools): Promise<void> {
+    const builder = await this.builder();
+    if (builder === undefined || (await builder.find(id)) === undefined) {
+      throw new UserError(`${reference} was never pushed, and this machine doesn't have it: leave out --no-build`);
+    }
+    const loading = () => loadImage(folder, reference, (archive) => builder.save(id, archive), tools);
+    await screen.during(() => `loading ${repositoryOf(reference)}`, loading);
+  }
+
+  /** As for `docker run`, the store comes first. A name with a registry is always pulled. */
+  private inStore(reference: string): Promise<string | undefined> {
+    const find = async () => (hasRegistry(reference) ? undefined : (await this.builder())?.find(reference));
+    const id = this.found.get(reference) ?? find();
+    this.found.set(reference, id);
+    return id;
+  }
+
+  private builder(): Promise<Builder | undefined> {
+    return (this.installed ??= installedBuilder().then((program) => program && new Builder(program)));
+  }
+}
