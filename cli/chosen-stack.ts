@@ -1,3 +1,5 @@
+import { previewStack } from "../components/shared/inheritance";
+import { hasPreviews } from "../plan/project";
 import { option } from "../plan/shared/command-line";
 import { UserError } from "../plan/shared/errors";
 import { projectRoot } from "../plan/shared/paths";
@@ -6,7 +8,7 @@ import { stackNames } from "../plan/stack-file";
 /** The stack of `--stack`, or the project's only one. As for Pulumi, `acme/demo/dev` and `acme/dev` have the file of `dev`. */
 export function chosenStack(given: string | undefined): string {
   if (given !== undefined) return given.slice(given.lastIndexOf("/") + 1);
-  const names = stackNames(projectRoot);
+  const names = stackNames(projectRoot).filter((name) => name !== previewStack || !hasPreviews(projectRoot));
   const [only] = names;
   if (only !== undefined && names.length === 1) return only;
   if (only === undefined) throw new UserError(`there is no stack file Pulumi.<stack>.yaml in ${projectRoot}`);

@@ -71,6 +71,19 @@ const trafficChange = (name: "evacuate" | "readmit", summary: string): Command =
     run: async ({ stack, region }) => (await import("./rehearse/evacuation.js"))[name](chosenStack(stack), region),
   });
 
+const pullRequest = (name: "up" | "down", summary: string): Command =>
+  command({
+    summary,
+    options: { yes: { type: "boolean", short: "y", summary: "Don't ask before the change" } },
+    further: `<number> [-- <flags of pulumi ${name === "up" ? "up" : "destroy"}>]`,
+    run: async ({ yes }, further) => (await import("./pull-request.js"))[name](further, yes === true),
+  });
+
+const pr: Record<string, Command> = {
+  up: pullRequest("up", "Create or update the stack pr-<number>, from Pulumi.preview.yaml"),
+  down: pullRequest("down", "Delete it with its data"),
+};
+
 const shop = command({
   summary: "Run the sample's services",
   options: stackOption,
@@ -207,6 +220,7 @@ export const program: Command = {
       options: {},
       run: async () => (await machine()).doctor(),
     }),
+    pr: { summary: "Run a pull request beside a real stack, with pulumi", options: {}, commands: pr },
     rehearse: { summary: "Run a stack on this machine, with simulated clouds", options: {}, commands: rehearse },
   },
 };

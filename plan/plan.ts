@@ -36,10 +36,11 @@ export function planStack(
   areAnswersMadeUp = true,
   file = readStackFile(directory, stack),
 ): Promise<Plan> {
-  // Outputs of other stacks, from their last update in this rehearsal. How its data is divided is no limit for a plan.
+  // Outputs of other stacks, from their last update in this rehearsal. How its data is divided is no limit for a plan, nor
+  // is its cluster.
   const outputsOf = (other: string) => {
     const outputs = storedOutputs({ state: backendIn(rehearsalFolder()) }, other);
-    return outputs && { ...outputs, layout: undefined };
+    return outputs && { ...outputs, layout: undefined, clusterId: undefined };
   };
   return planProgram(loadProgram(directory), stack, file, true, outputsOf, areAnswersMadeUp);
 }

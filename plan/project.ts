@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename, extname, join } from "node:path";
+import { isPullRequest, previewStack } from "../components/shared/inheritance";
 import { UserError } from "./shared/errors";
 import { projectFiles, projectRoot } from "./shared/paths";
 import { isRecord } from "./shared/records";
@@ -47,10 +48,24 @@ export function readProject(directory = projectRoot): Project {
   throw new UserError(`there is no Pulumi.yaml in ${directory} or above it: change to the folder of your project`);
 }
 
-/** Path of a stack's file. It has the ending of the project's file. */
+/** Path of a stack's file. A pull request's stack without one has that of previews. */
 export function stackFilePath(directory: string, stack: string): string {
+  const own = ownFilePath(directory, stack);
+  const usesPreviews = isPullRequest(stack) && !existsSync(own) && hasPreviews(directory);
+  return usesPreviews ? ownFilePath(directory, previewStack) : own;
+}
+
+/** Where Pulumi looks for a stack's file. It has the ending of the project's file. */
+export function ownFilePath(directory: string, stack: string): string {
   const { stackFolder = directory, file = "Pulumi.yaml" } = findProject(directory) ?? {};
   return join(stackFolder, `Pulumi.${stack}${extname(file)}`);
+}
+
+/** Whether the project has a file for the stacks of pull requests. */
+export function hasPreviews(directory: string): boolean {
+  const file = ownFilePath(directory, previewStack);
+  const { value } = parsePulumiYaml(basename(file), existsSync(file) ? readYamlText(file) : "");
+  return isRecord(value) && isRecord(value.config) && String(value.config["omega:preview"]) === "true";
 }
 
 /** `<project>/<stack>` of a stack, which may be said without its project if that is this one. */

@@ -9,6 +9,7 @@ import { runWithInput } from "./pulumi/command";
 import type { PlannedResource } from "../plan/plan";
 import { type EngineTools } from "./pulumi/session";
 import { rehearsedClusters } from "./stack-clusters";
+import { readStackFile, withInherited } from "../plan/stack-file";
 import { storedResources } from "../plan/stored-state";
 import { UserError } from "../plan/shared/errors";
 import { readFileIfExists, writePrivateFile } from "../plan/shared/files";
@@ -121,7 +122,8 @@ export function clustersOf(paths: RehearsalPaths, stack: string, isReal = hasRea
 }
 
 /**
- * How many nodes run a stack's pods in containers here. None: the pods are simulated. A stack that exists stays where it is.
+ * How many nodes run a stack's pods in containers here. None: the pods are simulated. A stack that exists stays where it is, and a preview
+ * goes where its parent is.
  *
  * @param resources of its plan, for a stack that may be new
  */
@@ -133,6 +135,14 @@ export async function chooseNodes(
   log: Log,
 ): Promise<number> {
   if (ownKubeconfig() !== undefined || rehearsedClusters(projectRoot, stack).length === 0) return 0;
+  const {
+    "omega:preview": isPreview,
+    "omega:inherits": parent,
+    "omega:platform": region = parent,
+  } = withInherited(projectRoot, readStackFile(projectRoot, stack).config);
+  if (isPreview === true && existsSync(clusterFile(paths, String(region)))) {
+    return hasRealNodes(paths, String(region)) ? nodesFor(resources) : 0;
+  }
   const exists = existsSync(clusterFile(paths, stack)) || storedResources(paths, stack).length > 0;
   if (exists && chosenNodes() === undefined) return hasRealNodes(paths, stack) ? nodesFor(resources) : 0;
   const reason = await reasonToSimulate(resources, isLocal);

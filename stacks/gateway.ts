@@ -16,6 +16,7 @@ import {
 import { originHost } from "../components/edge/region";
 import { gatewayProblems } from "../components/gateway/gateway-problems";
 import { isOpen } from "../components/gateway/internet";
+import { previewHosts } from "../components/gateway/previews";
 import { rateLimitProblems } from "../components/gateway/rate-limits";
 import { isLabel } from "../components/gateway/route-problems";
 import { allBackends } from "../components/gateway/routes";
@@ -119,7 +120,7 @@ function gatewayArgs(
   edgeHost?: string,
 ): Omit<GatewayArgs, "namespace" | "issuer" | "routesNamespace"> {
   const { sources, clientAuthority, authentication, limits, loadBalancer, trustedProxies, replicas, size } = section;
-  const { certificateSecret } = section;
+  const { certificateSecret, previews } = section;
   return {
     gatewayName,
     hosts: section.hosts,
@@ -129,6 +130,7 @@ function gatewayArgs(
     size,
     ...(edgeHost === undefined ? {} : { hosts: [...section.hosts, edgeHost], edgeHost }),
     certificateSecretName: certificateSecret,
+    previews: previews && { domain: previews.domain, certificateSecretName: previews.certificateSecret },
     trustedProxies,
     clientAuthority,
     authentication,
@@ -138,16 +140,20 @@ function gatewayArgs(
 }
 
 /** Rules of the gateway, also together with the services. */
-export function gatewayErrors({ gateway, services, edge, platform }: PlatformSections): ConfigurationError[] {
-  // The routes of a team's stack are checked against the gateway of the region that it joins, by another rule.
-  if (platform !== undefined) return [];
+export function gatewayErrors({ gateway, services, edge, platform, preview }: PlatformSections): ConfigurationError[] {
+  // The routes of a team's stack or a preview are checked against the gateway that it joins, by another rule.
+  if (platform !== undefined || preview === true) return [];
   const places = placesOfRoutes(services);
   if (gateway === undefined) {
     return places.map((path) => ({ path, reason: "needs the section gateway, which is missing" }));
   }
   const args = { namespace: "", routesNamespace: "", ...issuedBy(gateway, "") };
   const errors = placed(
-    { "": "gateway", ...listPlaces("routes", places) },
+    {
+      "": "gateway",
+      "previews.certificateSecretName": "gateway.previews.certificateSecret",
+      ...listPlaces("routes", places),
+    },
     gatewayProblems({ ...args, ...gatewayArgs(gateway, services) }),
   );
   errors.push(...certificateErrors(gateway));
@@ -188,7 +194,13 @@ export function backendErrors(services: PlatformSections["services"]): Configura
 const issuedBy = ({ certificateSecret }: GatewaySection, name: pulumi.Input<string>): Pick<GatewayArgs, "issuer"> =>
   certificateSecret === undefined ? { issuer: { kind: IssuerKind.Issuer, name } } : {};
 
-function certificateErrors({ acme, certificateSecret, sources, hosts }: GatewaySection): ConfigurationError[] {
+function certificateErrors({
+  acme,
+  certificateSecret,
+  sources,
+  hosts,
+  previews,
+}: GatewaySection): ConfigurationError[] {
   if (acme === undefined) return [];
   if (certificateSecret !== undefined) {
     return [{ path: "gateway.acme", reason: "must be left out: certificateSecret already provides the certificate" }];
@@ -200,7 +212,8 @@ function certificateErrors({ acme, certificateSecret, sources, hosts }: GatewayS
       "is missing: without it the authority checks the hosts at port 80, which is open only with sources [internet]";
     return [{ path, reason }];
   }
-  const wildcard = hosts.find((host) => host.startsWith("*"));
+  const issued = [...hosts, ...(previews?.certificateSecret === undefined ? previewHosts(previews) : [])];
+  const wildcard = issued.find((host) => host.startsWith("*"));
   return wildcard === undefined
     ? []
     : [{ path, reason: `is missing: a certificate for a wildcard such as ${wildcard} needs it` }];

@@ -5,7 +5,9 @@ import { needPeers } from "../components/shared/peers";
 needPeers("omega-platform/stack", ["@pulumi/kubernetes", "@pulumi/pulumi"]);
 
 import { previousLayout } from "./configuration/previous";
-import { readConfiguration, writtenSections } from "./read";
+import { checkCluster } from "./foundation/cluster-identity";
+import { findParent } from "./previews/parent";
+import { parentOfPreview, readConfiguration, writtenSections } from "./read";
 import { gatewayAddresses } from "./global";
 import type { PlatformArgs } from "./links/link";
 import { buildPlatform, type Platform, type PlatformOutputs } from "./platform";
@@ -21,7 +23,11 @@ export type { Platform, PlatformArgs, PlatformOutputs };
  * @throws pulumi.RunError with every error of the configuration, each with its path
  */
 export async function platform(directory: string, args: PlatformArgs = {}): Promise<Platform> {
-  const relatedStacks = await findRelatedStacks(writtenSections(directory));
+  const parent = parentOfPreview(directory);
+  const relatedStacks = await (parent === undefined
+    ? findRelatedStacks(writtenSections(directory))
+    : findParent(parent));
   const config = readConfiguration(directory, await previousLayout(), relatedStacks);
-  return buildPlatform(config, await gatewayAddresses(config), args);
+  const identity = await checkCluster(config);
+  return Object.assign(buildPlatform(config, await gatewayAddresses(config), args), identity);
 }

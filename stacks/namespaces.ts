@@ -8,6 +8,7 @@ import {
   isolationLabel,
   MeshNamespace,
 } from "../components";
+import { previewLabel } from "../components/gateway/previews";
 import type { RegionCloud } from "./foundation/cluster";
 import type { PlatformConfig } from "./configuration/platform-config";
 import {
@@ -56,6 +57,7 @@ export function buildNamespaces(
   options: pulumi.ComponentResourceOptions,
 ): RegionNamespaces {
   const labels = { "omega-platform/environment": config.environment, "omega-platform/region": region.name };
+  const gateway = config.relatedStacks.parent?.previews?.gateway;
   const registry = config.imageRegistry === undefined ? {} : { imageRegistry: config.imageRegistry };
   const keepsVolumes = (namespace: string): boolean =>
     protectsData(config) &&
@@ -66,7 +68,7 @@ export function buildNamespaces(
       name: config.namespace,
       createNamespace: config.createNamespace,
       retainOnDelete: keepsVolumes(config.namespace),
-      labels,
+      labels: { ...labels, ...(gateway === undefined ? {} : { [previewLabel]: gateway.namespace }) },
       inMesh: hasMesh(config),
       networkPolicy: config.networkPolicy,
       allowsExperiments: config.chaos?.enabled === true,

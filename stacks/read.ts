@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { fileOf, type Layer, mergeChain, prefix } from "../components/shared/inheritance";
 import { type Resolved, resolveChain } from "../components/shared/overrides";
@@ -10,6 +11,7 @@ import {
   projectSections,
   readStack,
   stackFiles,
+  stackOfFile,
 } from "./configuration/inheritance";
 import type { DataLayout } from "./configuration/previous";
 import { misplacedSecret, misplacedSecrets, wasEncrypted } from "./secrets/misplaced-secrets";
@@ -26,6 +28,7 @@ import { sampleWarnings } from "./configuration/sample-values";
 import { sharedNamespaceWarnings } from "./configuration/shared-namespaces";
 import { withSmallDefaults } from "./configuration/small-stack";
 import { unusedSettings, unusedWithMesh, unusedWithoutMesh } from "./configuration/unused-settings";
+import { previewSections } from "./previews/sections";
 import { foreignServices } from "./teams/calls";
 import { noRelatedStacks } from "./teams/related-stacks";
 import { joinedDefaults, joinedSectionErrors, withoutForeignSections } from "./teams/sections";
@@ -49,10 +52,13 @@ export function readConfiguration(
     .filter(isSecretKey)
     .filter((key) => own.has(key));
   const chain = readChain(projectDirectory, own);
-  const resolved = resolveWorkloads(chain.sections);
+  const { parent } = relatedStacks;
+  const ofPreview = parent && previewSections(chain.sections, withoutProject(own, projectDirectory), parent);
+  const resolved = resolveWorkloads(ofPreview?.sections ?? chain.sections);
   const written = resolved.sections;
   const errors = [
     ...resolved.errors.filter(({ path }) => !isLeftOver(path, chain.layers)),
+    ...(ofPreview?.errors ?? []),
     ...relatedStacks.errors,
     ...joinedSectionErrors(written),
   ];
@@ -61,7 +67,7 @@ export function readConfiguration(
     pulumi.getStack(),
   );
   const { sections, errors: found } = validate(together, given, previous, relatedStacks);
-  const ofServices = readSecrets(own, readStack(projectDirectory, pulumi.getStack()), chain.ancestors, sections);
+  const ofServices = readSecrets(own, readStack(projectDirectory, stackOfFile()), chain.ancestors, sections);
   errors.push(...resolved.explain(found), ...ofServices.errors);
   if (sections === undefined || errors.length + chain.errors.length > 0) {
     throw refusal([...chain.errors, ...errors.map(chain.asWritten)], projectDirectory);
@@ -79,16 +85,14 @@ export function readConfiguration(
     ...(scope === Scope.Global || scope === Scope.Region ? sampleWarnings(chain.layers) : []),
     ...resolved.warnings,
     ...ofServices.warnings,
-    ...sharedNamespaceWarnings(chain.layers),
+    ...(parent?.warnings ?? sharedNamespaceWarnings(chain.layers)),
     ...edgeWarnings(sections),
     // The shared stack has no engines.
     ...(scope === Scope.Global ? [] : engineWarnings()),
   ];
   if (warnings.length > 0) {
     const lines = warnings.map((warning) => `  ${warning}`);
-    void pulumi.log.warn(
-      `Pulumi.${pulumi.getStack()}.yaml has ${count(warnings.length, "warning")}:\n${lines.join("\n")}`,
-    );
+    void pulumi.log.warn(`${fileOf(stackOfFile())} has ${count(warnings.length, "warning")}:\n${lines.join("\n")}`);
   }
   const secrets: PlatformConfig["secrets"] = {};
   for (const key of given) secrets[key] = new pulumi.Config("omega").requireSecret(key);
@@ -109,12 +113,10 @@ function refusal(errors: ConfigurationError[], directory: string): pulumi.RunErr
   const ofProject = projectSections(directory);
   const lines = errors.map(({ path, reason }) => {
     const section = path.replace(/[.[].*/, "");
-    const isOfProject = section in ofProject && stackFiles(directory)[pulumi.getStack()]?.[section] === undefined;
+    const isOfProject = section in ofProject && stackFiles(directory)[stackOfFile()]?.[section] === undefined;
     return `  ${path}: ${reason}${isOfProject ? " (in Pulumi.yaml)" : ""}`;
   });
-  return new pulumi.RunError(
-    `Pulumi.${pulumi.getStack()}.yaml has ${count(errors.length, "error")}:\n${lines.join("\n")}`,
-  );
+  return new pulumi.RunError(`${fileOf(stackOfFile())} has ${count(errors.length, "error")}:\n${lines.join("\n")}`);
 }
 
 /**
@@ -131,7 +133,7 @@ function ownSections(projectDirectory: string): Map<string, unknown> {
   const decrypted = [...own.keys()].filter((key) => !isSecretKey(key) && wasEncrypted(`${prefix}${key}`));
   const errors = decrypted.flatMap((key) => {
     // The engine names only the section. The file has the place, unless the value comes from elsewhere, e.g. from Pulumi ESC.
-    const found = misplacedSecrets(key, stackFiles(projectDirectory)[pulumi.getStack()]?.[key]);
+    const found = misplacedSecrets(key, stackFiles(projectDirectory)[stackOfFile()]?.[key]);
     return found.length > 0 ? found : [misplacedSecret(key)];
   });
   if (errors.length > 0) throw refusal(errors, projectDirectory);
@@ -161,11 +163,18 @@ function readChain(directory: string, own: ReadonlyMap<string, unknown>): Chain 
   };
   // Pulumi.yaml may name one parent for all stacks, of which the parent is one.
   const isRoot = heir.sections.inherits === heir.stack && projectSections(directory).inherits === heir.stack;
-  const { layers: ancestors, errors } = isRoot ? { layers: [], errors: [] } : ancestorsOf(directory, heir);
+  const { layers: ancestors, errors } = ancestorsOf(directory, isRoot ? { ...heir, sections: {} } : heir);
   const layers = [heir, ...ancestors];
   const resolved = resolveChain(layers);
   const encrypted = Object.entries(resolved.sections).flatMap(([key, value]) => misplacedSecrets(key, value));
   if (encrypted.length > 0) throw refusal(encrypted.map(resolved.asWritten), directory);
+  const preview = ancestors.find(({ sections }) => sections.preview === true);
+  if (preview !== undefined && errors.length === 0) {
+    errors.push({
+      path: "inherits",
+      reason: `${fileOf(preview.stack)} is for previews: inherit from the stack that it names`,
+    });
+  }
   return { ...resolved, errors: [...errors, ...resolved.errors], layers, ancestors };
 }
 
@@ -179,5 +188,23 @@ export function sectionsOfStack(projectDirectory: string, stack: string): Record
 /** The sections in the stack's file and in those that it inherits from, unchecked. */
 export const writtenSections = (projectDirectory: string): Record<string, unknown> =>
   resolveWorkloads(readChain(projectDirectory, ownSections(projectDirectory)).sections).sections;
+
+/** The stack that a preview runs beside, with the sections that it inherits. Undefined if this stack is no preview. */
+export function parentOfPreview(projectDirectory: string): Layer | undefined {
+  const own = ownSections(projectDirectory);
+  if (own.get("preview") !== true) return undefined;
+  const { ancestors } = readChain(projectDirectory, own);
+  const [parent] = ancestors;
+  const sections = { ...mergeChain(ancestors.map((each) => each.sections)), ...projectSections(projectDirectory) };
+  return parent && { stack: parent.stack, sections };
+}
+
+/** What Pulumi.yaml gives to each stack is the parent's too. */
+function withoutProject(own: ReadonlyMap<string, unknown>, directory: string): Record<string, unknown> {
+  const ofProject = projectSections(directory);
+  const isOwn = ([key, value]: [string, unknown]) =>
+    !isSecretKey(key) && (key === "inherits" || !isDeepStrictEqual(value, ofProject[key]));
+  return Object.fromEntries([...own].filter(isOwn));
+}
 
 const count = (number: number, what: string): string => `${number} ${what}${number === 1 ? "" : "s"}`;

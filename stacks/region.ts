@@ -23,6 +23,7 @@ import { operatorReasons } from "./configuration/operator-needs";
 import { buildMesh, buildOperators } from "./operators/operators";
 import { type RegionSection, Scope } from "./schema";
 import { layoutOutput, type LayoutOutput } from "./configuration/previous";
+import { buildPreviews, type PreviewsOutputs } from "./previews/previews";
 import { protectsData } from "./protection";
 import { buildSagas } from "./events/sagas";
 import { buildSchemaRegistry } from "./events/schema-registry";
@@ -39,7 +40,7 @@ import { buildTiers } from "./tenancy/tier-pools";
 export const outputsVersion = 1;
 
 /** Outputs for other programs, by StackReference: docs/reuse.md. */
-export interface RegionOutputs {
+export interface RegionOutputs extends PreviewsOutputs {
   outputsVersion: number;
   region: string;
   cluster: RegionCluster["name"];
@@ -148,6 +149,13 @@ export function buildRegion(config: PlatformConfig, region: RegionSection, args:
     cluster,
     namespace: namespace.namespaceName,
     ...gateway,
+    ...buildPreviews(
+      config,
+      region,
+      namespace.namespaceName,
+      regional.providers.kubernetes,
+      after(namespace, ...Object.values(services)),
+    ),
     services: Object.fromEntries(
       Object.entries(services).flatMap(([name, { host }]) => (isWorker(name) ? [] : [[name, host]])),
     ),

@@ -1,3 +1,4 @@
+import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ConsumerLag, ExternalStore, InternalAuthority, type StoreConnection } from "../components";
 import { buildCaches, type RegionCaches } from "./cache";
@@ -35,7 +36,7 @@ export interface RegionStores {
 export function buildStores(
   config: PlatformConfig,
   region: RegionSection,
-  { options, withCloudObjects, cloud }: RegionCluster,
+  { options, withCloudObjects, cloud, providers }: RegionCluster,
   namespaces: RegionNamespaces,
   operators: RegionOperators,
 ): RegionStores {
@@ -51,7 +52,11 @@ export function buildStores(
   const inCluster = { ...options, dependsOn: namespaces.resources };
   // Issuers belong to the cluster, so two stacks on it need different names.
   const authorityName = config.scope === Scope.Services ? `${config.namespace}-stores` : "stores";
-  const authority = new InternalAuthority(authorityName, {}, { ...options, dependsOn: operators.certManager });
+  const beforeAuthority = [
+    ...operators.certManager,
+    ...(config.preview === true ? [authoritySecret(authorityName, providers.kubernetes)] : []),
+  ];
+  const authority = new InternalAuthority(authorityName, {}, { ...options, dependsOn: beforeAuthority });
   authority.trustIn(config.namespace, namespaces.shared.namespaceName);
   for (const [service, { namespaceName }] of namespaces.dedicated) {
     authority.trustIn(namespaceOf(service, config), namespaceName);
@@ -123,6 +128,12 @@ export function buildStores(
     database: stored,
     layout: { partitions: bus?.partitions ?? {}, shards: database === undefined ? {} : shardLayout(database) },
   };
+}
+
+/** cert-manager fills it. One that it creates itself would stay in its namespace when the stack is deleted. */
+function authoritySecret(authority: string, provider: kubernetes.Provider): pulumi.Resource {
+  const metadata = { name: `${authority}-authority`, namespace: "cert-manager" };
+  return new kubernetes.core.v1.Secret(metadata.name, { metadata }, { provider });
 }
 
 interface Built {

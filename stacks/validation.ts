@@ -26,6 +26,7 @@ import { jobErrors, withJobs } from "./configuration/job-sections";
 import { lenient } from "./configuration/lenient";
 import { type DataLayout, emptyLayout } from "./configuration/previous";
 import { patchErrors } from "./patches/rules";
+import { previewErrors } from "./previews/rules";
 import { ClusterSource, type PlatformSections, platformSchema, Scope, type SecretKey } from "./schema";
 import { sagaErrors } from "./events/sagas";
 import { registryNodes, schemaRegistryErrors } from "./events/schema-registry";
@@ -194,6 +195,7 @@ function errorsBetweenSections(
     ...teamErrors(sections),
     ...withdrawalErrors(sections, relatedStacks),
     ...membershipErrors(sections, relatedStacks),
+    ...previewErrors(sections, relatedStacks),
     ...callErrors(sections, relatedStacks),
     ...workloadErrors(sections),
     ...jobErrors(sections),

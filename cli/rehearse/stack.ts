@@ -2,6 +2,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { uncheckedLines } from "../../plan/answers";
 import { warnAbout } from "../../plan/shared/errors";
+import { ownFilePath, stackFilePath } from "../../plan/project";
 import { checkStackFiles } from "../../plan/stack-checks";
 import { inRehearsal } from "../../rehearsal/providers/unlisted-type";
 import { commandLine } from "../../plan/shared/command-line";
@@ -14,9 +15,9 @@ import { keepImages } from "../../rehearsal/pulumi/images";
 import { refuseSecondRun } from "../../rehearsal/pulumi/lock";
 import type { PossibleOrphan } from "../../rehearsal/pulumi/orphans";
 import { forgetOrphans, recover } from "../../rehearsal/pulumi/recovery";
-import { openSession, type Session } from "../../rehearsal/pulumi/session";
+import { openSession, removeStack, type Session } from "../../rehearsal/pulumi/session";
 import { imagesOfOperators, startOperators } from "../../rehearsal/operators/start";
-import { storedResources } from "../../plan/stored-state";
+import { storedResources, storedState } from "../../plan/stored-state";
 import { addresses, closeAddresses } from "../../rehearsal/cluster/nodes/addresses";
 import { installedCharts, prepareCharts } from "../../rehearsal/cluster/nodes/charts";
 import { imagesOf } from "../../rehearsal/cluster/nodes/choice";
@@ -90,6 +91,9 @@ export async function refresh(stack: string): Promise<void> {
 }
 
 export async function down(stack: string): Promise<void> {
+  const isPreview = stackFilePath(projectRoot, stack) !== ownFilePath(projectRoot, stack);
+  if (isPreview && storedState(rehearsalPaths(), stack) === undefined)
+    return console.log(`There is no stack ${stack} here.`);
   const { session, environment } = await prepare(stack, false);
   const stays = listRemaining(stack);
   step("Destroy");
@@ -98,6 +102,7 @@ export async function down(stack: string): Promise<void> {
   if (environment.realNodes) await closeAddresses(rehearsalPaths(), stack);
   if (stays) return;
   forgetCluster(rehearsalPaths(), stack);
+  if (isPreview) return removeStack(session, stack);
   if (environment.hasSimulatedNodes || environment.realNodes)
     console.log(`  The control plane still runs; ${commandLine("stop")} ends it.`);
 }

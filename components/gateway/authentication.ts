@@ -1,6 +1,6 @@
 import type { AuthorizationOperation, AuthorizationRule, JwtRule } from "../mesh/istio";
 import { applyDefaults } from "../shared/arguments";
-import { tenantHeader, tierHeader } from "./headers";
+import { issuerHeader, tenantHeader, tierHeader } from "./headers";
 import { type RouteAccess, routeHosts } from "./routes";
 
 /** Issuer and claims of the tokens that protected routes need. */
@@ -24,7 +24,7 @@ export interface TokenAuthentication {
 export const claimDefaults = { tenantClaim: "tenant", tierClaim: "tier" };
 
 /** A token must come as `Authorization: Bearer`. Istio would also accept one in the URL, which ends up in logs. */
-export function jwtRule(authentication: TokenAuthentication): JwtRule {
+export function jwtRule(authentication: TokenAuthentication, hasPreviews = false): JwtRule {
   const { issuer, audiences, jwksUri, jwks, tenantClaim, tierClaim } = applyDefaults(claimDefaults, authentication);
   return {
     issuer,
@@ -36,6 +36,7 @@ export function jwtRule(authentication: TokenAuthentication): JwtRule {
     outputClaimToHeaders: [
       { header: tenantHeader, claim: tenantClaim },
       { header: tierHeader, claim: tierClaim },
+      ...(hasPreviews ? [{ header: issuerHeader, claim: "iss" }] : []),
     ],
   };
 }

@@ -21,6 +21,8 @@ interface ChosenNamespaces {
 
 interface Listener {
   name: string;
+  /** Default: any. */
+  hostname?: string;
   port: number;
   protocol: "HTTP" | "HTTPS";
   /** For HTTPS. */

@@ -4,6 +4,7 @@ import type { Autoscaling, Replicas } from "../service/autoscaling";
 import type { Size } from "../service/size";
 import type { TokenAuthentication } from "./authentication";
 import type { RequestLimits } from "./limits";
+import type { GatewayPreviews } from "./previews";
 import type { GatewayRoute, RouteAccess } from "./routes";
 
 export interface GatewayArgs {
@@ -37,6 +38,8 @@ export interface GatewayArgs {
   routes: GatewayRoute[];
   /** Other namespaces with HTTPRoutes of their own, and the paths that these may use. Default none. */
   guests?: GatewayGuest[];
+  /** Hosts for the stacks of pull requests. Default: the gateway has none. */
+  previews?: GatewayPreviews;
   /** Which tokens are valid. Required unless all routes are public. */
   authentication?: TokenAuthentication;
   /** Size and duration of requests that the gateway accepts. */

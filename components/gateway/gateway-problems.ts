@@ -5,6 +5,7 @@ import type { TokenAuthentication } from "./authentication";
 import type { GatewayArgs } from "./gateway-args";
 import { internet, isOpen } from "./internet";
 import { requestLimitBounds } from "./limits";
+import { previewProblems } from "./previews";
 import { isHost, isLabel, Problems, routeProblems } from "./route-problems";
 
 export const maxGatewayReplicas = 1000;
@@ -31,6 +32,7 @@ export function gatewayProblems(args: GatewayArgs): ArgumentProblem[] {
   }
   checkSources(problems, "loadBalancer.healthCheckSources", args.loadBalancer?.healthCheckSources ?? []);
   if (args.authentication !== undefined) checkAuthentication(problems, args.authentication);
+  problems.found.push(...previewProblems(args.previews, hosts, args.issuer !== undefined));
   problems.found.push(...routeProblems(routes, hosts));
   routes.forEach(({ isPublic = false }, index) => {
     if (isPublic || args.authentication !== undefined) return;

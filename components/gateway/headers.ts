@@ -2,6 +2,8 @@
 export const tenantHeader = "x-omega-tenant";
 /** Tier of the tenant: free, pro or enterprise. */
 export const tierHeader = "x-omega-tier";
+/** Issuer of the verified token, at a gateway with previews. It tells a preview that the request had a token. */
+export const issuerHeader = "x-omega-issuer";
 /**
  * The tenant by the visitor's host, which only the edge knows. A gateway trusts it where its
  * callers show the edge's own certificate.

@@ -19,6 +19,7 @@ export function httpRoute(
   route: GatewayRoute,
   services: pulumi.Input<string>,
   { gatewayName, namespace, hosts }: GatewayReference,
+  sectionName = listenerName,
 ): KubernetesHttpRouteArgs {
   return {
     metadata: {
@@ -27,7 +28,7 @@ export function httpRoute(
       annotations: isStream(route) ? streamAnnotation : undefined,
     },
     spec: {
-      parentRefs: [{ name: gatewayName, namespace, sectionName: listenerName }],
+      parentRefs: [{ name: gatewayName, namespace, sectionName }],
       hostnames: routeHosts(route, hosts),
       rules: httpRouteRules(route),
     },

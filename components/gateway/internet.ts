@@ -17,5 +17,5 @@ export const openAnnotation = { "omega-policies/open": "the gateway's sources ar
 
 /** Plain HTTP is open to everybody, because it only redirects, and answers the authority that issues the certificate. */
 export const plainRule = (hosts: readonly string[]): AuthorizationRule => ({
-  to: [{ operation: { hosts: hosts.flatMap(hostsOf), ports: [String(plainPort)] } }],
+  to: [{ operation: { hosts: hosts.flatMap(hostsOf), ports: [String(plainPort)], paths: ["/*"] } }],
 });

@@ -16,11 +16,13 @@ export interface GatewayNetworkPolicyArgs {
   services: string[];
   /** Other namespaces with services of routes. Their own policies say which services the gateway reaches. Default none. */
   guests?: string[];
+  /** Labels of the previews' namespaces. Default: there are none. */
+  previews?: Record<string, pulumi.Input<string>>;
 }
 
 /** Allows the gateway's pods to receive requests of the edge, and to reach the routes' services, the mesh and monitoring. */
 export function gatewayNetworkPolicySpec(args: GatewayNetworkPolicyArgs): types.input.networking.v1.NetworkPolicySpec {
-  const { name, sources, healthCheckSources, routesNamespace, services, guests = [] } = args;
+  const { name, sources, healthCheckSources, routesNamespace, services, guests = [], previews } = args;
   const from = (cidrs: string[], port: number) => ({
     from: cidrs.map((cidr) => ({ ipBlock: { cidr } })),
     ports: [tcp(port)],
@@ -52,6 +54,7 @@ export function gatewayNetworkPolicySpec(args: GatewayNetworkPolicyArgs): types.
           ]
         : []),
       ...(guests.length > 0 ? [{ to: guests.map(inNamespace) }] : []),
+      ...(previews === undefined ? [] : [{ to: [{ namespaceSelector: { matchLabels: previews } }] }]),
       ...(isOpen(sources) ? [{ to: [{ podSelector: { matchLabels: solverLabels } }], ports: [tcp(solverPort)] }] : []),
     ],
   };

@@ -15,6 +15,7 @@ import type { GatewayArgs } from "./gateway-args";
 import { httpRoute, listenerName } from "./http-route";
 import { isOpen, plainListenerName, plainRule } from "./internet";
 import { limitPatches, serviceHeadersPatch } from "./limits";
+import { previewHosts, previewLabel, previewListenerName } from "./previews";
 import { defaultGatewayName, gatewayPodLabels, proxiesBefore } from "./proxy";
 import { hedgePatches, refusalPatch, requestPatches } from "./requests";
 import { retryPatch, type RouteAccess } from "./routes";
@@ -65,7 +66,7 @@ export function createClientAuthority(gateway: GatewayObjects): ObjectReference 
 
 /** Rules of access. The namespace denies all requests that match none of them. */
 export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
-  const { name, gatewayName, hosts, authentication, guests, named, child } = gateway;
+  const { name, gatewayName, hosts, authentication, guests, previews, named, child } = gateway;
   const routes: RouteAccess[] = [...gateway.routes, ...guests.flatMap((guest) => guest.routes)];
   const targetRefs = [{ group: "gateway.networking.k8s.io", kind: "Gateway", name: gatewayName }];
   const allow = (suffix: string, rules: AuthorizationRule[]) =>
@@ -78,12 +79,17 @@ export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
             child,
           ),
         ];
-  const open = allow("public", [...publicRules(routes, hosts), ...(isOpen(gateway.sources) ? [plainRule(hosts)] : [])]);
+  const open = allow("public", [
+    ...publicRules(routes, hosts),
+    ...(isOpen(gateway.sources) ? [plainRule(hosts)] : []),
+    // Each preview asks for tokens itself.
+    ...previewHosts(previews).map((host) => ({ to: [{ operation: { hosts: [host], paths: ["/*"] } }] })),
+  ]);
   if (authentication === undefined) return open;
   return [
     new RequestAuthentication(
       `${name}-tokens`,
-      { metadata: named("tokens"), spec: { targetRefs, jwtRules: [jwtRule(authentication)] } },
+      { metadata: named("tokens"), spec: { targetRefs, jwtRules: [jwtRule(authentication, previews !== undefined)] } },
       child,
     ),
     ...allow("protected", protectedRules(routes, hosts, authentication.issuer)),
@@ -109,15 +115,22 @@ export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[]
     filter("limits", 100, [
       ...(trustsEdge ? [edgeTenantPatch()] : []),
       ...limitPatches(limits, routes),
-      ...streamPatches(routes, limits, gateway.guests.length > 0),
+      ...streamPatches(routes, limits, gateway.guests.length > 0 || gateway.previews !== undefined),
       ...(edgeHost === undefined ? [] : [visitorsHostPatch(edgeHost, trustsEdge ? undefined : hosts)]),
       refusalPatch(),
     ]),
   ];
 }
 
+interface ServiceFilterArgs extends Pick<
+  GatewayObjects,
+  "name" | "routes" | "routesNamespace" | "guestNamespaces" | "child"
+> {
+  named: (suffix: string) => { name: string };
+}
+
 /** What the services' proxies do with requests from the gateway. */
-export function createServiceFilters(gateway: GatewayObjects): pulumi.Resource[] {
+export function createServiceFilters(gateway: ServiceFilterArgs): pulumi.Resource[] {
   const { name, routes, routesNamespace, guestNamespaces, named, child } = gateway;
   return [
     ...[undefined, ...guestNamespaces].map(
@@ -158,6 +171,29 @@ const redirect: RedirectRule = {
   filters: [{ type: "RequestRedirect", requestRedirect: { scheme: "https", statusCode: 301 } }],
 };
 
+/** With a certificate of its own. With one for all hosts, a browser would send a preview's requests over another host's connection. */
+function previewListeners({ name, gatewayName, namespace, previews, issuer, named, child }: GatewayObjects) {
+  return previewHosts(previews).map((hostname) => {
+    const issued = `${gatewayName}-previews-tls`;
+    const given = previews?.certificateSecretName;
+    if (given === undefined && issuer !== undefined) {
+      const spec = serverCertificateSpec(issued, [hostname], issuer);
+      new Certificate(`${name}-previews-certificate`, { metadata: named("previews-tls"), spec }, child);
+    }
+    return {
+      name: previewListenerName,
+      hostname,
+      port: 443,
+      protocol: "HTTPS" as const,
+      tls: { mode: "Terminate" as const, certificateRefs: [{ name: given ?? issued }] },
+      allowedRoutes: {
+        namespaces: { from: "Selector" as const, selector: { matchLabels: { [previewLabel]: namespace } } },
+        kinds: [{ kind: "HTTPRoute" as const }],
+      },
+    };
+  });
+}
+
 interface ListenerArgs {
   service: kubernetes.core.v1.Service;
   /** Secret with the certificate. */
@@ -194,6 +230,7 @@ export function createListeners(gateway: GatewayObjects, args: ListenerArgs): Ku
             allowedRoutes: { namespaces: { from: "Selector", selector }, kinds: [{ kind: "HTTPRoute" }] },
           },
           ...(isOpen(gateway.sources) ? [plainListener] : []),
+          ...previewListeners(gateway),
         ],
         tls: authority && { frontend: { default: { validation: { caCertificateRefs: [authority] } } } },
       },
@@ -207,7 +244,7 @@ export function createRoutes(gateway: GatewayObjects, listeners: KubernetesGatew
   const options = { ...child, dependsOn: [listeners] };
   if (isOpen(gateway.sources)) {
     const parentRefs = [{ name: gatewayName, namespace, sectionName: plainListenerName }];
-    const spec = { parentRefs, hostnames: hosts, rules: [redirect] };
+    const spec = { parentRefs, hostnames: [...hosts, ...previewHosts(gateway.previews)], rules: [redirect] };
     new KubernetesHttpRoute(`${name}-to-https`, { metadata: named("to-https"), spec }, options);
   }
   for (const route of routes) {

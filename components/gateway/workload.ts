@@ -7,6 +7,7 @@ import { podAccount } from "../service/platform-pods";
 import type { GatewayArgs } from "./gateway-args";
 import { isOpen, openAnnotation, plainPort } from "./internet";
 import { gatewayNetworkPolicySpec } from "./network-policy";
+import { previewLabel } from "./previews";
 import { gatewayPodLabels, gatewayPodSpec, proxiesBefore, proxyConfiguration, tlsPort } from "./proxy";
 import { drainSeconds, rollout, rolloutSeconds } from "./rollout";
 import { allBackends } from "./routes";
@@ -91,6 +92,7 @@ export function makeWorkload(
         routesNamespace: args.routesNamespace,
         services: [...new Set(routes.flatMap(allBackends).map(({ service }) => service))],
         guests: (args.guests ?? []).map((guest) => guest.namespace),
+        previews: args.previews && { [previewLabel]: namespace },
       }),
     },
     child,

@@ -126,6 +126,17 @@ export async function openSession(
   return { stack, workDirectory, environment, pulumi: tools.pulumi, policyPack, policyPackConfigs };
 }
 
+/** Removes a stack without resources from the backend, and its folder. */
+export async function removeStack({ pulumi, workDirectory, environment }: Session, stack: string): Promise<void> {
+  await runWithInput(
+    pulumi,
+    ["stack", "rm", "--stack", stack, "--yes", "--remove-backups"],
+    workDirectory,
+    environment,
+  );
+  rmSync(workDirectory, { recursive: true, force: true });
+}
+
 /** The SDK's own way starts the CLI to ask for its version, which the toolchain has checked. It would also refuse a CLI that is older than itself. */
 const commandAt = (command: string): PulumiCommand =>
   Object.assign(Object.create(PulumiCommand.prototype) as PulumiCommand, { command, version });

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
-import { chainOf, fileOf, type Layer, prefix } from "../../components/shared/inheritance";
+import { chainOf, fileOf, isPullRequest, type Layer, prefix, previewStack } from "../../components/shared/inheritance";
 import { parseYaml, readYaml, YamlError } from "../../components/shared/pulumi-yaml";
 import { isRecord } from "../../components/shared/records";
 import { type SecretKey, secretKeys } from "../schema";
@@ -14,6 +14,12 @@ export interface Ancestor extends Layer {
 }
 
 export const isSecretKey = (key: string): key is SecretKey => key in secretKeys;
+
+/** The stack in whose file people write this stack's settings. */
+export const stackOfFile = (): string =>
+  isPullRequest(pulumi.getStack()) && pulumi.runtime.getConfig(`${prefix}preview`) === "true"
+    ? previewStack
+    : pulumi.getStack();
 
 /** The files that a stack inherits from, the nearest first. */
 export function ancestorsOf(directory: string, heir: Layer): { layers: Ancestor[]; errors: ConfigurationError[] } {

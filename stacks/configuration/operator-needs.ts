@@ -26,7 +26,17 @@ const always: readonly OperatorName[] = ["istio", "gatewayApi", "certManager", "
 
 type Sections = Pick<
   PlatformSections,
-  "scope" | "cluster" | "platform" | "operators" | "services" | "gateway" | "events" | "database" | "cache" | "chaos"
+  | "scope"
+  | "cluster"
+  | "platform"
+  | "preview"
+  | "operators"
+  | "services"
+  | "gateway"
+  | "events"
+  | "database"
+  | "cache"
+  | "chaos"
 >;
 
 /** Whether a service has an autoscaler. */
@@ -52,6 +62,7 @@ function reasonFor(operator: OperatorName, sections: Sections): string | undefin
     case "istio":
       return (
         section("gateway") ??
+        service(({ routes }) => sections.preview === true && routes.length > 0, "has routes") ??
         service(({ dependencies }) => dependencies.length > 0, "has dependencies") ??
         service(({ externalHosts }) => externalHosts.length > 0, "has externalHosts") ??
         service(isDedicated, "has the isolation dedicated") ??
@@ -95,15 +106,22 @@ export const isMonitored = (sections: Sections & Pick<PlatformSections, "observa
 /** Whether the stack installs an operator: something needs it, and the cluster doesn't have it. */
 export const installs = (operator: OperatorName, sections: Sections): boolean =>
   // In a stack that joins a region, the region has them.
-  sections.platform === undefined && isNeeded(operator, sections) && sections.operators[operator];
+  sections.platform === undefined &&
+  isNeeded(operator, sections) &&
+  sections.operators.install !== false &&
+  sections.operators[operator];
+
+/** The operators that a stack needs, whoever installs them, each with its title and reason. */
+export const neededOperators = (sections: Sections): { name: OperatorName; because: string }[] =>
+  Object.keys(titles)
+    .filter(isOperator)
+    .filter((name) => isNeeded(name, sections))
+    .map((name) => ({ name, because: `${titles[name]}, because ${String(reasonFor(name, sections))}` }));
 
 /**
  * Operators that a stack with the scope `services` installs, each with its reason: "KEDA, because services[0] scales by
  * consumerLag".
  */
 export function operatorReasons(sections: Sections): string[] {
-  return Object.keys(titles)
-    .filter(isOperator)
-    .filter((name) => installs(name, sections))
-    .map((name) => `${titles[name]}, because ${reasonFor(name, sections)}`);
+  return neededOperators(sections).flatMap(({ name, because }) => (installs(name, sections) ? [because] : []));
 }

@@ -3,7 +3,7 @@ import type { ImageRegistry } from "../../components";
 import type { PlatformSections, SecretKey } from "../schema";
 import type { ConfigurationError } from "./configuration-error";
 import type { DataLayout } from "./previous";
-import type { Contracts, PlatformOutput, PublishedService } from "./stack-outputs";
+import type { Contracts, PlatformOutput, PreviewsOutput, PublishedService } from "./stack-outputs";
 
 /** A stack file's settings, checked and with their defaults. */
 export interface PlatformConfig extends Omit<PlatformSections, "imageRegistry"> {
@@ -32,9 +32,30 @@ export interface JoinedRegion {
   kubeconfig?: string;
 }
 
+/** The stack that a preview runs beside. */
+export interface PreviewParent {
+  stack: string;
+  namespace: string;
+  /** If the parent is a team's stack. Then the gateway and the cluster are its region's. */
+  team?: string;
+  /** The stack that has the gateway. */
+  gatewayStack: string;
+  /** Undefined if that stack has no `gateway.previews`. */
+  previews?: Pick<PreviewsOutput, "gateway"> & Partial<PreviewsOutput>;
+  /** Of a cluster that the platform made. */
+  kubeconfig?: string;
+  /** Whether its file has `networkPolicy.enabled`. */
+  hasNetworkPolicy: boolean;
+  /** Its output of that name. */
+  clusterId?: unknown;
+  warnings: string[];
+}
+
 /** What is known of the other stacks of a region before anything is registered. */
 export interface RelatedStacks {
   joined?: JoinedRegion;
+  /** Only of a preview. */
+  parent?: PreviewParent;
   /** By team, of those that have been updated; the region's own under `ofRegion`. */
   contracts: Readonly<Record<string, Contracts>>;
   /** Teams at this stack's last update. Only of a region. */

@@ -90,3 +90,13 @@ export const platformSchema = z.object({
   teams: z.record(z.string(), team),
 });
 export type PlatformOutput = z.output<typeof platformSchema>;
+
+/** What a stack with `gateway.previews` is to previews. */
+export const previewsSchema = z.object({
+  gateway: z.object({ namespace: text, domain: text, hosts: z.array(text), hasAuthentication: z.boolean() }),
+  /** Those that it needs itself, and so has in its cluster. */
+  operators: z.array(text),
+  /** A class that deletes unused volumes, where the cluster's default keeps them. */
+  storageClassName: text.exactOptional(),
+});
+export type PreviewsOutput = z.output<typeof previewsSchema>;

@@ -58,13 +58,12 @@ export function regionCluster(config: PlatformConfig, region: RegionSection): Re
     ...(config.mirror === undefined ? [] : [throughMirror(config.mirror, config)]),
   ];
   if (source === ClusterSource.Existing) {
-    const provider = clusterProvider({
-      kubeconfig: stack === undefined ? undefined : kubeconfigOf(stack),
-      context,
-    });
+    const provider = clusterProvider(existingCluster(config));
     const options = { providers: [provider], transformations };
+    const ofParent = config.relatedStacks.parent?.kubeconfig;
+    const kubeconfig = ofParent === undefined ? undefined : pulumi.output(ofParent);
     const name = context ?? stack ?? "current context";
-    return { name, providers: { kubernetes: provider }, options, withCloudObjects: options, defaults: [] };
+    return { name, providers: { kubernetes: provider }, options, withCloudObjects: options, defaults: [], kubeconfig };
   }
   const { aws: awsRegion, cidrBlock } = region;
   if (awsRegion === undefined || cidrBlock === undefined) {
@@ -125,6 +124,22 @@ export function regionCluster(config: PlatformConfig, region: RegionSection): Re
       alarmTopicArn,
     },
   };
+}
+
+/** By configuration: its StackReference can be registered only once. */
+const kubeconfigs = new WeakMap<PlatformConfig, pulumi.Input<string> | undefined>();
+
+/** How a provider reaches a cluster that the stack doesn't create. */
+export function existingCluster(config: PlatformConfig): Pick<kubernetes.ProviderArgs, "kubeconfig" | "context"> {
+  const { stack, context } = config.cluster;
+  const { joined, parent } = config.relatedStacks;
+  if (!kubeconfigs.has(config)) {
+    kubeconfigs.set(
+      config,
+      stack === undefined || joined !== undefined ? (joined ?? parent)?.kubeconfig : kubeconfigOf(stack),
+    );
+  }
+  return { kubeconfig: kubeconfigs.get(config), context };
 }
 
 /** Kubeconfig of another stack's cluster, which programs return as text or as an object. */

@@ -80,6 +80,21 @@ export const gatewaySchema = argumentsOf("GatewayArgs", {
     .describe(
       "Public authority that issues the gateway's certificate. Default: a private authority, for development only",
     ),
+  previews: z
+    .strictObject({
+      domain: z
+        .string()
+        .describe(
+          "Each pull request gets a host directly below it, e.g. preview.example.com. Point *.<domain> at the gateway",
+        ),
+      certificateSecret: dnsLabel
+        .exactOptional()
+        .describe(
+          "TLS Secret in the gateway's namespace with a certificate for *.<domain> only. Default: one is issued as for hosts",
+        ),
+    })
+    .exactOptional()
+    .describe("Hosts for the stacks of pull requests. Default: the gateway has none"),
   clientAuthority: z.string().exactOptional(),
   authentication: argumentsOf("TokenAuthentication", {
     issuer: z.string().min(1),

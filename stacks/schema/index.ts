@@ -87,6 +87,13 @@ export const sections = {
     .describe(
       "Name of another stack. Sections that are missing here come from its file, and from those that it inherits from",
     ),
+  preview: z
+    .boolean()
+    .exactOptional()
+    .meta({ default: false })
+    .describe(
+      "true, in Pulumi.preview.yaml: the file is for the stacks of pull requests, which run beside the stack of inherits. See docs/environments.md",
+    ),
   platform: stackReference
     .optional()
     .describe(
@@ -211,6 +218,12 @@ export const sections = {
     .optional()
     .describe(
       "true: updates may delete databases, topics, buckets and volumes. Works from the update after the one that sets it. Default: true if scope is single, otherwise false",
+    ),
+  allowClusterChange: z
+    .boolean()
+    .optional()
+    .describe(
+      "false: refuses an update that would go to another existing cluster than the last one. true: allows it. Default: clusters aren't compared",
     ),
   cloudflareAccountId: z
     .string()

@@ -11,6 +11,11 @@ const required = (what: string) =>
 
 export const operatorsSchema = z
   .strictObject({
+    install: z
+      .boolean()
+      .exactOptional()
+      .meta({ default: true })
+      .describe("false: installs none, because another stack in the same cluster does"),
     highlyAvailable: z
       .boolean()
       .default(true)

@@ -1,5 +1,5 @@
-import * as pulumi from "@pulumi/pulumi";
 import { isRecord } from "../../components/shared/records";
+import { stackOfFile } from "../configuration/inheritance";
 
 /** The keys for secrets as they stand in a stack's file. */
 export interface WrittenSecrets {
@@ -18,5 +18,5 @@ export const keyPath = (section: string, ...keys: string[]): string =>
 /** It asks for the value. */
 export function setCommand(path: string): string {
   const key = path.includes("[") ? `'omega:${path}'` : `omega:${path}`;
-  return `pulumi config set --secret --stack ${pulumi.getStack()} --path ${key}`;
+  return `pulumi config set --secret --stack ${stackOfFile()} --path ${key}`;
 }

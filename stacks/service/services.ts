@@ -93,7 +93,7 @@ function serviceArgs(
   context: ServiceContext,
 ): AgenticServiceArgs & Pick<ReturnType<typeof workloadArgs>, "before"> {
   const { services, chaos, relatedStacks } = config;
-  const gateway = config.gateway ?? relatedStacks.joined?.platform.gateway;
+  const gateway = config.gateway ?? relatedStacks.joined?.platform.gateway ?? relatedStacks.parent?.previews?.gateway;
   const { name, consumerLag, pool } = service;
   const workload = workloadArgs(service, config, context);
   const lag = consumerLag && context.stores.lagOf(name, consumerLag.messagesPerReplica);

@@ -30,7 +30,7 @@ const updatedByNewer = (stack: string): string =>
  *
  * @param name with organization and project
  */
-async function outputsOf(name: string): Promise<Outputs | undefined> {
+export async function outputsOf(name: string): Promise<Outputs | undefined> {
   try {
     return await readOutputs(name);
   } catch (error) {

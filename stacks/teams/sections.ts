@@ -3,7 +3,20 @@ import type { RelatedStacks } from "../configuration/platform-config";
 import { Scope } from "../schema";
 
 /** What a stack that joins a region says itself; all else is the region's. */
-const ownSections = ["scope", "inherits", "platform", "cluster", "services", "jobs", "patches", "load", "decision"];
+const ownSections = [
+  "scope",
+  "inherits",
+  "platform",
+  "cluster",
+  "services",
+  "jobs",
+  "images",
+  "preview",
+  "allowClusterChange",
+  "patches",
+  "load",
+  "decision",
+];
 
 /** @param written sections as they stand in the files */
 export function joinedSectionErrors(written: Record<string, unknown>): ConfigurationError[] {

@@ -112,6 +112,9 @@ describe.each([
         prometheus.close(),
       );
     },
+    // tests/e2e/environments.test.ts runs them.
+    "pr up": () => refuses("name the pull request by its number", "pr", "up"),
+    "pr down": () => refuses("name the pull request by its number", "pr", "down", "#12"),
     "rehearse setup": () => says("kwok", "rehearse", "setup"),
     doctor: () => says("kube-apiserver", "doctor"),
     "rehearse config": async () => {

@@ -15,7 +15,11 @@ interface Service {
 }
 
 interface Route {
-  spec: { hostnames?: string[]; rules?: { matches?: { path?: { value?: string } }[] }[] };
+  spec: {
+    parentRefs?: Service["metadata"][];
+    hostnames?: string[];
+    rules?: { matches?: { path?: { value?: string } }[] }[];
+  };
 }
 
 const ofKind = (plan: readonly PlannedResource[], kind: string): PlannedResource[] =>
@@ -34,7 +38,10 @@ export async function addresses(
   await closeAddresses(paths, stack);
   const api = clusterApi(paths);
   const folder = join(paths.controlPlanes, realCluster);
-  const names = ofKind(plan, "Service").map(({ props }) => (props as unknown as Service).metadata);
+  const own = ofKind(plan, "Service").map(({ props }) => (props as unknown as Service).metadata);
+  // The routes of a preview or a team are at another stack's gateway, whose Service has its name.
+  const [gateway] = ofKind(plan, "HTTPRoute").flatMap(({ props }) => (props as unknown as Route).spec.parentRefs ?? []);
+  const names = gateway === undefined || ofKind(plan, "Gateway").length > 0 ? own : [gateway];
   const services = await Promise.all(
     names.map(({ name, namespace }) => api.request<Service>(`/api/v1/namespaces/${namespace}/services/${name}`)),
   );
@@ -51,8 +58,8 @@ export async function addresses(
     if (port === undefined || address === "None") continue;
     const target = { address, port };
     await waitFor(`${name}, which doesn't answer at port ${port}`, () => isReachable(folder, target, tools), 120);
-    const own = await forwardService(folder, { name: `${prefixOf(stack)}${namespace}-${name}`, ...target }, tools);
-    lines.push(`  - ${name}: ${port === 443 ? requestThrough(own, plan) : `http://127.0.0.1:${own}`}`);
+    const local = await forwardService(folder, { name: `${prefixOf(stack)}${namespace}-${name}`, ...target }, tools);
+    lines.push(`  - ${name}: ${port === 443 ? requestThrough(local, plan) : `http://127.0.0.1:${local}`}`);
   }
   return ["", `Running here, until ${commandLine("down", { stack })} or ${commandLine("stop")}:`, ...lines].join("\n");
 }

@@ -1,0 +1,115 @@
+import { spawn } from "node:child_process";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
+import { previewStack } from "../components/shared/inheritance";
+import { hasPreviews, ownFilePath } from "../plan/project";
+import { hasEncrypted } from "../plan/secrets";
+import { UserError } from "../plan/shared/errors";
+import { projectRoot } from "../plan/shared/paths";
+import { isRecord } from "../plan/shared/records";
+import { parsePulumiYaml, readYamlText } from "../plan/yaml";
+
+/** First line of a copy. With it, one that a killed run has left is replaced. */
+const mark = "# A copy that omega-platform pr removes when it ends.\n";
+
+/** Creates or updates a pull request's stack with `pulumi up`. @param further its number, then flags of `pulumi up` */
+export async function up([id, ...flags]: string[], yes: boolean): Promise<void> {
+  await withStackFile(id, "up", async ({ stack, writeCopy, settings }) => {
+    if (!(await exists(stack))) {
+      const { secretsprovider } = settings;
+      const provider = typeof secretsprovider === "string" ? ["--secrets-provider", secretsprovider] : [];
+      await pulumi(["stack", "init", stack, "--no-select", ...provider]);
+      // The secrets of previews are encrypted with the key that their file names.
+      if (hasKey(settings)) writeCopy();
+    }
+    // Pulumi Cloud has a key for each stack.
+    if (!hasKey(settings) && hasEncrypted(settings.config)) {
+      await pulumi(["config", "cp", "--stack", previewStack, "--dest", stack]);
+    }
+    await pulumi(["up", "--stack", stack, ...(yes ? ["--yes"] : []), ...flags]);
+  });
+}
+
+/** Deletes all that a pull request's stack has, and the stack. @param further its number, then flags of `pulumi destroy` */
+export async function down([id, ...flags]: string[], yes: boolean): Promise<void> {
+  await withStackFile(id, "down", async ({ stack, writeCopy, settings }) => {
+    if (!(await exists(stack))) return console.log(`There is no stack ${stack}.`);
+    // A deletion needs no secret, and Pulumi Cloud couldn't decrypt those of another stack.
+    if (!hasKey(settings)) writeCopy("");
+    await pulumi(["destroy", "--stack", stack, ...(yes ? ["--yes"] : []), ...flags]);
+    await pulumi(["stack", "rm", "--stack", stack, "--yes", "--remove-backups"]);
+  });
+}
+
+const hasKey = (settings: Record<string, unknown>): boolean =>
+  "encryptionsalt" in settings || "encryptedkey" in settings;
+
+interface PullRequest {
+  stack: string;
+  /** Of the file for previews. */
+  settings: Record<string, unknown>;
+  writeCopy: (text?: string) => void;
+}
+
+/** Pulumi wants a file for each stack, and rewrites it. So it gets a copy while it runs. */
+async function withStackFile(
+  id: string | undefined,
+  command: string,
+  use: (request: PullRequest) => Promise<void>,
+): Promise<void> {
+  const [, name] = /^(?:pr-)?([a-z0-9]+(?:-[a-z0-9]+)*)$/.exec(id ?? "") ?? [];
+  if (name === undefined) {
+    throw new UserError(
+      `name the pull request by its number, or by lower-case letters, digits and dashes: omega-platform pr ${command} 12`,
+    );
+  }
+  const stack = `pr-${name}`;
+  const [source, file] = [ownFilePath(projectRoot, previewStack), ownFilePath(projectRoot, stack)];
+  if (!hasPreviews(projectRoot)) {
+    throw new UserError(
+      `pull requests need ${basename(source)} with omega:inherits and omega:preview: true (docs/environments.md)`,
+    );
+  }
+  if (existsSync(file) && !readFileSync(file, "utf8").startsWith(mark)) {
+    throw new UserError(`${stack} has a file of its own: use pulumi itself for it, or delete ${basename(file)}`);
+  }
+  const original = readYamlText(source);
+  const { value } = parsePulumiYaml(basename(source), original);
+  const writeCopy = (text = original): void => writeFileSync(file, `${mark}${text}`);
+  writeCopy();
+  try {
+    await use({ stack, settings: isRecord(value) ? value : {}, writeCopy });
+  } finally {
+    rmSync(file, { force: true });
+  }
+}
+
+async function exists(stack: string): Promise<boolean> {
+  const stacks = JSON.parse(await pulumi(["stack", "ls", "--json"], "pipe")) as { name: string }[];
+  return stacks.some(({ name }) => name.split("/").at(-1) === stack);
+}
+
+/** @returns what it printed, if that goes to a pipe */
+function pulumi(argv: string[], output: "inherit" | "pipe" = "inherit"): Promise<string> {
+  const child = spawn("pulumi", argv, { cwd: projectRoot, stdio: ["inherit", output, "inherit"] });
+  let printed = "";
+  child.stdout?.on("data", (chunk: Buffer) => (printed += chunk.toString()));
+  // Pulumi ends what is under way and unlocks the stack. A terminal sends it Ctrl-C itself, and a second one would drop that work.
+  const cancel = (signal: NodeJS.Signals): void =>
+    void ((signal === "SIGTERM" || !process.stdin.isTTY) && child.kill("SIGINT"));
+  process.on("SIGINT", cancel).on("SIGTERM", cancel);
+  return new Promise<string>((resolve, reject) => {
+    child.on("error", ({ code, message }: NodeJS.ErrnoException) =>
+      reject(
+        new UserError(code === "ENOENT" ? "pulumi isn't on the PATH: https://www.pulumi.com/docs/install/" : message),
+      ),
+    );
+    const command = argv
+      .slice(
+        0,
+        argv.findIndex((word) => word.startsWith("-")),
+      )
+      .join(" ");
+    child.on("close", (code) => (code === 0 ? resolve(printed) : reject(new UserError(`pulumi ${command} failed`))));
+  }).finally(() => process.off("SIGINT", cancel).off("SIGTERM", cancel));
+}

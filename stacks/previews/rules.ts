@@ -1,0 +1,55 @@
+import * as pulumi from "@pulumi/pulumi";
+import { routeProblems } from "../../components/gateway/route-problems";
+import { listPlaces, placed } from "../../components/shared/arguments";
+import type { ConfigurationError } from "../configuration/configuration-error";
+import { neededOperators } from "../configuration/operator-needs";
+import type { PreviewParent, RelatedStacks } from "../configuration/platform-config";
+import { backendErrors, placesOfRoutes, routesOf } from "../gateway";
+import type { PlatformSections } from "../schema";
+import { hostsOfPreview } from "./names";
+
+/** What a preview needs, and its parent doesn't have. */
+export function previewErrors(sections: PlatformSections, { parent }: RelatedStacks): ConfigurationError[] {
+  if (sections.preview !== true) return [];
+  if (parent === undefined) {
+    return sections.inherits === undefined
+      ? [{ path: "preview", reason: "needs inherits, the stack that previews run beside" }]
+      : [];
+  }
+  const present = parent.previews?.operators;
+  const missing = neededOperators(sections).filter(
+    ({ name }) => present?.includes(name) === false && sections.operators[name],
+  );
+  return [
+    ...routeErrors(sections, parent),
+    ...missing.map(({ name, because }) => ({
+      path: "preview",
+      reason:
+        `needs ${because}. A preview installs no operator, and the stack ${parent.gatewayStack} runs without this one: ` +
+        `update that stack first, or set operators.${name} to false if the cluster has it`,
+    })),
+  ];
+}
+
+function routeErrors({ services }: PlatformSections, parent: PreviewParent): ConfigurationError[] {
+  const places = placesOfRoutes(services);
+  const routes = routesOf(services);
+  const { previews, gatewayStack } = parent;
+  if (routes.length === 0) return [];
+  if (previews === undefined) {
+    // A team's plan knows nothing of a region that was never updated.
+    if (parent.warnings.length > 0 && gatewayStack !== parent.stack) return [];
+    const reason = `its routes need a host: set gateway.previews.domain in the stack ${gatewayStack}, and update that`;
+    return [{ path: "preview", reason }];
+  }
+  const reason = `is false: callers need a token, and the gateway of ${gatewayStack} has no authentication`;
+  return [
+    ...placed(listPlaces("routes", places), routeProblems(routes, hostsOfPreview(parent, pulumi.getStack()))),
+    ...backendErrors(services),
+    ...routes.flatMap(({ isPublic }, index) =>
+      isPublic === true || previews.gateway.hasAuthentication
+        ? []
+        : [{ path: `${String(places[index])}.isPublic`, reason }],
+    ),
+  ];
+}
