@@ -1,5 +1,5 @@
-import { arn, digest, missing, ownerId, regional, tagsAll } from "./aws-facts";
-import { jsonObject, matches, oneOf } from "./checks";
+import { accountOf, arn, digest, missing, ownerId, regional, regionOf, tagsAll } from "./aws-facts";
+import { between, jsonObject, matches, oneOf } from "./checks";
 import { replaces, type ResourceType, updates } from "./table";
 
 const topic = "aws:sns/topic:Topic";
@@ -48,6 +48,25 @@ export const notificationTypes: Record<string, ResourceType> = {
       // Somebody has to follow a link first.
       pendingConfirmation: ({ inputs }) => String(inputs.protocol).startsWith("email"),
     },
+  },
+  // No stack has one, but users' links do, and so the roles of their pods.
+  "aws:sqs/queue:Queue": {
+    inputs: {
+      ...replaces("fifoQueue name region"),
+      ...updates("contentBasedDeduplication delaySeconds kmsMasterKeyId messageRetentionSeconds policy tags"),
+      ...updates("receiveWaitTimeSeconds redrivePolicy sqsManagedSseEnabled visibilityTimeoutSeconds"),
+    },
+    defaults: (settings) => ({ fifoQueue: false, ...regional(settings) }),
+    autonamed: { property: "name" },
+    checks: {
+      name: matches(/^[\w-]{1,80}(\.fifo)?$/, "1 to 80 letters, digits, _ and -"),
+      messageRetentionSeconds: between(60, 1_209_600),
+      visibilityTimeoutSeconds: between(0, 43_200),
+      redrivePolicy: jsonObject,
+    },
+    id: (facts) =>
+      `https://sqs.${regionOf(facts)}.amazonaws.com/${accountOf(facts.settings)}/${String(facts.inputs.name)}`,
+    outputs: { arn: (facts) => arn("sqs", facts, String(facts.inputs.name)), url: ({ id }) => id, tagsAll },
   },
   [rule]: {
     inputs: {

@@ -31,20 +31,20 @@ class Group extends pulumi.ComponentResource {
 
 test("what the tables lack passes, and is listed", async () => {
   const { resources, unchecked } = await plan(() => {
-    for (const name of ["mails", "orders"]) new aws.sqs.Queue(name, { fifoQueue: true });
+    for (const name of ["mails", "orders"]) new aws.athena.Workgroup(name, { forceDestroy: true });
     new aws.s3.Bucket("uploads", { bucketPrefix: "uploads-" });
     new aws.ec2.Vpc("pooled", { ipv4IpamPoolId: "ipam-pool-1" });
     aws.route53.Zone.get("zone", "Z1");
     aws.ec2.getAmiOutput({ mostRecent: true });
     new kubernetes.helm.v4.Chart("chart", { chart: "nginx" });
   });
-  expect(resources.find(({ name }) => name === "mails")?.props).toEqual({ fifoQueue: true });
+  expect(resources.find(({ name }) => name === "mails")?.props).toEqual({ forceDestroy: true });
   expect(uncheckedLines(unchecked, leftOpen)).toEqual([
+    "aws:athena/workgroup:Workgroup mails, orders: its provider's rules aren't checked, and its outputs are unknown",
     "aws:ec2/getAmi:getAmi: it isn't called, so its results are unknown",
     "aws:ec2/vpc:Vpc pooled: only its provider can check ipv4IpamPoolId, cidrBlock",
     "aws:route53/zone:Zone zone: it isn't read, so its outputs are unknown",
     "aws:s3/bucket:Bucket uploads: only its provider can check bucketPrefix",
-    "aws:sqs/queue:Queue mails, orders: its provider's rules aren't checked, and its outputs are unknown",
     "kubernetes:helm.sh/v4:Chart chart: its plug-in creates its children, which are missing here",
   ]);
 });
@@ -99,7 +99,7 @@ describe("transforms", () => {
       const outer = new Group("outer", { transforms: [appending("outer")] });
       const parent = new Group("inner", { parent: outer, transforms: [appending("inner")] });
       settings("own", { by: "" }, { parent, transforms: [appending("first"), appending("second")] });
-      settings("hidden", { by: "", key: pulumi.secret("s"), url: new aws.sqs.Queue("mails").url });
+      settings("hidden", { by: "", key: pulumi.secret("s"), url: new aws.athena.Workgroup("mails").arn });
     });
     const named = (wanted: string) => resources.find(({ name }) => name === wanted);
     expect(named("own")?.props.data).toEqual({ by: " first second inner outer stack" });
@@ -129,10 +129,10 @@ describe("transforms", () => {
 });
 
 test("a report counts other programs' components, advisory findings and what wasn't checked", async () => {
-  const planned = await plan(() => new aws.sqs.Queue("mails", {}, { parent: new Group("mail") }));
+  const planned = await plan(() => new aws.athena.Workgroup("mails", {}, { parent: new Group("mail") }));
   const verdicts = [{ message: "dead-letters: mails", level: "advisory" }];
   const report = planReport("dev", planned, { own: 0, inherited: 0 }, { verdicts, policies: 1, unseen: [] });
-  expect(report).toContain("  Group mail\n    Queue mails\n\nNot checked\n  aws:sqs/queue:Queue mails:");
+  expect(report).toContain("  Group mail\n    Workgroup mails\n\nNot checked\n  aws:athena/workgroup:Workgroup mails:");
   expect(report).toContain("  advisory: dead-letters: mails");
   expect(report).toContain("1 resource in 1 component, 0 policy violations, 1 advisory finding, 1 part not checked");
 });
@@ -149,6 +149,6 @@ test.each([
 });
 
 test("an output that only an update knows is shown as unknown", async () => {
-  const program = async () => ({ url: new aws.sqs.Queue("mails").url });
+  const program = async () => ({ url: new aws.athena.Workgroup("mails").arn });
   expect((await planProgram(program, "dev", { config: {}, secrets: [] })).shownOutputs).toEqual({ url: "[unknown]" });
 });

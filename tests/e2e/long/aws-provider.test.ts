@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import * as aws from "@pulumi/aws";
 import { AccessLevel, Cluster, EventArchive } from "../../../components";
 import { type PlannedResource, planProgram } from "../../../plan/plan";
 import { projectRoot } from "../../../plan/shared/paths";
@@ -32,6 +33,12 @@ async function whatNoSampleHas() {
   const privateSubnetIds = ["subnet-1", "subnet-2"];
   new Cluster("a", { ...settings, privateSubnetIds, access, apiSources: ["10.9.0.0/24"] });
   new EventArchive("b", {});
+  new aws.sqs.Queue("c", {
+    delaySeconds: 1,
+    messageRetentionSeconds: 600,
+    visibilityTimeoutSeconds: 60,
+    sqsManagedSseEnabled: true,
+  });
 }
 
 beforeAll(async () => {

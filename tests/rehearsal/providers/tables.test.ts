@@ -73,8 +73,8 @@ describe("tables", () => {
 
 describe("check", () => {
   it("refuses what the rehearsal does not know, saying where to add it", () => {
-    expect(() => check("aws:sqs/queue:Queue", {})).toThrow(
-      "the rehearsal does not know aws:sqs/queue:Queue: add it to plan/tables/aws.ts",
+    expect(() => check("aws:athena/workgroup:Workgroup", {})).toThrow(
+      "the rehearsal does not know aws:athena/workgroup:Workgroup: add it to plan/tables/aws.ts",
     );
     expect(() => check("constructor", {})).toThrow("does not know");
     const { failures } = check(vpc, { cidrBlock: "10.0.0.0/16", cidr: "x" });
