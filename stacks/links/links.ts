@@ -50,10 +50,15 @@ export function withLinks(
     ...stores,
     connectionsOf: (service) => {
       const hosts = hostsOf([service], links);
-      const own = usedBy([service], links).map(([name, link]) =>
-        connectionOf(name, { ...link, hosts: hosts.flatMap((each) => (each.link === name ? [each.host] : [])) }),
-      );
-      return [...stores.connectionsOf(service), ...own];
+      const all = [...stores.connectionsOf(service)];
+      for (const [name, link] of usedBy([service], links)) {
+        const isNew = ([variable]: [string, unknown]) =>
+          all.every(({ environment }) => !Object.hasOwn(environment, variable));
+        const variables = Object.fromEntries(Object.entries(link.variables ?? {}).filter(isNew));
+        const own = hosts.flatMap((each) => (each.link === name ? [each.host] : []));
+        all.push(connectionOf(name, { ...link, variables, hosts: own }));
+      }
+      return all;
     },
     requiredBy: (service) => [
       ...stores.requiredBy(service),

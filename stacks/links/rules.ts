@@ -1,7 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { ExternalProtocol, type StoreConnection } from "../../components";
 import { externalHostProblems } from "../../components/mesh/external-host";
-import { variableNames } from "../../components/service/workload";
 import { placed } from "../../components/shared/arguments";
 import { isFields, isPending } from "../../components/shared/patch";
 import { suggestion } from "../../components/shared/suggestion";
@@ -105,8 +104,7 @@ export function linkUseErrors(
   const errors = config.services.flatMap((service, index) => {
     // A pool has the links of its service.
     if (service.pool !== undefined || service.links === undefined) return [];
-    const given = variableNames({ stores: connectionsOf(service), secrets: service.secrets });
-    const owners = new Map(given.map((name) => [name, "the service's stores or secrets"]));
+    const owners = ownersIn(service, connectionsOf(service));
     return service.links.flatMap((name, position, all) => {
       const link = Object.hasOwn(links, name) ? links[name] : undefined;
       const reasons =
@@ -131,16 +129,26 @@ function unknownLink(name: string, links: Links, { services }: PlatformConfig): 
   return `"${name}" is no link of the program: ${advice}`;
 }
 
-/** @param owners who sets each variable so far. The link's are added */
-function variableConflicts(
-  name: string,
-  { variables = {}, secrets = {} }: Link,
-  owners: Map<string, string>,
-): string[] {
-  return [...Object.keys(variables), ...Object.keys(secrets)].flatMap((each) => {
-    const owner = owners.get(each);
-    owners.set(each, `the link "${name}"`);
-    return owner === undefined ? [] : [`"${name}" sets ${each}, which is also set by ${owner}: rename one of them`];
+/** Who sets each variable, and its value unless that is in a Secret of others. */
+type Owners = Map<string, { owner: string; value?: unknown }>;
+
+function ownersIn({ secrets = [] }: Workload, stores: readonly StoreConnection[]): Owners {
+  const owners: Owners = new Map(secrets.map((each) => [each.variable, { owner: "its secrets" }]));
+  for (const store of stores) {
+    const owner = `its ${store.name}`;
+    for (const [name, value] of Object.entries(store.environment)) owners.set(name, { owner, value });
+    for (const each of store.secrets) owners.set(each.variable, { owner });
+  }
+  return owners;
+}
+
+/** The same text or Output twice is no conflict, e.g. `AWS_REGION`. The link's variables are added to the owners. */
+function variableConflicts(name: string, { variables = {}, secrets = {} }: Link, owners: Owners): string[] {
+  return [...Object.entries(variables), ...Object.entries(secrets)].flatMap(([each, value]) => {
+    const first = owners.get(each);
+    if (first === undefined) owners.set(each, { owner: `the link "${name}"`, value });
+    if (first === undefined || first.value === value) return [];
+    return [`"${name}" sets ${each}, which is also set by ${first.owner}: rename one of them`];
   });
 }
 

@@ -15,13 +15,12 @@ test("on EKS a link's rights, variables and secrets go to those who name it, and
     namespace: "own",
     cluster: { source: "eks" },
     regions: [{ name: "eu", aws: "eu-west-1", cidrBlock: "10.0.0.0/16" }],
-    services: [worker("mailer", { links: ["mails"] }), worker("other")],
+    services: [worker("mailer", { links: ["mails", "region"] }), worker("other")],
     jobs: [{ name: "resend", like: "mailer", runs: "@daily" }],
   };
-  const arn = "arn:aws:sqs:eu-west-1:123456789012:mails";
   const plan = await planOf(sections, {
     links: ({ providers, namespace, awsRegion }) => {
-      const bucket = new aws.s3.Bucket("own", { bucket: "own" }, { provider: providers.aws });
+      const queue = new aws.sqs.Queue("mails", { name: "mails" }, { provider: providers.aws });
       new kubernetes.core.v1.ConfigMap(
         "own",
         { metadata: { name: "own", namespace } },
@@ -29,10 +28,11 @@ test("on EKS a link's rights, variables and secrets go to those who name it, and
       );
       return {
         mails: {
-          variables: { BUCKET: bucket.bucket, REGION: awsRegion ?? "", TEXT: "$(REGION) $$ $1" },
+          variables: { QUEUE: queue.url, REGION: awsRegion ?? "", TEXT: "$(REGION) $$ $1" },
           secrets: { KEY: pulumi.secret("hush") },
-          awsStatements: [{ actions: ["sqs:SendMessage"], resources: [pulumi.output(arn)] }],
+          awsStatements: [{ actions: ["sqs:SendMessage"], resources: [queue.arn] }],
         },
+        region: { variables: { REGION: "eu-west-1" } },
         unused: { secrets: { OTHER: "never" } },
       };
     },
@@ -43,18 +43,22 @@ test("on EKS a link's rights, variables and secrets go to those who name it, and
   expect(policies.map(({ name }) => name).sort()).toEqual(["mailer-policy", "resend-policy"]);
   for (const { props } of policies) {
     expect(JSON.parse(props.policy as string).Statement).toEqual([
-      { Effect: "Allow", Action: ["sqs:SendMessage"], Resource: [arn] },
+      {
+        Effect: "Allow",
+        Action: ["sqs:SendMessage"],
+        Resource: [expect.stringMatching(/^arn:aws:sqs:[\w-]+:\d{12}:mails$/)],
+      },
     ]);
   }
   expect(objectOf(plan, "Deployment", "mailer").spec.template.spec.containers[0]).toMatchObject({
     env: expect.arrayContaining([
-      { name: "BUCKET", value: "own" },
+      { name: "QUEUE", value: expect.stringMatching(/^https:.*\/mails$/) },
       { name: "REGION", value: "eu-west-1" },
       { name: "TEXT", value: "$$(REGION) $$$ $1" },
     ]),
     envFrom: [{ secretRef: { name: "mailer.secrets" } }],
   });
-  expect(JSON.stringify(objectOf(plan, "Deployment", "other"))).not.toMatch(/BUCKET|secrets/);
+  expect(JSON.stringify(objectOf(plan, "Deployment", "other"))).not.toMatch(/QUEUE|secrets/);
   expect(JSON.stringify(plan.resources.filter(({ type }) => !type.endsWith(":Secret")))).not.toContain("hush");
   expect(JSON.stringify(plan.resources)).not.toContain("never");
   expect(objectOf(plan, "ConfigMap", "own").metadata.namespace).toBe("own");
