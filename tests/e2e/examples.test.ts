@@ -20,7 +20,7 @@ beforeAll(async () => {
   await rehearsal.startClusters(["one"], there.map(definitionsOf));
   for (const namespace of ["cert-manager", "backend"]) rehearsal.kubectl(`create namespace ${namespace}`);
   cli = await LiteralCli.of(rehearsal, ["pulumi-language-nodejs"]);
-  for (const { example } of examples) await installed(join("examples", example), archive, join(folder, example));
+  for (const example of all) await installed(join("examples", example), archive, join(folder, example));
 });
 afterAll(async () => {
   await rehearsal.remove();
@@ -54,19 +54,31 @@ const examples = [
   },
 ];
 
+/** Whole platforms on EKS, which are only planned. */
+const linked = ["linked-queue", "linked-bucket"];
+const all = [...examples.map(({ example }) => example), ...linked];
+
 test("all examples compile under strict, by settings that are the same", async () => {
-  const settings = examples.map(({ example }) => readFileSync(join(folder, example, "tsconfig.json"), "utf8"));
+  const settings = all.map((example) => readFileSync(join(folder, example, "tsconfig.json"), "utf8"));
   expect(new Set(settings).size).toBe(1);
   const { compilerOptions } = JSON.parse(settings[0] ?? "") as { compilerOptions: object };
   expect(compilerOptions).toMatchObject({ strict: true });
   // Together: the providers' types take the compiler ten seconds, for each project that has them.
-  const files = examples.map(({ example }) => join(example, "index.ts"));
+  const files = all.map((example) => join(example, "index.ts"));
   const typeRoots = [join(examples[0]?.example ?? "", "node_modules/@types")];
   writeFileSync(
     join(folder, "tsconfig.json"),
     JSON.stringify({ compilerOptions: { ...compilerOptions, typeRoots }, files }),
   );
   await succeeded(run(process.execPath, [join(projectRoot, "node_modules/typescript/bin/tsc"), "-p", folder]));
+});
+
+test.each(linked)("examples/%s has under 25 lines, and a plan without violations", async (example) => {
+  const cwd = join(folder, example);
+  expect(readFileSync(join(cwd, "index.ts"), "utf8").split("\n").length).toBeLessThan(25);
+  const planned = await succeeded(run(process.execPath, ["node_modules/.bin/omega-platform", "plan"], { cwd }));
+  expect(planned).toContain("PodRole");
+  expect(planned).toContain(" 0 policy violations");
 });
 
 describe.each(examples)("examples/$example, copied and installed from the packed package", (tested) => {
