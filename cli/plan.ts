@@ -15,11 +15,11 @@ import { loadPureRules, readPolicyConfig } from "../plan/policy-pack";
  * @param folder gets the Kubernetes objects as files
  */
 export async function plan(stack: string, folder: string | undefined): Promise<void> {
-  const { warnings, workloads } = checkStackFiles(projectRoot, stack);
+  const { warnings, workloads, patches } = checkStackFiles(projectRoot, stack);
   warnAbout(warnings);
   // No file may have a made-up address.
   const planned = await planStack(projectRoot, stack, folder === undefined);
-  warnAbout(assertObjects(planned.resources, workloads, projectRoot));
+  warnAbout(assertObjects(planned.resources, workloads, projectRoot, patches));
   const rules = await loadPureRules();
   const verdicts = rules.evaluate(planned.resources, await readPolicyConfig(projectRoot, rules));
   const judgement = { verdicts, policies: rules.policies.length, unseen: rules.notChecked(planned.resources) };

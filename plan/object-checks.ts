@@ -33,6 +33,7 @@ export function assertObjects(
   resources: readonly PlannedResource[],
   workloads: readonly WrittenWorkload[],
   directory: string,
+  patches: readonly WrittenWorkload[] = [],
 ): string[] {
   const placeOf = places(resources, workloads);
   const [errors, warnings]: [string[], string[]] = [[], []];
@@ -43,7 +44,7 @@ export function assertObjects(
     const isNamed = typeof name === "string" && typeof namespace === "string";
     const title = `${String(kind)} ${isNamed ? `${namespace}/${name}`.replace(/^\//, "") : resource.name}`;
     for (const { path, reason, unknown } of objectProblems(resource.props)) {
-      const at = `${placeOf(resource, path)}: in ${title}, ${path}`;
+      const at = `${placeOfPatch(patches, kind, name, path) ?? placeOf(resource, path)}: in ${title}, ${path}`;
       if (unknown === undefined || !isInSdk(unknown, directory)) errors.push(`${at}: ${reason}`);
       else warnings.push(`${at}: ${unknown.word} needs a Kubernetes newer than ${apiRelease}`);
     }
@@ -65,6 +66,23 @@ export function assertObjects(
 /** A patch has only a part of an object that somebody else makes. */
 const isObject = ({ type, props }: PlannedResource): boolean =>
   type.startsWith("kubernetes:") && typeof props.kind === "string" && kindOf(type) === props.kind;
+
+/** The last of `omega:patches` for this object that names the field. */
+function placeOfPatch(
+  patches: readonly WrittenWorkload[],
+  kind: unknown,
+  name: unknown,
+  field: string,
+): string | undefined {
+  const key = /(\w+)(\[\d+\])*$/.exec(field)?.[1] ?? "";
+  const own = patches.filter(({ settings }) => {
+    // A Job's name ends with a digest.
+    const isNamed = settings.name === undefined || settings.name === name || kind === "Job";
+    return settings.kind === kind && isNamed && JSON.stringify(settings.patch).split(/\W+/).includes(key);
+  });
+  const last = own.at(-1);
+  return last && `${last.path} of ${last.file}`;
+}
 
 /** Where the user changes a field of a resource. */
 function places(resources: readonly PlannedResource[], workloads: readonly WrittenWorkload[]) {

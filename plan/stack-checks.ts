@@ -14,7 +14,7 @@ export const mostWorkloads = 2000;
 /** Linux' limit for one environment variable. Pulumi passes the whole configuration in one. */
 const mostVariableBytes = 128 * 1024;
 
-/** An entry of `services` or `jobs`. */
+/** An entry of `services`, `jobs` or `patches`. */
 export interface WrittenWorkload {
   /** E.g. `services[2]`. */
   path: string;
@@ -27,6 +27,7 @@ export interface CheckedFiles {
   /** Paragraphs to print. */
   warnings: string[];
   workloads: WrittenWorkload[];
+  patches: WrittenWorkload[];
 }
 
 /**
@@ -49,7 +50,7 @@ export function checkStackFiles(directory: string, stack: string): CheckedFiles 
     throw new UserError([`Pulumi would refuse the configuration of ${stack}:`, ...refused].join("\n  "));
   const others = [project?.file, ...inheritedStacks(directory, config).map((each) => stackFilePath(directory, each))];
   const files = [own, ...others.flatMap((path) => (path === undefined ? [] : read(path)))];
-  const workloads = ["services", "jobs"].flatMap((section) => {
+  const entriesOf = (section: string): WrittenWorkload[] => {
     const { file = "", config = {} } = files.find((each) => `omega:${section}` in each.config) ?? {};
     const written = config[`omega:${section}`];
     // Pulumi.yaml may have it below `value`.
@@ -57,7 +58,8 @@ export function checkStackFiles(directory: string, stack: string): CheckedFiles 
     return (Array.isArray(entries) ? entries : []).flatMap((settings: unknown, index) =>
       isRecord(settings) ? [{ path: `${section}[${index}]`, file, settings }] : [],
     );
-  });
+  };
+  const workloads = ["services", "jobs"].flatMap(entriesOf);
   if (workloads.length > mostWorkloads) {
     throw new UserError(
       `${own.file} has ${workloads.length} services and jobs, and the limit is ${mostWorkloads}. Divide them among teams' stacks: docs/teams.md`,
@@ -82,6 +84,7 @@ export function checkStackFiles(directory: string, stack: string): CheckedFiles 
       ),
     ],
     workloads,
+    patches: entriesOf("patches"),
   };
 }
 

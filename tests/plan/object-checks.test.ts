@@ -112,3 +112,13 @@ test("the stack's own validation refuses what no cluster takes, so pulumi up doe
   });
   expect(errors.filter(({ path }) => /^jobs\[1\]|ofNewer/.test(path))).toEqual([]);
 });
+
+test("a wrong field of a patch is reported at the patch", async () => {
+  const settings = { kind: "Deployment", name: "web", patch: { spec: { minReadySecond: 5 } } };
+  const config = { "omega:services": [{ name: "web", image }], "omega:patches": [settings] };
+  const { resources } = await plannedFile("shop", { config, secrets: [] });
+  const patches = [{ path: "patches[0]", file: "Pulumi.shop.yaml", settings }];
+  expect(() => assertObjects(resources, [], projectRoot, patches)).toThrow(
+    "patches[0] of Pulumi.shop.yaml: in Deployment shop/web, spec.minReadySecond: is no field",
+  );
+});
