@@ -14,7 +14,7 @@ export class LiteralCli {
   ) {}
 
   /** @param hosts language hosts that the engine finds beside it */
-  static async of({ paths, charts }: TestRehearsal, hosts: ToolName[]): Promise<LiteralCli> {
+  static async of({ paths, charts }: TestRehearsal, hosts: ToolName[], checksTypes = false): Promise<LiteralCli> {
     const { pulumi } = await provideTools(["pulumi"]);
     const tools = await provideTools(hosts);
     for (const folder of [paths.state, charts]) mkdirSync(folder, { recursive: true });
@@ -24,8 +24,8 @@ export class LiteralCli {
     const environment: NodeJS.ProcessEnv = {
       ...process.env,
       ...engineEnvironment(paths, { pulumi, customResourceDefinitions: charts, kubeconfig: paths.kubeconfig }),
-      // Types are checked on their own.
-      PULUMI_NODEJS_TRANSPILE_ONLY: "true",
+      // Usually types are checked on their own, which is quicker.
+      PULUMI_NODEJS_TRANSPILE_ONLY: String(!checksTypes),
     };
     const folder = join(paths.root, "hosts");
     mkdirSync(folder);

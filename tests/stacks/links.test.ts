@@ -1,7 +1,7 @@
 import * as aws from "@pulumi/aws";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import type { Links } from "../../stacks";
+import type { Links, Platform, PlatformOutputs } from "../../stacks";
 import { evaluate } from "../policies/evaluate";
 import { errorsOf, image, objectOf, objectsOf, planOf } from "./extended";
 
@@ -134,3 +134,10 @@ test("links that the types would refuse get errors too", async () => {
     expect.stringContaining("isn't async"),
   ]);
 });
+
+/** For the compiler: what programs do with the result, with and without narrowing it. */
+export function readResult(result: Platform): [PlatformOutputs, ...pulumi.Input<string | undefined>[]] {
+  const namespace: pulumi.Input<string> = result.namespace;
+  const narrowed = "namespace" in result ? result.services.web : undefined;
+  return [result, namespace, narrowed, "region" in result ? result.namespace.apply(String) : undefined];
+}
