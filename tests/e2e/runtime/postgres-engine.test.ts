@@ -58,34 +58,32 @@ async function update(services: Record<string, string>): Promise<Record<string, 
     ...{ service, keyspace, replicas: 1, bulkhead: Bulkhead.Standard },
   }));
   const args = { ...withDefaults({ keyspaces, clients }), namespace: "database", clientsNamespace: "shop" };
+  // Plans derive passwords from names, so each update has new ones.
+  updates += 1;
+  const own = `database${updates}`;
   const program = async () => {
-    new PostgresEngine(
-      "database",
-      { ...args, clientNamespaces: {}, image: "psql", server: { ...server, ...trust } },
-      {},
-    );
+    new PostgresEngine(own, { ...args, clientNamespaces: {}, image: "psql", server: { ...server, ...trust } }, {});
   };
   const { resources } = await planProgram(program, "test", { config: {}, secrets: [] }, false);
   const propsOf = (name: string): any =>
-    resources.find((each) => each.name === name && each.type.startsWith("kubernetes:"))?.props;
+    resources.find((each) => each.name === `${own}-${name}` && each.type.startsWith("kubernetes:"))?.props;
   const mounted = (name: string, files: Record<string, string>) => {
     for (const [file, text] of Object.entries(files)) place.file(`${name}-${updates}/${file}`, text);
     return place.folder(`${name}-${updates}`);
   };
-  updates += 1;
-  const [{ command, env }] = propsOf("database-setup-job").spec.template.spec.containers;
+  const [{ command, env }] = propsOf("setup-job").spec.template.spec.containers;
   const { postgres } = await provideTools(["postgres"]);
   execFileSync(command[0], command.slice(1), {
     stdio: "pipe",
     env: {
       ...Object.fromEntries(env.map(({ name, value }: any) => [name, value])),
       PATH: `${dirname(postgres)}:${process.env.PATH}`,
-      CONTENT: mounted("content", propsOf("database-setup-content").data),
-      LOGINS: mounted("logins", propsOf("database-setup-logins").stringData),
+      CONTENT: mounted("content", propsOf("setup-content").data),
+      LOGINS: mounted("logins", propsOf("setup-logins").stringData),
       ...{ AUTHORITY: authorityFile, ADMIN_USERNAME: "omega_admin", PGPASSWORD: "admin" },
     },
   });
-  const urlOf = (service: string) => propsOf(`database-login-${service}`).stringData.url.replace(caFile, authorityFile);
+  const urlOf = (service: string) => propsOf(`login-${service}`).stringData.url.replace(caFile, authorityFile);
   return Object.fromEntries(clients.map(({ service }) => [service, urlOf(service)]));
 }
 
@@ -104,7 +102,6 @@ test("logins own their keyspace, reach no other, and lose what the stack takes f
   expect(await asTenant("globex", "SELECT id FROM notes")).toEqual([]);
   await expect(ask(first.tenants, "ALTER TABLE notes DISABLE ROW LEVEL SECURITY")).rejects.toThrow("must be owner");
 
-  // Each plan has new passwords.
   const second = await update({ web: "app", "web-migrate": "billing" });
   expect(await ask(second.web, "SELECT id FROM posts")).toEqual([{ id: 1 }]);
   await ask(second["web-migrate"], "CREATE TABLE bills (id int)");
