@@ -1,6 +1,7 @@
 import { packageRoot, projectRoot } from "../plan/shared/paths";
 import { chosenStack } from "./chosen-stack";
 import { type Command, command } from "./command";
+import { operateCommands } from "./operate/commands";
 
 const text = (value: string, summary: string) => ({ type: "string", value, summary }) as const;
 
@@ -97,6 +98,7 @@ const rehearse: Record<string, Command> = {
   preview: operation("preview", "Show what up would change"),
   refresh: operation("refresh", "Compare what exists with the stack's state"),
   down: operation("down", "Delete a stack here"),
+  ...operateCommands("rehearsedTarget", stackOption),
   kubectl: command({
     summary: "Run kubectl on the stack's cluster",
     options: { ...stackOption, ...kubeconfigOption },
@@ -187,6 +189,13 @@ export const program: Command = {
       options: { ...stackOption, from: text("<stack>", "Stack whose omega:images are copied") },
       run: async ({ stack, from }) =>
         (await import("./images/promote.js")).promote(from && chosenStack(from), chosenStack(stack)),
+    }),
+    ...operateCommands("realTarget", {
+      ...stackOption,
+      context: text(
+        "<name>",
+        "Context of your kubeconfig. Default: that of the stack's last update, or the current one",
+      ),
     }),
     assess: command({
       summary: "Estimate a stack's costs, limits and failures",

@@ -195,6 +195,17 @@ const rehearsed = "the cluster that is rehearsed here";
 const realNodesHere = "the cluster with real nodes here";
 const clusterFile = (paths: RehearsalPaths, stack: string): string => join(workFolder(paths, stack), "cluster");
 
+/** The cluster that has a stack's objects, and the kubectl for it. */
+export async function rehearsedCluster(
+  paths: RehearsalPaths,
+  stack: string,
+): Promise<{ program: string; kubeconfig: string; isSimulated: boolean }> {
+  const known = readFileIfExists(clusterFile(paths, stack)) ?? rehearsed;
+  const isHere = [rehearsed, realNodesHere].includes(known);
+  const { kubectl: program } = await provideTools(["kubectl"]);
+  return { program, kubeconfig: isHere ? stackKubeconfig(paths, stack) : known, isSimulated: known === rehearsed };
+}
+
 /** Otherwise the engine would look for the state's objects in another cluster, and create them again. */
 function refuseOtherCluster(paths: RehearsalPaths, stack: string, wanted: string): void {
   const known = readFileIfExists(clusterFile(paths, stack));

@@ -1,7 +1,18 @@
 import { packageRoot, projectRoot } from "./paths";
 
 /** Commands that need no rehearsal. */
-export const ownCommands = ["init", "plan", "build", "promote", "assess", "improve", "doctor"] as const;
+export const ownCommands = [
+  "init",
+  "plan",
+  "build",
+  "promote",
+  "status",
+  "logs",
+  "run",
+  "assess",
+  "improve",
+  "doctor",
+] as const;
 
 /** People type `make` in this repository, and `npx` in a project of their own. */
 const hasMake = packageRoot === projectRoot;

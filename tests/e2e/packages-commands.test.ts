@@ -67,6 +67,7 @@ describe.each([
     ...process.env,
     PATH: `${programs}:${process.env.PATH}`,
     KUBECONFIG: join(folder, "no-kubeconfig"),
+    PULUMI_BACKEND_URL: `file://${folder}`,
     OMEGA_REHEARSAL_DIR: undefined,
   };
   const read = (file: string) => readFileSync(join(project, file), "utf8");
@@ -129,6 +130,13 @@ describe.each([
     },
     "rehearse refresh": () => says("nothing changes", "rehearse", "refresh"),
     "rehearse kubectl": () => says("podinfo", "rehearse", "kubectl", "--", "get", "deployments", "-n", "dev"),
+    "rehearse status": () => says(" ready", "rehearse", "status"),
+    "rehearse logs": () => refuses("did you mean podinfo?", "rehearse", "logs", "podinf"),
+    "rehearse run": () => refuses("did you mean podinfo?", "rehearse", "run", "podinf"),
+    // Nothing is deployed for real.
+    status: () => refuses("put rehearse before the command", "status"),
+    logs: () => refuses("put rehearse before the command", "logs", "podinfo"),
+    run: () => refuses("put rehearse before the command", "run", "podinfo"),
     "rehearse env": () => says("export PULUMI_BACKEND_URL=", "rehearse", "env"),
     // These three end when they have loaded their code: they need real nodes, or several regions.
     "rehearse operate": () => refuses("no kubeconfig has been provided", "rehearse", "operate", "127.0.0.1/32"),

@@ -1,0 +1,55 @@
+import type { AnyValues, Command, Options } from "../command";
+import type { Target } from "./targets";
+
+const flag = (summary: string, short?: string) => ({ type: "boolean", summary, ...(short && { short }) }) as const;
+const text = (value: string, summary: string) => ({ type: "string", value, summary }) as const;
+
+const logOptions = {
+  follow: flag("Go on with new lines of these pods", "f"),
+  tail: text("<lines>", "Only the last lines of each pod. Default: all"),
+  since: text("<duration>", "Only newer lines, e.g. 5m or 2h"),
+  "since-time": text("<time>", "Only lines after this time, e.g. 2026-01-31T08:00:00Z"),
+  previous: flag("Lines from before the container's last restart", "p"),
+  timestamps: flag("Begin each line with its time"),
+  container: { ...text("<name>", "Another container of the pods, e.g. istio-proxy"), short: "c" },
+};
+
+/**
+ * `status`, `logs` and `run`.
+ *
+ * @param options `stack`, and others that choose the cluster
+ */
+export function operateCommands(kind: "realTarget" | "rehearsedTarget", options: Options): Record<string, Command> {
+  const targetOf = async ({ stack, context }: AnyValues): Promise<Target> =>
+    (await import("./targets.js"))[kind]({ stack: stack?.toString(), context: context?.toString() });
+  return {
+    status: {
+      summary: "Show images, ready pods and last jobs, and why something isn't ready",
+      options,
+      further: "[service or job]",
+      run: async (values, names) => (await import("./status.js")).status(await targetOf(values), names),
+    },
+    logs: {
+      summary: "Print the logs of a service's or a job's pods",
+      options: { ...options, ...logOptions },
+      further: "<service or job>",
+      run: async (values, further) => {
+        const flags = Object.fromEntries(Object.keys(logOptions).map((name) => [name, values[name]]));
+        await (await import("./logs.js")).logs(await targetOf(values), further, flags);
+      },
+    },
+    run: {
+      summary: "Run a command or a shell with a service's image, variables and network rules",
+      options: {
+        ...options,
+        stdin: flag("Pass the standard input to the command. A shell always gets it", "i"),
+        tty: flag("Give the command a terminal. A shell has one if you do", "t"),
+      },
+      further: "<service or job> [-- <command>]",
+      run: async (values, further) => {
+        const flags = { stdin: values.stdin === true, tty: values.tty === true };
+        await (await import("./run.js")).run(await targetOf(values), further, flags);
+      },
+    },
+  };
+}

@@ -1,0 +1,94 @@
+import { spawn, type SpawnOptions } from "node:child_process";
+import type { types } from "@pulumi/kubernetes";
+import { UserError } from "../../plan/shared/errors";
+
+export type Pod = types.output.core.v1.Pod;
+export type Deployment = types.output.apps.v1.Deployment;
+export type Job = types.output.batch.v1.Job;
+export type CronJob = types.output.batch.v1.CronJob;
+export type Event = types.output.core.v1.Event;
+
+/** As the API server sends an object: it leaves out what is empty. */
+export type Live<Of> = Of extends (infer Item)[]
+  ? Live<Item>[]
+  : Of extends object
+    ? string extends keyof Of
+      ? Of
+      : { [Key in keyof Of]?: Live<Of[Key]> }
+    : Of;
+
+export type LiveObject = Live<Pod | Deployment | Job | CronJob | Event>;
+
+interface Ended {
+  code: number;
+  output: string;
+  errors: string;
+}
+
+/** Runs a program to its end. Streams that are pipes are collected. */
+export function runProgram(program: string, argv: string[], options: SpawnOptions = {}, input = ""): Promise<Ended> {
+  return new Promise((resolve, reject) => {
+    const child = spawn(program, argv, options);
+    const texts = { output: "", errors: "" };
+    child.stdout?.setEncoding("utf8").on("data", (text: string) => (texts.output += text));
+    child.stderr?.setEncoding("utf8").on("data", (text: string) => (texts.errors += text));
+    child.stdin?.on("error", () => undefined).end(input);
+    child.on("error", (error: NodeJS.ErrnoException) =>
+      reject(error.code === "ENOENT" ? new UserError(`${program} is not on PATH: install it`) : error),
+    );
+    child.on("close", (code) => resolve({ code: code ?? 1, ...texts }));
+  });
+}
+
+/** kubectl on one namespace of one cluster. */
+export class Kubectl {
+  constructor(
+    private readonly program: string,
+    private readonly flags: readonly string[],
+  ) {}
+
+  in(namespace: string): Kubectl {
+    return new Kubectl(this.program, [...this.flags, `--namespace=${namespace}`]);
+  }
+
+  /** Returns its exit code. By default it has this process' streams. */
+  async show(argv: string[], options: SpawnOptions = {}): Promise<number> {
+    return (await runProgram(this.program, [...this.flags, ...argv], { stdio: "inherit", ...options })).code;
+  }
+
+  /**
+   * Returns what it prints.
+   *
+   * @throws UserError with its message
+   */
+  async ask(argv: string[], options: SpawnOptions = {}, input = ""): Promise<string> {
+    const all = [...this.flags, "--request-timeout=30s", ...argv];
+    const { code, output, errors } = await runProgram(this.program, all, options, input);
+    if (code !== 0) throw new UserError(`kubectl ${argv[0] ?? ""} failed: ${errors.trim().split("\n").at(-1) ?? ""}`);
+    return output;
+  }
+
+  /** What doesn't exist is left out. */
+  async get(...argv: string[]): Promise<LiveObject[]> {
+    const text = await this.ask(["get", ...argv, "--ignore-not-found", "--output=json"]);
+    if (text.trim() === "") return [];
+    const found = JSON.parse(text) as LiveObject & { items?: LiveObject[] };
+    return found.items ?? [found];
+  }
+}
+
+interface Kinds {
+  Pod: Pod;
+  Deployment: Deployment;
+  Job: Job;
+  CronJob: CronJob;
+  Event: Event;
+}
+
+/** The objects of one kind, the newest first. */
+export const ofKind = <Kind extends keyof Kinds>(kind: Kind, objects: readonly LiveObject[]): Live<Kinds[Kind]>[] =>
+  objects
+    .filter((object) => object.kind === kind)
+    .sort((one, other) =>
+      (other.metadata?.creationTimestamp ?? "").localeCompare(one.metadata?.creationTimestamp ?? ""),
+    ) as Live<Kinds[Kind]>[];

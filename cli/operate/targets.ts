@@ -1,0 +1,102 @@
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { commandLine } from "../../plan/shared/command-line";
+import { UserError } from "../../plan/shared/errors";
+import { projectRoot } from "../../plan/shared/paths";
+import { type StoredResource, storedResources } from "../../plan/stored-state";
+import { rehearsalPlaces } from "../../rehearsal/shared/paths";
+import { chosenStack } from "../chosen-stack";
+import { type Workload, workloadsIn } from "./deployed";
+import { Kubectl, runProgram } from "./kubectl";
+
+/** A stack that is deployed, and the way to its cluster. */
+export interface Target {
+  workloads: Workload[];
+  kubectl: Kubectl;
+  /** Why no container runs there. Undefined: they do. */
+  withoutContainers?: string | undefined;
+}
+
+export interface TargetOptions {
+  stack: string | undefined;
+  /** Of the kubeconfig, in place of the stack's own. */
+  context?: string | undefined;
+}
+
+/** A stack of `pulumi up`. Its state has its namespaces, and the provider's kubeconfig and context. */
+export async function realTarget({ stack: given, context }: TargetOptions): Promise<Target> {
+  // Pulumi needs the organization, which the file's name doesn't have.
+  const stack = given ?? chosenStack(undefined);
+  const resources = await exported(stack);
+  const workloads = workloadsIn(resources);
+  const [first] = workloads;
+  if (first === undefined)
+    throw new UserError(`stack ${stack} has no services: pulumi up creates them. ${ofRehearsal}`);
+  const settingsIn = (all: StoredResource[]) =>
+    all.find(({ urn, id }) => `${urn}::${id}` === first.provider)?.inputs ?? {};
+  const plain = settingsIn(resources);
+  const isEncrypted = [plain.kubeconfig, plain.context].some((value) => typeof value === "object");
+  const settings = isEncrypted ? settingsIn(await exported(stack, "--show-secrets")) : plain;
+  const [kubeconfig, chosen] = [textOf(settings.kubeconfig), context ?? textOf(settings.context)];
+  const kubectl = new Kubectl("kubectl", [
+    ...(kubeconfig === undefined || context !== undefined ? [] : [`--kubeconfig=${fileWith(kubeconfig)}`]),
+    ...(chosen === undefined ? [] : [`--context=${chosen}`]),
+  ]);
+  // Without a context in the stack, the current one may be another cluster with the same names.
+  const accounts = await kubectl.in(first.namespace).get("serviceaccounts");
+  if (!accounts.some(({ metadata }) => workloads.some(({ uid }) => uid === metadata?.uid))) {
+    throw new UserError(
+      `${chosen === undefined ? "kubectl's current context" : `the context ${chosen}`} isn't the cluster of stack ${stack}: ` +
+        "choose that with --context. If the objects were made anew, e.g. from a backup, run pulumi refresh",
+    );
+  }
+  return { workloads, kubectl };
+}
+
+const ofRehearsal = "For a rehearsed stack, put rehearse before the command";
+
+async function exported(stack: string, ...flags: string[]): Promise<StoredResource[]> {
+  // Otherwise Pulumi would ask where to sign in, and its question wouldn't be shown.
+  const argv = ["stack", "export", "--non-interactive", `--stack=${stack}`, ...flags];
+  const { code, output, errors } = await runProgram("pulumi", argv, { cwd: projectRoot }).catch((error: unknown) => {
+    throw error instanceof UserError ? new UserError(`${error.message}. ${ofRehearsal}`) : error;
+  });
+  if (code !== 0) throw new UserError(`pulumi stack export failed: ${errors.trim()}\n${ofRehearsal}`);
+  return (JSON.parse(output) as { deployment?: { resources?: StoredResource[] } }).deployment?.resources ?? [];
+}
+
+/** An exported secret has its value as JSON in `plaintext`. */
+function textOf(value: unknown): string | undefined {
+  if (typeof value === "object" && value !== null && "plaintext" in value) {
+    return textOf(JSON.parse(String(value.plaintext)));
+  }
+  return typeof value === "string" && value !== "" ? value : undefined;
+}
+
+/** @param kubeconfig a path or the content, as the provider takes it. The content may have credentials */
+function fileWith(kubeconfig: string): string {
+  if (!/[\n{]/.test(kubeconfig) && existsSync(kubeconfig)) return kubeconfig;
+  const folder = mkdtempSync(join(tmpdir(), "omega-kubeconfig-"));
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+  writeFileSync(join(folder, "config"), kubeconfig, { mode: 0o600 });
+  return join(folder, "config");
+}
+
+/** A stack of `rehearse up`. */
+export async function rehearsedTarget({ stack: given }: TargetOptions): Promise<Target> {
+  const stack = chosenStack(given);
+  const paths = rehearsalPlaces();
+  const workloads = workloadsIn(storedResources(paths, stack));
+  if (workloads.length === 0) {
+    throw new UserError(`the rehearsal has no services of stack ${stack}: ${commandLine("up", { stack })}`);
+  }
+  const { rehearsedCluster } = await import("../../rehearsal/environment.js");
+  const { program, kubeconfig, isSimulated } = await rehearsedCluster(paths, stack);
+  const real = `${commandLine("down", { stack })}, and then ${commandLine("up", { stack, nodes: "real" })}`;
+  return {
+    workloads,
+    kubectl: new Kubectl(program, [`--kubeconfig=${kubeconfig}`]),
+    withoutContainers: isSimulated ? `the pods of ${stack} are simulated, and run no program: ${real}` : undefined,
+  };
+}
