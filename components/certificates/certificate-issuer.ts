@@ -1,7 +1,8 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import type { SecretKey } from "../shared/secret-key";
+import type { DeepInput } from "../shared/inputs";
 import {
   type AcmeSolver,
   authorityCertificateSpec,
@@ -28,16 +29,16 @@ export interface AcmeAuthority {
   /** Address for mails about the certificate. */
   email: pulumi.Input<string>;
   /** URL of the authority's ACME directory. Default: Let's Encrypt. */
-  server?: string;
+  server?: pulumi.Input<string>;
   /**
    * Secret in the gateway's namespace with a Cloudflare token, to prove that the hosts are yours. It needs the permissions DNS
    * Edit and Zone Read. Default: the authority checks them at port 80.
    */
   cloudflareToken?: SecretKey;
   /** DNS zones whose records cloudflareToken edits. Default: all that it may edit. */
-  zones?: string[];
+  zones?: DeepInput<string[]>;
   /** Name of the gateway that answers. Default `gateway`. */
-  gatewayName?: string;
+  gatewayName?: pulumi.Input<string>;
 }
 
 /**
@@ -50,13 +51,19 @@ export interface AcmeAuthority {
  */
 export class CertificateIssuer extends pulumi.ComponentResource {
   readonly issuerName: pulumi.Output<string>;
+  readonly issuer: Issuer;
 
   constructor(name: string, args: CertificateIssuerArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:CertificateIssuer", name, {}, options);
-    assertNoProblems(`CertificateIssuer "${name}"`, issuerProblems(args));
+    super(
+      "omega:index:CertificateIssuer",
+      name,
+      {},
+      checked(`CertificateIssuer "${name}"`, args, issuerProblems, options),
+    );
     const issuer =
       args.acme === undefined ? this.ownAuthority(name, args.namespace) : this.acme(name, args.namespace, args.acme);
     this.issuerName = issuer.metadata.name;
+    this.issuer = issuer;
     this.registerOutputs({ issuerName: this.issuerName });
   }
 
@@ -129,7 +136,7 @@ export class CertificateIssuer extends pulumi.ComponentResource {
 function solver(
   namespace: pulumi.Input<string>,
   { cloudflareToken, zones, gatewayName = "gateway" }: AcmeAuthority,
-): AcmeSolver {
+): DeepInput<AcmeSolver> {
   if (cloudflareToken === undefined) {
     const parentRefs = [{ kind: "Gateway" as const, name: gatewayName, namespace, sectionName: "http" }];
     return { http01: { gatewayHTTPRoute: { serviceType: "ClusterIP", parentRefs } } };
@@ -145,12 +152,20 @@ const letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory";
 
 function issuerProblems({ acme }: CertificateIssuerArgs): ArgumentProblem[] {
   const problems: ArgumentProblem[] = [];
-  if (acme?.server !== undefined && !acme.server.startsWith("https://")) {
-    problems.push({ path: "acme.server", reason: `"${acme.server}" must be a URL with https` });
-  }
+  problems.push(
+    ...ifKnown(acme?.server, (server) =>
+      server === undefined || server.startsWith("https://")
+        ? []
+        : [{ path: "acme.server", reason: `"${server}" must be a URL with https` }],
+    ),
+  );
   if (acme?.zones !== undefined && acme.cloudflareToken === undefined) {
     problems.push({ path: "acme.zones", reason: "must be left out without cloudflareToken" });
   }
-  if (acme?.zones?.length === 0) problems.push({ path: "acme.zones", reason: "must have at least one zone" });
+  problems.push(
+    ...ifKnown(acme?.zones, (zones) =>
+      zones?.length === 0 ? [{ path: "acme.zones", reason: "must have at least one zone" }] : [],
+    ),
+  );
   return problems;
 }

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { Metadata } from "../mesh/istio";
+import type { InputSpec } from "../shared/inputs";
 
 /** cert-manager's custom resources, as far as this platform uses them. */
 
@@ -39,7 +40,7 @@ export interface CertificateArgs {
 }
 
 export class Certificate extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: CertificateArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<CertificateArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion, kind: "Certificate", ...args }, options);
   }
 }
@@ -80,13 +81,13 @@ export const solverLabels = { "acme.cert-manager.io/http01-solver": "true" };
 export const solverPort = 8089;
 
 export class Issuer extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: IssuerArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<IssuerArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion, kind: "Issuer", ...args }, options);
   }
 }
 
 export class ClusterIssuer extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: IssuerArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<IssuerArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion, kind: "ClusterIssuer", ...args }, options);
   }
 }

@@ -1,7 +1,8 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, emptyProblems, ifKnown, ifUnwrapped } from "../shared/arguments";
 import type { AwsStatement } from "../shared/store-connection";
+import { type DeepInput, derived } from "../shared/inputs";
 import { iamRole } from "./iam-role";
 
 export interface PodRoleArgs {
@@ -9,9 +10,9 @@ export interface PodRoleArgs {
   clusterName: pulumi.Input<string>;
   namespace: pulumi.Input<string>;
   /** ServiceAccount of the pods; it has one role only. */
-  serviceAccount: string;
+  serviceAccount: pulumi.Input<string>;
   /** What they may do in AWS. One at least, or a policy. */
-  statements: AwsStatement[];
+  statements: DeepInput<AwsStatement>[];
   /** ARNs of IAM policies for what they may do besides. Default none. */
   policyArns?: string[];
 }
@@ -32,10 +33,10 @@ export interface PodRoleArgs {
 export class PodRole extends pulumi.ComponentResource {
   /** Known once pods that start have it. */
   readonly roleArn: pulumi.Output<string>;
+  readonly role: aws.iam.Role;
 
   constructor(name: string, args: PodRoleArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:PodRole", name, {}, options);
-    assertNoProblems(`PodRole "${name}"`, statementProblems(args));
+    super("omega:index:PodRole", name, {}, checked(`PodRole "${name}"`, args, statementProblems, options));
     const child = { parent: this };
     const role = iamRole(
       `${name}-role`,
@@ -69,12 +70,14 @@ export class PodRole extends pulumi.ComponentResource {
             role: role.name,
             policy: pulumi.jsonStringify({
               Version: "2012-10-17",
-              Statement: args.statements.map(({ actions, resources, condition }) => ({
-                Effect: "Allow",
-                Action: actions,
-                Resource: resources,
-                Condition: condition && { [condition.operator]: { [condition.key]: condition.value } },
-              })),
+              Statement: derived(args.statements, (statements) =>
+                statements.map(({ actions, resources, condition }) => ({
+                  Effect: "Allow",
+                  Action: actions,
+                  Resource: resources,
+                  Condition: condition && { [condition.operator]: { [condition.key]: condition.value } },
+                })),
+              ),
             }),
           },
           child,
@@ -93,6 +96,7 @@ export class PodRole extends pulumi.ComponentResource {
       { ...child, dependsOn: attached },
     );
     this.roleArn = association.roleArn;
+    this.role = role;
     this.registerOutputs({ roleArn: this.roleArn });
   }
 }
@@ -101,13 +105,18 @@ function statementProblems({ statements, policyArns = [] }: PodRoleArgs): Argume
   if (statements.length + policyArns.length === 0) {
     return [{ path: "statements", reason: "must have at least one entry, or policyArns must" }];
   }
-  return statements.flatMap(({ actions, resources }, index) => [
-    ...(actions.length === 0 ? [{ path: `statements[${index}].actions`, reason: "must have at least one entry" }] : []),
-    ...(resources.length === 0
-      ? [{ path: `statements[${index}].resources`, reason: "must have at least one entry" }]
-      : []),
-    ...actions
-      .filter((action) => action.includes("*"))
-      .map((action) => ({ path: `statements[${index}].actions`, reason: `"${action}" must be one action, without *` })),
-  ]);
+  return statements.flatMap((statement, index) =>
+    ifUnwrapped(statement, ({ actions, resources }) => [
+      ...ifUnwrapped(actions, (all) => emptyProblems(`statements[${index}].actions`, all)),
+      ...ifUnwrapped(resources, (all) => emptyProblems(`statements[${index}].resources`, all)),
+      ...ifKnown(actions, (all) =>
+        all
+          .filter((action) => action.includes("*"))
+          .map((action) => ({
+            path: `statements[${index}].actions`,
+            reason: `"${action}" must be one action, without *`,
+          })),
+      ),
+    ]),
+  );
 }

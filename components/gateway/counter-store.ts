@@ -15,6 +15,7 @@ import {
 import { resourceRequirements } from "../service/size";
 import { podAccount } from "../service/platform-pods";
 import { limiterName, type RedisAddress } from "./rate-limiter-pod";
+import { formerName } from "../shared/aliases";
 import { images } from "../shared/images";
 
 export interface CounterStoreArgs {
@@ -33,7 +34,8 @@ const memoryMebibytes = 256;
 /**
  * Counts for the rate limiter, only in memory, because a counter lives a minute. It has one replica: two that don't know each
  * other would each count half of the requests. While it is down the limiter can't answer, and the gateway uses its own buckets.
- * Afterwards all counters start at zero. A region with a replicated store doesn't need it.
+ * Afterwards all counters start at zero. A region with a replicated store doesn't need it. The cluster needs
+ * `PriorityClasses`.
  *
  * @example
  * import { CounterStore } from "omega-platform";
@@ -43,6 +45,8 @@ const memoryMebibytes = 256;
 export class CounterStore extends pulumi.ComponentResource {
   /** Address for a `RateLimiter`, which then starts after the store. */
   readonly redis: RedisAddress;
+  readonly deployment: kubernetes.apps.v1.Deployment;
+  readonly service: kubernetes.core.v1.Service;
 
   constructor(name: string, args: CounterStoreArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:CounterStore", name, {}, options);
@@ -129,9 +133,15 @@ export class CounterStore extends pulumi.ComponentResource {
 
     const host = pulumi.interpolate`${service.metadata.name}.${namespace}.svc.cluster.local`;
     // The store's own proxy allows no more either, from all limiters together. Each of them has a pool of its own.
-    new TcpBoundary(storeName, { namespace, host, connectionsPerProxy: maxProxyConnections }, child);
+    new TcpBoundary(
+      name,
+      { ruleName: storeName, namespace, host, connectionsPerProxy: maxProxyConnections },
+      { ...child, aliases: formerName("CounterStore$TcpBoundary", name, storeName) },
+    );
 
     this.redis = { host, port, podLabels: selector };
+    this.deployment = deployment;
+    this.service = service;
     this.registerOutputs({ redis: this.redis });
   }
 }

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { Metadata } from "../mesh/istio";
+import type { InputSpec } from "../shared/inputs";
 
 /** The Gateway API's custom resources, standard channel, as far as this platform uses them. */
 
@@ -47,7 +48,7 @@ export interface KubernetesGatewayArgs {
 
 /** Listeners with their certificates. The component around it creates the pods. */
 export class KubernetesGateway extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: KubernetesGatewayArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<KubernetesGatewayArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion, kind: "Gateway", ...args }, options);
   }
 }
@@ -88,7 +89,7 @@ export interface KubernetesHttpRouteArgs {
 }
 
 export class KubernetesHttpRoute extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: KubernetesHttpRouteArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<KubernetesHttpRouteArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion, kind: "HTTPRoute", ...args }, options);
   }
 }

@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { IssuerReference } from "../certificates/certificates";
 import type { Autoscaling, Replicas } from "../service/autoscaling";
 import type { Size } from "../service/size";
+import type { DeepInput } from "../shared/inputs";
 import type { TokenAuthentication } from "./authentication";
 import type { RequestLimits } from "./limits";
 import type { GatewayPreviews } from "./previews";
@@ -13,21 +14,21 @@ export interface GatewayArgs {
   /** DNS label with which its objects, pods and ServiceAccount are named. Default `gateway`. */
   gatewayName?: string;
   /** Hosts whose requests the gateway accepts, e.g. api.example.com. */
-  hosts: string[];
+  hosts: DeepInput<string[]>;
   /** Issuer of its certificate. Either this or `certificateSecretName`. */
-  issuer?: IssuerReference;
+  issuer?: pulumi.Input<IssuerReference>;
   /** Secret of type `kubernetes.io/tls`, in its namespace, with a certificate for its hosts that you renew. */
   certificateSecretName?: pulumi.Input<string>;
   /**
    * CIDRs that may connect, each /8 (IPv6: /16) or smaller, usually those of the edge. [internet] opens the gateway to everybody,
    * for a public site without an edge; port 80 then redirects to HTTPS.
    */
-  sources: string[];
+  sources: pulumi.Input<pulumi.Input<string>[]>;
   /**
    * The host to which an edge sends requests for all other hosts: `x-forwarded-host` has the visitor's host, which services see as
    * their own. Without `clientAuthority` it must be one of `hosts`. Default: requests come for the visitors' hosts.
    */
-  edgeHost?: string;
+  edgeHost?: pulumi.Input<string>;
   /**
    * Certificate authority in PEM. The gateway then accepts only callers with a certificate from it, such as the edge. Default:
    * callers need none.
@@ -41,22 +42,24 @@ export interface GatewayArgs {
   /** Hosts for the stacks of pull requests. Default: the gateway has none. */
   previews?: GatewayPreviews;
   /** Which tokens are valid. Required unless all routes are public. */
-  authentication?: TokenAuthentication;
+  authentication?: DeepInput<TokenAuthentication>;
   /** Size and duration of requests that the gateway accepts. */
-  limits?: RequestLimits;
+  limits?: DeepInput<RequestLimits>;
   /** How the cloud creates the load balancer. It must keep the callers' addresses. */
-  loadBalancer?: LoadBalancer;
+  loadBalancer?: pulumi.Input<LoadBalancer>;
   /**
    * Number of proxies in front of the gateway that add the caller's address to x-forwarded-for. Default: 1, or 0 if sources is
    * [internet]. From 0 to 10.
    */
-  trustedProxies?: number;
+  trustedProxies?: pulumi.Input<number>;
   /** Bounds of the gateway's autoscaler. */
-  replicas?: Replicas;
+  replicas?: DeepInput<Replicas>;
   /** When the autoscaler adds replicas. Default: above 70 % of their CPU. */
-  autoscaling?: Autoscaling;
+  autoscaling?: DeepInput<Autoscaling>;
   /** CPU and memory of each replica, as for services. Default medium. */
-  size?: Size;
+  size?: pulumi.Input<Size>;
+  /** PriorityClass of its pods, or "" for none. Default omega-critical, which needs `PriorityClasses`. */
+  priorityClassName?: pulumi.Input<string>;
 }
 
 /** A mesh namespace whose routes another stack creates, e.g. with `GuestRoutes`. */
@@ -71,9 +74,9 @@ export interface LoadBalancer {
    * Annotations of the Service, for the cloud's controller. The callers' addresses must stay visible, because pods admit only
    * these. Default none.
    */
-  annotations?: Record<string, string>;
+  annotations?: Record<string, pulumi.Input<string>>;
   /** CIDRs from which the load balancer checks the pods, at `/healthz/ready` on port 15021. Default none: it checks the nodes. */
-  healthCheckSources?: string[];
+  healthCheckSources?: pulumi.Input<pulumi.Input<string>[]>;
   /** Class of the load balancer. Default: the cluster's own. */
-  className?: string;
+  className?: pulumi.Input<string>;
 }

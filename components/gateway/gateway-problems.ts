@@ -1,6 +1,6 @@
 import { isIPv4, isIPv6 } from "node:net";
 import { autoscalingBounds, replicaProblems } from "../service/autoscaling";
-import { type ArgumentProblem, boundsProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, boundsProblems, ifKnown, ifUnwrapped, wholeNumberProblems } from "../shared/arguments";
 import type { TokenAuthentication } from "./authentication";
 import type { GatewayArgs } from "./gateway-args";
 import { internet, isOpen } from "./internet";
@@ -11,29 +11,46 @@ import { isHost, isLabel, Problems, routeProblems } from "./route-problems";
 export const maxGatewayReplicas = 1000;
 export const proxyBounds = [0, 10] as const;
 
-/** All problems of the arguments, in their order. */
-export function gatewayProblems(args: GatewayArgs): ArgumentProblem[] {
+/**
+ * All problems of the arguments, in their order.
+ *
+ * @param wasOpen whether the sources were open before their Outputs had values
+ */
+export function gatewayProblems(args: GatewayArgs, wasOpen = isOpen(args.sources)): ArgumentProblem[] {
   const { hosts, routes, sources, limits, replicas, autoscaling } = args;
   const problems = new Problems();
   if (args.gatewayName !== undefined && !isLabel(args.gatewayName)) {
     problems.add("gatewayName", `"${args.gatewayName}" must be a DNS label such as "gateway"`);
   }
-  if (hosts.length === 0) problems.add("hosts", "must have at least one host");
-  hosts.forEach((host, index) => {
-    if (!isHost(host)) {
-      problems.add(`hosts[${index}]`, `"${host}" must be a host such as "api.example.com" or "*.example.com"`);
-    }
+  problems.known(hosts, (all) => {
+    if (all.length === 0) problems.add("hosts", "must have at least one host");
+    all.forEach((host, index) => {
+      if (!isHost(host)) {
+        problems.add(`hosts[${index}]`, `"${host}" must be a host such as "api.example.com" or "*.example.com"`);
+      }
+    });
   });
-  if (sources.length === 0) problems.add("sources", "must have at least one CIDR: an empty list would admit everybody");
-  if (!isOpen(sources)) checkSources(problems, "sources", sources);
-  else if (sources.length > 1) problems.add("sources", `must be "${internet}" only, or networks without it`);
+  problems.known(sources, (all) => {
+    if (all.length === 0) problems.add("sources", "must have at least one CIDR: an empty list would admit everybody");
+    if (!isOpen(all)) problems.found.push(...sourcesProblems("sources", all));
+    else if (all.length > 1) problems.add("sources", `must be "${internet}" only, or networks without it`);
+    else if (!wasOpen) problems.add("sources", `must have "${internet}" as a plain value, not in an Output`);
+  });
   if ((args.issuer === undefined) === (args.certificateSecretName === undefined)) {
     problems.add("issuer", "must be set, or `certificateSecretName` in its place");
   }
-  checkSources(problems, "loadBalancer.healthCheckSources", args.loadBalancer?.healthCheckSources ?? []);
-  if (args.authentication !== undefined) checkAuthentication(problems, args.authentication);
-  problems.found.push(...previewProblems(args.previews, hosts, args.issuer !== undefined));
-  problems.found.push(...routeProblems(routes, hosts));
+  problems.found.push(
+    ...ifUnwrapped(args.loadBalancer, (balancer) =>
+      ifKnown(balancer?.healthCheckSources ?? [], (all) => sourcesProblems("loadBalancer.healthCheckSources", all)),
+    ),
+  );
+  problems.known(args.authentication, (known) => known && checkAuthentication(problems, known));
+  problems.found.push(
+    ...ifKnown(hosts, (all) => [
+      ...previewProblems(args.previews, all, args.issuer !== undefined),
+      ...routeProblems(routes, all),
+    ]),
+  );
   routes.forEach(({ isPublic = false }, index) => {
     if (isPublic || args.authentication !== undefined) return;
     problems.add(
@@ -44,18 +61,17 @@ export function gatewayProblems(args: GatewayArgs): ArgumentProblem[] {
   problems.found.push(
     ...boundsProblems("limits.", limits ?? {}, requestLimitBounds),
     ...wholeNumberProblems("trustedProxies", args.trustedProxies, ...proxyBounds),
-    ...(replicas === undefined ? [] : replicaProblems(replicas, maxGatewayReplicas)),
+    ...ifKnown(replicas, (known) => (known === undefined ? [] : replicaProblems(known, maxGatewayReplicas))),
     ...boundsProblems("autoscaling.", autoscaling ?? {}, autoscalingBounds),
   );
   return problems.found;
 }
 
-function checkSources(problems: Problems, path: string, sources: string[]): void {
-  sources.forEach((source, index) => {
+const sourcesProblems = (path: string, sources: string[]): ArgumentProblem[] =>
+  sources.flatMap((source, index) => {
     const reason = sourceProblem(source);
-    if (reason !== undefined) problems.add(`${path}[${index}]`, `"${source}" ${reason}`);
+    return reason === undefined ? [] : [{ path: `${path}[${index}]`, reason: `"${source}" ${reason}` }];
   });
-}
 
 /** Larger than any network of an edge, so that nobody can allow the internet in two halves. */
 const shortestPrefix = { 4: 8, 6: 16 } as const;

@@ -1,6 +1,7 @@
+import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { Caller } from "../mesh/routing";
-import { assertNoProblems } from "../shared/arguments";
+import { checked } from "../shared/arguments";
 import type { GatewayArgs } from "./gateway-args";
 import { gatewayProblems } from "./gateway-problems";
 import {
@@ -13,11 +14,12 @@ import {
   createServiceFilters,
   gatewayObjects,
 } from "./objects";
+import { isOpen } from "./internet";
 import { defaultGatewayName } from "./proxy";
 import { makeWorkload } from "./workload";
 
 /** The gateway as one of a service's `callers`. Without it a service refuses the gateway, like anybody else. */
-export function gatewayCaller(namespace: string, gatewayName = defaultGatewayName): Caller {
+export function gatewayCaller(namespace: pulumi.Input<string>, gatewayName = defaultGatewayName): Caller {
   return { service: gatewayName, namespace };
 }
 
@@ -34,23 +36,34 @@ export function gatewayCaller(namespace: string, gatewayName = defaultGatewayNam
  *   sources: ["internet"],
  *   certificateSecretName: "api-certificate",
  *   routesNamespace: "shop",
+ *   priorityClassName: "", // or create `PriorityClasses`
  *   routes: [{ name: "products", path: "/products", isPublic: true, backends: [{ service: "catalog" }] }],
  * });
  */
 export class Gateway extends pulumi.ComponentResource {
   /** DNS name or IP address of the load balancer, for the edge. */
   readonly address: pulumi.Output<string>;
+  readonly deployment: kubernetes.apps.v1.Deployment;
+  /** The load balancer. */
+  readonly service: kubernetes.core.v1.Service;
+  /** The Gateway API's object. */
+  readonly gateway: kubernetes.apiextensions.CustomResource;
+  /** HTTPRoutes, by the names of the routes. */
+  readonly routes: Record<string, kubernetes.apiextensions.CustomResource>;
 
   constructor(name: string, args: GatewayArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:Gateway", name, {}, options);
-    assertNoProblems(`Gateway "${name}"`, gatewayProblems(args));
+    const problemsOf = (given: GatewayArgs) => gatewayProblems(given, isOpen(args.sources));
+    super("omega:index:Gateway", name, {}, checked(`Gateway "${name}"`, args, problemsOf, options));
     const gateway = gatewayObjects(name, args, this);
-    const service = makeWorkload(name, gateway, gateway.child);
+    const { deployment, service } = makeWorkload(name, gateway, gateway.child);
     const { secretName, certificate } = createCertificate(gateway);
     const authority = createClientAuthority(gateway);
     const guards = [...createAccess(gateway), ...createRequestFilters(gateway), ...createServiceFilters(gateway)];
     const dependsOn = [...certificate, ...guards];
-    createRoutes(gateway, createListeners(gateway, { service, secretName, authority, dependsOn }));
+    this.gateway = createListeners(gateway, { service, secretName, authority, dependsOn });
+    this.routes = createRoutes(gateway, this.gateway);
+    this.deployment = deployment;
+    this.service = service;
     this.address = service.status.apply((status) => addressOf(status?.loadBalancer?.ingress ?? []));
     this.registerOutputs({ address: this.address });
   }

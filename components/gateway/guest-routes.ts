@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import { KubernetesHttpRoute } from "./gateway-api";
 import { type GatewayReference, httpRoute } from "./http-route";
 import { defaultGatewayName } from "./proxy";
@@ -27,19 +27,24 @@ export interface GuestRoutesArgs {
  * });
  */
 export class GuestRoutes extends pulumi.ComponentResource {
+  /** HTTPRoutes, by the names of the routes. */
+  readonly routes: Record<string, KubernetesHttpRoute>;
+
   constructor(name: string, args: GuestRoutesArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:GuestRoutes", name, {}, options);
+    super("omega:index:GuestRoutes", name, {}, checked(`GuestRoutes "${name}"`, args, guestProblems, options));
     const { namespace, routes } = args;
     const gateway = { gatewayName: defaultGatewayName, ...args.gateway };
-    const reason = "needs a setting of the gateway itself: leave it out, or move the route to the gateway's routes";
-    const hedged = routes.flatMap(({ hedgeMilliseconds }, index) =>
-      hedgeMilliseconds === undefined ? [] : [{ path: `routes[${index}].hedgeMilliseconds`, reason }],
-    );
-    assertNoProblems(`GuestRoutes "${name}"`, [...routeProblems(routes, gateway.hosts), ...hedged]);
-    for (const route of routes) {
-      const parts = httpRoute(route, namespace, gateway);
-      new KubernetesHttpRoute(`${name}-${route.name}`, parts, { parent: this });
-    }
+    const routeOf = (route: GatewayRoute) =>
+      new KubernetesHttpRoute(`${name}-${route.name}`, httpRoute(route, namespace, gateway), { parent: this });
+    this.routes = Object.fromEntries(routes.map((route) => [route.name, routeOf(route)]));
     this.registerOutputs({});
   }
+}
+
+function guestProblems({ routes, gateway }: GuestRoutesArgs): ArgumentProblem[] {
+  const reason = "needs a setting of the gateway itself: leave it out, or move the route to the gateway's routes";
+  const hedged = routes.flatMap(({ hedgeMilliseconds }, index) =>
+    hedgeMilliseconds === undefined ? [] : [{ path: `routes[${index}].hedgeMilliseconds`, reason }],
+  );
+  return [...ifKnown(gateway.hosts, (hosts) => routeProblems(routes, hosts)), ...hedged];
 }

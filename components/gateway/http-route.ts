@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import { type DeepInput, derived, type InputSpec } from "../shared/inputs";
 import type { KubernetesHttpRouteArgs } from "./gateway-api";
 import { type GatewayRoute, httpRouteRules, isStream, routeHosts } from "./routes";
 import { streamAnnotation } from "./streams";
@@ -11,7 +12,7 @@ export interface GatewayReference {
   gatewayName: string;
   namespace: pulumi.Input<string>;
   /** All hosts of the gateway. */
-  hosts: string[];
+  hosts: DeepInput<string[]>;
 }
 
 /** @param services namespace of the route's services */
@@ -20,7 +21,7 @@ export function httpRoute(
   services: pulumi.Input<string>,
   { gatewayName, namespace, hosts }: GatewayReference,
   sectionName = listenerName,
-): KubernetesHttpRouteArgs {
+): InputSpec<KubernetesHttpRouteArgs> {
   return {
     metadata: {
       name: `${gatewayName}-${route.name}`,
@@ -29,7 +30,7 @@ export function httpRoute(
     },
     spec: {
       parentRefs: [{ name: gatewayName, namespace, sectionName }],
-      hostnames: routeHosts(route, hosts),
+      hostnames: derived(hosts, (all) => routeHosts(route, all)),
       rules: httpRouteRules(route),
     },
   };

@@ -1,10 +1,14 @@
+import type * as pulumi from "@pulumi/pulumi";
 import type { AuthorizationRule } from "../mesh/istio";
+import { isPending } from "../shared/inputs";
 import { hostsOf } from "./authentication";
 
 /** Value of a gateway's `sources` that admits everybody. It is a word, so that no typing error in a CIDR opens a gateway. */
 export const internet = "internet";
 
-export const isOpen = (sources: readonly string[]): boolean => sources.includes(internet);
+/** The word decides which objects exist, so it counts only as a plain value. */
+export const isOpen = (sources: pulumi.Input<readonly pulumi.Input<string>[]>): boolean =>
+  !isPending(sources) && sources.includes(internet);
 
 /** Port for plain HTTP in an open gateway's pods. It needs no privilege. */
 export const plainPort = 8080;

@@ -8,6 +8,7 @@ import {
   type EnvoyPatch,
   RequestAuthentication,
 } from "../mesh/istio";
+import { derived, picked, unwrapped } from "../shared/inputs";
 import { jwtRule, protectedRules, publicRules } from "./authentication";
 import { edgeTenantPatch, visitorsHostPatch } from "./edge-patches";
 import { KubernetesGateway, KubernetesHttpRoute, type ObjectReference, type RedirectRule } from "./gateway-api";
@@ -45,7 +46,7 @@ export function gatewayObjects(name: string, args: GatewayArgs, parent: pulumi.R
 export function createCertificate({ name, gatewayName, hosts, issuer, named, child, ...gateway }: GatewayObjects) {
   if (issuer === undefined) return { secretName: gateway.certificateSecretName ?? "", certificate: [] };
   const secretName = `${gatewayName}-tls`;
-  const spec = serverCertificateSpec(secretName, hosts, issuer);
+  const spec = derived(hosts, (names) => unwrapped(issuer, (known) => serverCertificateSpec(secretName, names, known)));
   return {
     secretName,
     certificate: [new Certificate(`${name}-certificate`, { metadata: named("tls"), spec }, child)],
@@ -69,19 +70,27 @@ export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
   const { name, gatewayName, hosts, authentication, guests, previews, named, child } = gateway;
   const routes: RouteAccess[] = [...gateway.routes, ...guests.flatMap((guest) => guest.routes)];
   const targetRefs = [{ group: "gateway.networking.k8s.io", kind: "Gateway", name: gatewayName }];
-  const allow = (suffix: string, rules: AuthorizationRule[]) =>
-    rules.length === 0
+  // The routes alone decide whether there are rules.
+  const allow = (
+    suffix: string,
+    rulesOf: (hosts: string[], issuer: string) => AuthorizationRule[],
+    issuer: pulumi.Input<string> = "",
+  ) =>
+    rulesOf(["example.com"], "").length === 0
       ? []
       : [
           new AuthorizationPolicy(
             `${name}-${suffix}`,
-            { metadata: named(suffix), spec: { targetRefs, action: "ALLOW", rules } },
+            {
+              metadata: named(suffix),
+              spec: { targetRefs, action: "ALLOW", rules: derived([hosts, issuer], (known) => rulesOf(...known)) },
+            },
             child,
           ),
         ];
-  const open = allow("public", [
-    ...publicRules(routes, hosts),
-    ...(isOpen(gateway.sources) ? [plainRule(hosts)] : []),
+  const open = allow("public", (all) => [
+    ...publicRules(routes, all),
+    ...(isOpen(gateway.sources) ? [plainRule(all)] : []),
     // Each preview asks for tokens itself.
     ...previewHosts(previews).map((host) => ({ to: [{ operation: { hosts: [host], paths: ["/*"] } }] })),
   ]);
@@ -89,36 +98,51 @@ export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
   return [
     new RequestAuthentication(
       `${name}-tokens`,
-      { metadata: named("tokens"), spec: { targetRefs, jwtRules: [jwtRule(authentication, previews !== undefined)] } },
+      {
+        metadata: named("tokens"),
+        spec: { targetRefs, jwtRules: [derived(authentication, (known) => jwtRule(known, previews !== undefined))] },
+      },
       child,
     ),
-    ...allow("protected", protectedRules(routes, hosts, authentication.issuer)),
+    ...allow(
+      "protected",
+      (all, issuer) => protectedRules(routes, all, issuer),
+      derived(authentication, ({ issuer }) => issuer),
+    ),
     ...open,
   ];
 }
 
 /** What the gateway's own proxies check and change in each request. */
 export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[] {
-  const { name, gatewayName, hosts, routes, limits, edgeHost, named, child } = gateway;
+  const { name, gatewayName, routes, named, child } = gateway;
   const trustsEdge = gateway.clientAuthority !== undefined;
-  const filter = (suffix: string, priority: number, configPatches: EnvoyPatch[]) => {
+  const filter = (suffix: string, priority: number, configPatches: pulumi.Input<EnvoyPatch[]>) => {
     const spec = { workloadSelector: { labels: gatewayPodLabels(gatewayName) }, configPatches, priority };
     return new EnvoyFilter(`${name}-${suffix}`, { metadata: named(suffix), spec }, child);
   };
   return [
-    filter("requests", 0, [
-      ...requestPatches(trustsEdge, proxiesBefore(gateway) > 0),
-      retryPatch(),
-      ...hedgePatches(routes),
-    ]),
+    filter(
+      "requests",
+      0,
+      derived(proxiesBefore(gateway), (proxies) => [
+        ...requestPatches(trustsEdge, proxies > 0),
+        retryPatch(),
+        ...hedgePatches(routes),
+      ]),
+    ),
     // This comes last, right before the router, so that a request that another filter refuses isn't read to its end.
-    filter("limits", 100, [
-      ...(trustsEdge ? [edgeTenantPatch()] : []),
-      ...limitPatches(limits, routes),
-      ...streamPatches(routes, limits, gateway.guests.length > 0 || gateway.previews !== undefined),
-      ...(edgeHost === undefined ? [] : [visitorsHostPatch(edgeHost, trustsEdge ? undefined : hosts)]),
-      refusalPatch(),
-    ]),
+    filter(
+      "limits",
+      100,
+      derived(picked(gateway, "limits", "edgeHost", "hosts"), ({ limits, edgeHost, hosts }) => [
+        ...(trustsEdge ? [edgeTenantPatch()] : []),
+        ...limitPatches(limits, routes),
+        ...streamPatches(routes, limits, gateway.guests.length > 0 || gateway.previews !== undefined),
+        ...(edgeHost === undefined ? [] : [visitorsHostPatch(edgeHost, trustsEdge ? undefined : hosts)]),
+        refusalPatch(),
+      ]),
+    ),
   ];
 }
 
@@ -177,7 +201,7 @@ function previewListeners({ name, gatewayName, namespace, previews, issuer, name
     const issued = `${gatewayName}-previews-tls`;
     const given = previews?.certificateSecretName;
     if (given === undefined && issuer !== undefined) {
-      const spec = serverCertificateSpec(issued, [hostname], issuer);
+      const spec = unwrapped(issuer, (known) => serverCertificateSpec(issued, [hostname], known));
       new Certificate(`${name}-previews-certificate`, { metadata: named("previews-tls"), spec }, child);
     }
     return {
@@ -239,16 +263,25 @@ export function createListeners(gateway: GatewayObjects, args: ListenerArgs): Ku
   );
 }
 
-export function createRoutes(gateway: GatewayObjects, listeners: KubernetesGateway): void {
+export function createRoutes(
+  gateway: GatewayObjects,
+  listeners: KubernetesGateway,
+): Record<string, KubernetesHttpRoute> {
   const { name, gatewayName, namespace, hosts, routes, routesNamespace, named, child } = gateway;
   const options = { ...child, dependsOn: [listeners] };
   if (isOpen(gateway.sources)) {
     const parentRefs = [{ name: gatewayName, namespace, sectionName: plainListenerName }];
-    const spec = { parentRefs, hostnames: [...hosts, ...previewHosts(gateway.previews)], rules: [redirect] };
+    const spec = {
+      parentRefs,
+      hostnames: derived(hosts, (all) => [...all, ...previewHosts(gateway.previews)]),
+      rules: [redirect],
+    };
     new KubernetesHttpRoute(`${name}-to-https`, { metadata: named("to-https"), spec }, options);
   }
-  for (const route of routes) {
-    const args = httpRoute(route, routesNamespace, { gatewayName, namespace, hosts });
-    new KubernetesHttpRoute(`${name}-route-${route.name}`, args, options);
-  }
+  return Object.fromEntries(
+    routes.map((route) => {
+      const args = httpRoute(route, routesNamespace, { gatewayName, namespace, hosts });
+      return [route.name, new KubernetesHttpRoute(`${name}-route-${route.name}`, args, options)];
+    }),
+  );
 }

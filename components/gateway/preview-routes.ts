@@ -12,7 +12,7 @@ export interface PreviewRoutesArgs {
   /** Name of the preview's mesh namespace, which has the label `previewLabel`. */
   namespace: pulumi.Input<string>;
   /** With the preview's hosts. */
-  gateway: GatewayReference & { namespace: string };
+  gateway: GatewayReference & { namespace: string; hosts: string[] };
   routes: GatewayRoute[];
 }
 

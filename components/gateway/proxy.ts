@@ -38,7 +38,10 @@ export interface ProxyConfigurationArgs {
 }
 
 /** Number of proxies in front of a gateway that append to `x-forwarded-for`. */
-export const proxiesBefore = ({ trustedProxies, sources }: Pick<GatewayArgs, "trustedProxies" | "sources">): number =>
+export const proxiesBefore = ({
+  trustedProxies,
+  sources,
+}: Pick<GatewayArgs, "trustedProxies" | "sources">): pulumi.Input<number> =>
   trustedProxies ?? (isOpen(sources) ? 0 : 1);
 
 /**
@@ -73,6 +76,8 @@ export interface GatewayPodArgs {
   name: string;
   serviceAccountName: pulumi.Input<string>;
   size: Size;
+  /** "" for none. Default: that of critical services. */
+  priorityClassName?: string;
   /** Seconds in which the load balancer learns that a replica is leaving, before the replica stops. */
   drainSeconds: number;
 }
@@ -84,7 +89,7 @@ export function gatewayPodSpec(args: GatewayPodArgs): types.input.core.v1.PodSpe
   return {
     serviceAccountName,
     automountServiceAccountToken: false,
-    priorityClassName: priorityClassName(Bulkhead.Critical),
+    priorityClassName: (args.priorityClassName ?? priorityClassName(Bulkhead.Critical)) || undefined,
     terminationGracePeriodSeconds: drainSeconds + terminationDrainSeconds + 20,
     securityContext: { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } },
     topologySpreadConstraints: zoneSpread(gatewayPodLabels(name)),

@@ -3,6 +3,7 @@ import type { types } from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { AuthorizationPolicy } from "../mesh/istio";
 import { fromMonitoring, inNamespace, toPlatform } from "../service/network-policy";
+import { unwrapped } from "../shared/inputs";
 import { limiterName, limiterPorts, type RedisAddress, redisPort } from "./rate-limiter-pod";
 
 /** A gateway whose requests are limited. */
@@ -17,12 +18,12 @@ interface LimiterAccessArgs {
   metadata: { name: string; namespace: pulumi.Input<string>; labels: Record<string, string> };
   /** Labels of the limiter's pods. */
   labels: Record<string, string>;
-  gateway: GatewayWorkload;
-  redis: RedisAddress;
+  gateway: pulumi.Input<GatewayWorkload>;
+  redis: pulumi.Input<RedisAddress>;
 }
 
-const tcp = (port: number) => [{ port, protocol: "TCP" }];
-const pods = (matchLabels: Record<string, string>) => [{ podSelector: { matchLabels } }];
+const tcp = (port: pulumi.Input<number>) => [{ port, protocol: "TCP" }];
+const pods = (matchLabels: pulumi.Input<Record<string, string>>) => [{ podSelector: { matchLabels } }];
 
 function toStore({ podLabels, podNamespace }: RedisAddress): types.input.networking.v1.NetworkPolicyEgressRule {
   if (podLabels === undefined) return {};
@@ -37,6 +38,8 @@ export function limiterAccess(
   options: pulumi.CustomResourceOptions,
 ): void {
   const { namespace } = metadata;
+  const gatewayLabels = unwrapped(gateway, (known) => known.labels);
+  const account = unwrapped(gateway, (known) => known.serviceAccount);
   const fromGateway = { ...metadata, name: `${limiterName}-from-gateway` };
 
   new kubernetes.networking.v1.NetworkPolicy(
@@ -46,11 +49,11 @@ export function limiterAccess(
       spec: {
         podSelector: { matchLabels: labels },
         policyTypes: ["Ingress", "Egress"],
-        ingress: [{ from: pods(gateway.labels), ports: tcp(limiterPorts.grpc) }, fromMonitoring],
+        ingress: [{ from: pods(gatewayLabels), ports: tcp(limiterPorts.grpc) }, fromMonitoring],
         egress: [
           ...toPlatform,
           // Without labels of the store's pods its address is unknown, so all addresses are allowed at its port.
-          { ...toStore(redis), ports: tcp(redisPort(redis)) },
+          unwrapped(redis, (store) => ({ ...toStore(store), ports: tcp(redisPort(store)) })),
         ],
       },
     },
@@ -63,7 +66,7 @@ export function limiterAccess(
     {
       metadata: fromGateway,
       spec: {
-        podSelector: { matchLabels: gateway.labels },
+        podSelector: { matchLabels: gatewayLabels },
         policyTypes: ["Egress"],
         egress: [{ to: pods(labels), ports: tcp(limiterPorts.grpc) }],
       },
@@ -83,7 +86,7 @@ export function limiterAccess(
             from: [
               {
                 source: {
-                  principals: [pulumi.interpolate`cluster.local/ns/${namespace}/sa/${gateway.serviceAccount}`],
+                  principals: [pulumi.interpolate`cluster.local/ns/${namespace}/sa/${account}`],
                 },
               },
             ],

@@ -6,15 +6,16 @@ import { containerResources, resourceRequirements, Size } from "../service/size"
 import type { SecretKey } from "../shared/secret-key";
 import type { StoreAccess } from "../service/stores";
 import { images } from "../shared/images";
+import { derived } from "../shared/inputs";
 
 /** A store with Redis' protocol. The mesh must know its host from a Service or a ServiceEntry. */
 export interface RedisAddress {
   /** Host name of the store. */
   host: pulumi.Input<string>;
   /** TCP port. Default 6379, from 1 to 65,535. */
-  port?: number;
+  port?: pulumi.Input<number>;
   /** true: connects with TLS. Default false. */
-  tls?: boolean;
+  tls?: pulumi.Input<boolean>;
   /** Secret with its password. Default: no password. */
   passwordSecret?: SecretKey;
   /** Secret whose key `ca.crt` has the authority of its certificate. Default: public authorities. */
@@ -22,11 +23,11 @@ export interface RedisAddress {
   /** Labels of its pods, if they are in the cluster. Then no other address is reachable at its port. */
   podLabels?: Record<string, string>;
   /** Name of these pods' namespace. Default: the limiter's own. */
-  podNamespace?: string;
+  podNamespace?: pulumi.Input<string>;
 }
 
 export const defaultRedisPort = 6379;
-export const redisPort = ({ port = defaultRedisPort }: RedisAddress): number => port;
+export const redisPort = ({ port = defaultRedisPort }: RedisAddress): pulumi.Input<number> => port;
 
 /** Name of its Deployment, Service and ServiceAccount, and value of `app.kubernetes.io/name`. */
 export const limiterName = "rate-limiter";
@@ -129,7 +130,7 @@ function environment(redis: RedisAddress): types.input.core.v1.EnvVar[] {
     REDIS_SOCKET_TYPE: "tcp",
     REDIS_URL: pulumi.interpolate`${redis.host}:${redisPort(redis)}`,
     REDIS_POOL_SIZE: String(redisConnections),
-    REDIS_TLS: String(redis.tls ?? false),
+    REDIS_TLS: derived(redis.tls ?? false, String),
     ...(redis.authoritySecretName === undefined ? {} : { REDIS_TLS_CACERT: `${authorityFolder}/ca.crt` }),
   };
   const plain = Object.entries(variables).map(([name, value]) => ({ name, value }));

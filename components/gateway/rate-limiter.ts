@@ -1,7 +1,14 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { portBounds } from "../service/ports";
-import { type ArgumentProblem, boundsProblems, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import {
+  type ArgumentProblem,
+  boundsProblems,
+  checked,
+  ifKnown,
+  ifUnwrapped,
+  wholeNumberProblems,
+} from "../shared/arguments";
 import { type BreakerArgs, breakerBounds } from "../mesh/breaker";
 import { Bulkhead, connectionPool, inboundLimits, Protocol } from "../mesh/bulkheads";
 import { DestinationRule, EnvoyFilter, Sidecar } from "../mesh/istio";
@@ -16,6 +23,7 @@ import {
 import { rollingUpdate } from "../service/availability";
 import { proxyAnnotations } from "../service/pod";
 import { limitDisruption, podAccount } from "../service/platform-pods";
+import { type DeepInput, derived, unwrapped } from "../shared/inputs";
 import { rateLimitPatches } from "./rate-limit-filters";
 import { type GatewayWorkload, limiterAccess } from "./rate-limiter-access";
 import {
@@ -31,24 +39,24 @@ import { defaultBackstop, limiterConfiguration, rateLimitProblems, tierLimits } 
 export interface RateLimiterArgs {
   /** Name of the gateway's namespace, which must be in the mesh. It has one limiter. */
   namespace: pulumi.Input<string>;
-  gateway: GatewayWorkload;
+  gateway: pulumi.Input<GatewayWorkload>;
   /** Store of the counters, which live for a minute. */
-  redis: RedisAddress;
+  redis: pulumi.Input<RedisAddress>;
   /**
    * Requests a minute of each tenant, by tier. They replace or extend the defaults: free 60, pro 600 and enterprise 6000. From 1
    * to 10 million.
    */
-  requestsPerMinute?: Record<string, number>;
+  requestsPerMinute?: DeepInput<Record<string, number>>;
   /**
    * Requests per second that one replica of the gateway accepts from everybody together. Default: the full rate of ten tenants of
    * the highest tier. From 1 to 10,000,000.
    */
-  backstopRequestsPerSecond?: number;
+  backstopRequestsPerSecond?: pulumi.Input<number>;
   /** Image of envoyproxy/ratelimit. */
   image?: pulumi.Input<string>;
   /** Default: 2 to 10. */
-  replicas?: Replicas;
-  breaker?: BreakerArgs;
+  replicas?: DeepInput<Replicas>;
+  breaker?: DeepInput<BreakerArgs>;
 }
 
 /**
@@ -59,6 +67,7 @@ export interface RateLimiterArgs {
  * Behind it each instance has buckets of its own. So no request fails if the limiter or its store is down: a tenant may then send
  * two minutes' requests at once, and afterwards its usual rate, to each instance. Requests without a valid token, such as those
  * of public routes, only count in the instance's bucket. So do those of a tenant with an unknown tier while the limiter is down.
+ * The cluster needs `PriorityClasses`.
  *
  * @example
  * import { CounterStore, gatewayWorkload, RateLimiter } from "omega-platform";
@@ -73,13 +82,14 @@ export interface RateLimiterArgs {
 export class RateLimiter extends pulumi.ComponentResource {
   /** Fully qualified name in the cluster's DNS. */
   readonly host: pulumi.Output<string>;
+  readonly deployment: kubernetes.apps.v1.Deployment;
+  readonly service: kubernetes.core.v1.Service;
 
   constructor(name: string, args: RateLimiterArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:RateLimiter", name, {}, options);
-    assertNoProblems(`RateLimiter "${name}"`, argumentProblems(args));
+    super("omega:index:RateLimiter", name, {}, checked(`RateLimiter "${name}"`, args, argumentProblems, options));
 
     const { namespace, gateway, redis } = args;
-    const limits = tierLimits(args.requestsPerMinute);
+    const limits = derived(args.requestsPerMinute, tierLimits);
     const replicas = args.replicas ?? { min: 2, max: 10 };
     const child = { parent: this };
     const selector = { "app.kubernetes.io/name": limiterName };
@@ -87,7 +97,7 @@ export class RateLimiter extends pulumi.ComponentResource {
     const host = pulumi.interpolate`${limiterName}.${namespace}.svc.cluster.local`;
 
     const account = podAccount(name, metadata, child);
-    const configuration = limiterConfiguration(limits);
+    const configuration = derived(limits, limiterConfiguration);
     const configMap = new kubernetes.core.v1.ConfigMap(
       `${name}-configuration`,
       { metadata, data: { [limiterConfigurationFile]: configuration } },
@@ -112,20 +122,22 @@ export class RateLimiter extends pulumi.ComponentResource {
                 "omega-platform/configuration": configurationDigest(configuration),
               },
             },
-            spec: limiterPodSpec({
-              image: args.image ?? defaultLimiterImage,
-              redis,
-              configMapName: configMap.metadata.name,
-              serviceAccountName: account.metadata.name,
-              labels: selector,
-            }),
+            spec: unwrapped(redis, (store) =>
+              limiterPodSpec({
+                image: args.image ?? defaultLimiterImage,
+                redis: store,
+                configMapName: configMap.metadata.name,
+                serviceAccountName: account.metadata.name,
+                labels: selector,
+              }),
+            ),
           },
         },
       },
       child,
     );
 
-    new kubernetes.core.v1.Service(
+    this.service = new kubernetes.core.v1.Service(
       `${name}-service`,
       {
         metadata,
@@ -141,11 +153,9 @@ export class RateLimiter extends pulumi.ComponentResource {
       `${name}-autoscaler`,
       {
         metadata,
-        spec: horizontalPodAutoscalerSpec({
-          name: limiterName,
-          replicas,
-          autoscaling: defaultAutoscaling,
-        }),
+        spec: derived(replicas, (known) =>
+          horizontalPodAutoscalerSpec({ name: limiterName, replicas: known, autoscaling: defaultAutoscaling }),
+        ),
       },
       { ...child, dependsOn: [deployment] },
     );
@@ -159,7 +169,12 @@ export class RateLimiter extends pulumi.ComponentResource {
       `${name}-destination-rule`,
       {
         metadata,
-        spec: { host, trafficPolicy: trafficPolicy(Protocol.Grpc, Bulkhead.Critical, args.breaker ?? {}) },
+        spec: {
+          host,
+          trafficPolicy: derived(args.breaker ?? {}, (breaker) =>
+            trafficPolicy(Protocol.Grpc, Bulkhead.Critical, breaker),
+          ),
+        },
       },
       child,
     );
@@ -170,7 +185,15 @@ export class RateLimiter extends pulumi.ComponentResource {
         metadata,
         spec: {
           workloadSelector: { labels: selector },
-          egress: [{ hosts: [pulumi.interpolate`*/${redis.host}`, "istio-system/*", "monitoring/*"] }],
+          egress: [
+            {
+              hosts: [
+                pulumi.interpolate`*/${unwrapped(redis, (store) => store.host)}`,
+                "istio-system/*",
+                "monitoring/*",
+              ],
+            },
+          ],
           outboundTrafficPolicy: { mode: "REGISTRY_ONLY" },
           inboundConnectionPool: connectionPool(Protocol.Grpc, inboundLimits([Bulkhead.Critical])),
         },
@@ -185,34 +208,36 @@ export class RateLimiter extends pulumi.ComponentResource {
         spec: {
           // After the patches of the gateway's requests, and before those that wait for bodies.
           priority: 50,
-          workloadSelector: { labels: gateway.labels },
-          configPatches: rateLimitPatches({
-            limits,
-            backstopRequestsPerSecond: args.backstopRequestsPerSecond ?? defaultBackstop(limits),
-            host,
-            cluster: pulumi.interpolate`outbound|${limiterPorts.grpc}||${host}`,
-          }),
+          workloadSelector: { labels: unwrapped(gateway, ({ labels }) => labels) },
+          configPatches: derived({ limits, backstop: args.backstopRequestsPerSecond }, (known) =>
+            rateLimitPatches({
+              limits: known.limits,
+              backstopRequestsPerSecond: known.backstop ?? defaultBackstop(known.limits),
+              host,
+              cluster: pulumi.interpolate`outbound|${limiterPorts.grpc}||${host}`,
+            }),
+          ),
         },
       },
       child,
     );
 
     this.host = host;
+    this.deployment = deployment;
     this.registerOutputs({ host });
   }
 }
 
 /** All problems of the arguments. */
 function argumentProblems(args: RateLimiterArgs): ArgumentProblem[] {
-  const problems = rateLimitProblems(args.requestsPerMinute, args.backstopRequestsPerSecond);
-  // A filter without labels would hold for every proxy in the namespace.
-  if (Object.keys(args.gateway.labels).length === 0) {
-    problems.push({ path: "gateway.labels", reason: "must have at least one label" });
-  }
   return [
-    ...problems,
-    ...wholeNumberProblems("redis.port", args.redis.port, ...portBounds),
-    ...(args.replicas === undefined ? [] : replicaProblems(args.replicas, 100)),
+    ...ifKnown([args.requestsPerMinute, args.backstopRequestsPerSecond], (rates) => rateLimitProblems(...rates)),
+    // A filter without labels would hold for every proxy in the namespace.
+    ...ifUnwrapped(args.gateway, ({ labels }) =>
+      Object.keys(labels).length === 0 ? [{ path: "gateway.labels", reason: "must have at least one label" }] : [],
+    ),
+    ...ifUnwrapped(args.redis, ({ port }) => wholeNumberProblems("redis.port", port, ...portBounds)),
+    ...ifKnown(args.replicas, (replicas) => (replicas === undefined ? [] : replicaProblems(replicas, 100))),
     ...boundsProblems("breaker.", args.breaker ?? {}, breakerBounds),
   ];
 }

@@ -1,6 +1,7 @@
 import { defaultPort } from "../service/ports";
-import { type ArgumentProblem, boundsProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, boundsProblems, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import { append } from "../shared/grouping";
+import type { Plain } from "../shared/inputs";
 import { isHostOf } from "./authentication";
 import {
   backendWeight,
@@ -33,6 +34,14 @@ export class Problems {
 
   add(path: string, reason: string): void {
     this.found.push({ path, reason });
+  }
+
+  /** Runs a check that adds its own problems, see `ifKnown`. */
+  known<Given>(inputs: Given, check: (values: Plain<Given>) => void): void {
+    ifKnown(inputs, (values) => {
+      check(values);
+      return [];
+    });
   }
 
   whole(path: string, value: number | undefined, least: number, most: number): void {

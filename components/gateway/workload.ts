@@ -4,12 +4,13 @@ import { defaultAutoscaling, horizontalPodAutoscalerSpec } from "../service/auto
 import { disruptionBudgetSpec } from "../service/availability";
 import { Size } from "../service/size";
 import { podAccount } from "../service/platform-pods";
-import type { GatewayArgs } from "./gateway-args";
+import { derived, picked, unwrapped } from "../shared/inputs";
+import type { GatewayArgs, LoadBalancer } from "./gateway-args";
 import { isOpen, openAnnotation, plainPort } from "./internet";
 import { gatewayNetworkPolicySpec } from "./network-policy";
 import { previewLabel } from "./previews";
 import { gatewayPodLabels, gatewayPodSpec, proxiesBefore, proxyConfiguration, tlsPort } from "./proxy";
-import { drainSeconds, rollout, rolloutSeconds } from "./rollout";
+import { drainSeconds, rollout, rolloutSeconds, targetsPods } from "./rollout";
 import { allBackends } from "./routes";
 
 export const gatewayDefaults = { replicas: { min: 2, max: 20 }, size: Size.Medium };
@@ -17,47 +18,50 @@ export const gatewayDefaults = { replicas: { min: 2, max: 20 }, size: Size.Mediu
 /**
  * Creates the gateway's pods, with ServiceAccount, autoscaler, disruption budget and network policy, and the Service that is the
  * load balancer. Istio could create them too, but then the address would be no output.
- *
- * @returns the Service
  */
 export function makeWorkload(
   name: string,
   args: GatewayArgs & { gatewayName: string },
   child: { parent: pulumi.Resource },
-): kubernetes.core.v1.Service {
-  const { gatewayName, namespace, routes, limits = {} } = args;
+): { deployment: kubernetes.apps.v1.Deployment; service: kubernetes.core.v1.Service } {
+  const { gatewayName, namespace, routes, limits = {}, loadBalancer = {} } = args;
   const isForAll = isOpen(args.sources);
   const labels = gatewayPodLabels(gatewayName);
   const metadata = { name: gatewayName, namespace, labels: { "app.kubernetes.io/name": gatewayName } };
 
   const account = podAccount(name, metadata, child);
 
+  const settings = {
+    ...picked(args, "size", "priorityClassName"),
+    limits,
+    trustedProxies: proxiesBefore(args),
+    isDirect: targetsPods(loadBalancer),
+  };
   const deployment = new kubernetes.apps.v1.Deployment(
     `${name}-deployment`,
     {
       metadata,
       // The autoscaler sets the number of replicas. With a number here, each update would undo that.
-      spec: {
+      spec: derived(settings, (known) => ({
         selector: { matchLabels: labels },
-        ...rollout(args.loadBalancer),
+        ...rollout(known.isDirect),
         template: {
           metadata: {
             labels: { ...labels, "sidecar.istio.io/inject": "true" },
             annotations: {
               "inject.istio.io/templates": "gateway",
-              "proxy.istio.io/config": JSON.stringify(
-                proxyConfiguration({ routes, limits, trustedProxies: proxiesBefore(args) }),
-              ),
+              "proxy.istio.io/config": JSON.stringify(proxyConfiguration({ ...known, routes })),
             },
           },
           spec: gatewayPodSpec({
             name: gatewayName,
             serviceAccountName: account.metadata.name,
-            drainSeconds: drainSeconds(args.loadBalancer),
-            size: args.size ?? gatewayDefaults.size,
+            drainSeconds: drainSeconds(known.isDirect),
+            size: known.size ?? gatewayDefaults.size,
+            priorityClassName: known.priorityClassName,
           }),
         },
-      },
+      })),
     },
     { ...child, customTimeouts: { create: `${rolloutSeconds}s`, update: `${rolloutSeconds}s` } },
   );
@@ -66,11 +70,14 @@ export function makeWorkload(
     `${name}-autoscaler`,
     {
       metadata,
-      spec: horizontalPodAutoscalerSpec({
-        name: gatewayName,
-        replicas: args.replicas ?? gatewayDefaults.replicas,
-        autoscaling: args.autoscaling ?? defaultAutoscaling,
-      }),
+      spec: derived(
+        {
+          name: gatewayName,
+          replicas: args.replicas ?? gatewayDefaults.replicas,
+          autoscaling: args.autoscaling ?? defaultAutoscaling,
+        },
+        horizontalPodAutoscalerSpec,
+      ),
     },
     { ...child, dependsOn: [deployment] },
   );
@@ -85,29 +92,35 @@ export function makeWorkload(
     `${name}-network-policy`,
     {
       metadata,
-      spec: gatewayNetworkPolicySpec({
-        name: gatewayName,
-        sources: args.sources,
-        healthCheckSources: args.loadBalancer?.healthCheckSources ?? [],
-        routesNamespace: args.routesNamespace,
-        services: [...new Set(routes.flatMap(allBackends).map(({ service }) => service))],
-        guests: (args.guests ?? []).map((guest) => guest.namespace),
-        previews: args.previews && { [previewLabel]: namespace },
-      }),
+      spec: derived(
+        {
+          sources: args.sources,
+          healthCheckSources: unwrapped(loadBalancer, (known: LoadBalancer) => known.healthCheckSources ?? []),
+        },
+        ({ sources, healthCheckSources }) =>
+          gatewayNetworkPolicySpec({
+            name: gatewayName,
+            sources,
+            healthCheckSources,
+            routesNamespace: args.routesNamespace,
+            services: [...new Set(routes.flatMap(allBackends).map(({ service }) => service))],
+            guests: (args.guests ?? []).map((guest) => guest.namespace),
+            previews: args.previews && { [previewLabel]: namespace },
+          }),
+      ),
     },
     child,
   );
 
-  const { annotations, className } = args.loadBalancer ?? {};
-  return new kubernetes.core.v1.Service(
+  const service = new kubernetes.core.v1.Service(
     `${name}-service`,
     {
-      metadata: {
+      metadata: unwrapped(loadBalancer, ({ annotations }: LoadBalancer) => ({
         ...metadata,
         annotations:
           annotations === undefined && !isForAll ? undefined : { ...annotations, ...(isForAll ? openAnnotation : {}) },
-      },
-      spec: {
+      })),
+      spec: unwrapped(loadBalancer, ({ className }: LoadBalancer) => ({
         type: "LoadBalancer",
         selector: labels,
         ports: [
@@ -118,9 +131,10 @@ export function makeWorkload(
         loadBalancerClass: className,
         // Otherwise another node could forward the request with its own address, which the NetworkPolicy refuses.
         externalTrafficPolicy: "Local",
-      },
+      })),
     },
     // It must not wait for the Deployment, which may wait for the load balancer.
     child,
   );
+  return { deployment, service };
 }

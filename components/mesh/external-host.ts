@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
-import type { StoreConnection } from "../shared/store-connection";
+import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
+import type { StoreConnection, StoreEndpoint } from "../shared/store-connection";
+import { type DeepInput, derived, isPending, picked, type Plain } from "../shared/inputs";
 import type { BreakerArgs } from "./breaker";
 import { Bulkhead, idleTimeouts, maxProxyConnections, Protocol } from "./bulkheads";
 import { ExternalStore } from "./external-store";
@@ -24,14 +25,14 @@ export interface ExternalHostArgs {
   /** Name of the mesh namespace whose services call it. Other namespaces don't see it. */
   namespace: pulumi.Input<string>;
   /** Name in DNS, e.g. `api.example.com`. */
-  host: string;
+  host: pulumi.Input<string>;
   /** Protocol in its callers' contracts. Default `http`. */
   protocol?: ExternalProtocol;
   /** TCP port. Required for `tcp`, and fixed for `http`. Default 443. */
-  port?: number;
+  port?: pulumi.Input<number>;
   /** Services that declare the host. With `http` each has pools of its own. */
   callers: Caller[];
-  breaker?: BreakerArgs;
+  breaker?: DeepInput<BreakerArgs>;
 }
 
 /**
@@ -48,23 +49,23 @@ export interface ExternalHostArgs {
  */
 export class ExternalHost extends pulumi.ComponentResource {
   readonly host: pulumi.Output<string>;
+  readonly serviceEntry: ServiceEntry;
 
   constructor(name: string, args: ExternalHostArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:ExternalHost", name, {}, options);
-    assertNoProblems(`ExternalHost "${name}"`, externalHostProblems(args));
+    super("omega:index:ExternalHost", name, {}, checked(`ExternalHost "${name}"`, args, externalHostProblems, options));
     const { host, callers } = args;
     const child = { parent: this };
     this.host = pulumi.output(host);
-    const [endpoint] = externalConnection(args)?.endpoints ?? [];
+    const endpoint = externalEndpoint(args);
     if (endpoint !== undefined) {
-      new ExternalStore(name, { namespace: args.namespace, endpoint }, child);
+      this.serviceEntry = new ExternalStore(name, { namespace: args.namespace, endpoint }, child).serviceEntry;
       this.registerOutputs({ host: this.host });
       return;
     }
     const metadata = { name: host, namespace: args.namespace };
     const bulkhead = Bulkhead.Standard;
 
-    new ServiceEntry(
+    this.serviceEntry = new ServiceEntry(
       `${name}-service-entry`,
       {
         metadata,
@@ -85,10 +86,10 @@ export class ExternalHost extends pulumi.ComponentResource {
         metadata,
         spec: {
           host,
-          trafficPolicy: {
-            ...trafficPolicy(Protocol.Http1, bulkhead, args.breaker ?? {}, idleTimeouts.outside),
-            tls: { mode: "SIMPLE", sni: host, subjectAltNames: [host] },
-          },
+          trafficPolicy: derived({ host, breaker: args.breaker ?? {} }, (known) => ({
+            ...trafficPolicy(Protocol.Http1, bulkhead, known.breaker, idleTimeouts.outside),
+            tls: { mode: "SIMPLE" as const, sni: known.host, subjectAltNames: [known.host] },
+          })),
           subsets: bulkheadSubsets(Protocol.Http1, reachingBulkheads(callers, bulkhead), idleTimeouts.outside),
           exportTo: ["."],
         },
@@ -114,23 +115,38 @@ export class ExternalHost extends pulumi.ComponentResource {
   }
 }
 
-export type HostAndPort = Pick<ExternalHostArgs, "host" | "protocol" | "port">;
+type HostInputs = Pick<ExternalHostArgs, "host" | "protocol" | "port">;
+export type HostAndPort = Plain<HostInputs>;
 
 /** Unique for each way to call a host: its name with `http`, else its name and port. */
 export function externalHostName({ host, protocol = ExternalProtocol.Http, port = 443 }: HostAndPort): string {
   return protocol === ExternalProtocol.Http ? host : `${host}-${port}`;
 }
 
+/** Undefined with `http`, where proxies see more than connections. */
+function externalEndpoint({
+  host,
+  protocol = ExternalProtocol.Http,
+  port = 443,
+}: HostInputs): StoreEndpoint | undefined {
+  return protocol === ExternalProtocol.Http
+    ? undefined
+    : { host, port, startsWithTls: protocol === ExternalProtocol.Tls };
+}
+
 /**
  * The host as one of a caller's `stores`, because proxies only see connections to it. Undefined with `http`, where the caller's
  * contract has it.
+ *
+ * @param unnamed name of the connection if its host or port is an Output
  */
-export function externalConnection(external: HostAndPort): StoreConnection | undefined {
-  const { host, protocol = ExternalProtocol.Http, port = 443 } = external;
-  if (protocol === ExternalProtocol.Http) return undefined;
+export function externalConnection(external: HostInputs, unnamed = "external"): StoreConnection | undefined {
+  const endpoint = externalEndpoint(external);
+  if (endpoint === undefined) return undefined;
+  const name = derived(picked(external, "host", "protocol", "port"), externalHostName);
   return {
-    name: externalHostName(external),
-    endpoints: [{ host, port, startsWithTls: protocol === ExternalProtocol.Tls }],
+    name: isPending(name) ? unnamed : name,
+    endpoints: [endpoint],
     connectionsPerReplica: maxProxyConnections,
     environment: {},
     secrets: [],
@@ -139,10 +155,12 @@ export function externalConnection(external: HostAndPort): StoreConnection | und
 
 const hostName = /^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z]{2,}$/;
 
-export function externalHostProblems(external: HostAndPort): ArgumentProblem[] {
+export function externalHostProblems(external: HostInputs): ArgumentProblem[] {
   const { host, protocol = ExternalProtocol.Http, port } = external;
   return [
-    ...(hostName.test(host) ? [] : [{ path: "host", reason: `"${host}" must be a host such as "api.example.com"` }]),
+    ...ifKnown(host, (known) =>
+      hostName.test(known) ? [] : [{ path: "host", reason: `"${known}" must be a host such as "api.example.com"` }],
+    ),
     ...(protocol === ExternalProtocol.Tcp && port === undefined
       ? [{ path: "port", reason: "is missing: protocol tcp needs a port" }]
       : []),

@@ -19,13 +19,15 @@ export interface ExternalStoreArgs {
  * new ExternalStore("orders-database", { namespace: "shop", endpoint: { host: "db.example.com", port: 5432 } });
  */
 export class ExternalStore extends pulumi.ComponentResource {
+  readonly serviceEntry: ServiceEntry;
+
   constructor(name: string, args: ExternalStoreArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:ExternalStore", name, {}, options);
     const { host, port, startsWithTls = false } = args.endpoint;
     const protocol = startsWithTls ? "TLS" : "TCP";
     const metadata = { name, namespace: args.namespace };
     const child = { parent: this };
-    new ServiceEntry(
+    this.serviceEntry = new ServiceEntry(
       `${name}-service-entry`,
       {
         metadata,

@@ -1,11 +1,12 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import { type DeepInput, derived, type Plain, unwrapped } from "../shared/inputs";
 import { leastRequestPatches, unreachedPatches } from "./envoy-filters";
 import { AuthorizationPolicy, EnvoyFilter, MutualTlsMode, PeerAuthentication } from "./istio";
 
 export interface MeshNamespaceArgs {
   /** The namespace's own name. */
-  name: string;
+  name: pulumi.Input<string>;
   /**
    * False: the namespace exists, and is never changed or deleted. It gets no labels, so for a mesh it must have istio-injection
    * already. Default true.
@@ -14,7 +15,7 @@ export interface MeshNamespaceArgs {
   /** Whether the namespace stays when it leaves the stack. Set it if it has protected volumes, which would go with it. Default false. */
   retainOnDelete?: boolean;
   /** Further labels, e.g. environment and owner. */
-  labels?: Record<string, pulumi.Input<string>>;
+  labels?: pulumi.Input<Record<string, pulumi.Input<string>>>;
   /**
    * Whether the cluster has a mesh. False: requests aren't denied by default, but pods must still follow the standard. Default
    * true.
@@ -23,18 +24,18 @@ export interface MeshNamespaceArgs {
   /** Without a mesh: who may connect to its pods. Default: everybody. */
   networkPolicy?: NamespaceNetworkPolicy;
   /** Whether Chaos Mesh may inject faults into its pods. Default no. */
-  allowsExperiments?: boolean;
+  allowsExperiments?: pulumi.Input<boolean>;
   /** Private registry of the namespace's images. */
-  imageRegistry?: ImageRegistry;
+  imageRegistry?: pulumi.Input<ImageRegistry>;
 }
 
 export interface NamespaceNetworkPolicy {
   /** Whether pods accept connections only from their own namespace and from what is listed here. Their own calls aren't limited. */
   enabled: boolean;
   /** Other namespaces whose pods may connect, e.g. those of an ingress controller and of Prometheus. Default none. */
-  allowedNamespaces?: string[];
+  allowedNamespaces?: DeepInput<string[]>;
   /** Address ranges that may connect, e.g. the subnets of a load balancer. Default none. */
-  allowedCidrs?: string[];
+  allowedCidrs?: DeepInput<string[]>;
 }
 
 export interface ImageRegistry {
@@ -59,13 +60,16 @@ export class MeshNamespace extends pulumi.ComponentResource {
   readonly namespaceName: pulumi.Output<string>;
   /** Secret with the registry's credentials, if there is a private one. */
   readonly imagePullSecretName: pulumi.Output<string> | undefined;
+  readonly namespace: kubernetes.core.v1.Namespace;
 
   constructor(name: string, args: MeshNamespaceArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:MeshNamespace", name, {}, options);
     const { inMesh = true } = args;
 
     const provide = args.createNamespace === false ? existingNamespace : newNamespace;
-    this.namespaceName = provide(`${name}-namespace`, { ...args, inMesh }, this);
+    this.namespace = provide(`${name}-namespace`, { ...args, inMesh }, this);
+    // A plan can't read a namespace that exists, but knows its name.
+    this.namespaceName = args.createNamespace === false ? pulumi.output(args.name) : this.namespace.metadata.name;
     const inNamespace = { namespace: this.namespaceName };
 
     if (inMesh) {
@@ -98,7 +102,7 @@ export class MeshNamespace extends pulumi.ComponentResource {
     } else if (args.networkPolicy?.enabled === true) {
       new kubernetes.networking.v1.NetworkPolicy(
         `${name}-network-ingress`,
-        { metadata: { name: "ingress", ...inNamespace }, spec: ingressSpec(args.networkPolicy) },
+        { metadata: { name: "ingress", ...inNamespace }, spec: derived(args.networkPolicy, ingressSpec) },
         { parent: this },
       );
     }
@@ -109,7 +113,7 @@ export class MeshNamespace extends pulumi.ComponentResource {
         {
           metadata: { name: "image-registry", ...inNamespace },
           type: "kubernetes.io/dockerconfigjson",
-          stringData: { ".dockerconfigjson": dockerConfiguration(args.imageRegistry) },
+          stringData: { ".dockerconfigjson": unwrapped(args.imageRegistry, dockerConfiguration) },
         },
         { parent: this },
       ).metadata.name;
@@ -122,7 +126,7 @@ export class MeshNamespace extends pulumi.ComponentResource {
 function ingressSpec({
   allowedNamespaces = [],
   allowedCidrs = [],
-}: NamespaceNetworkPolicy): kubernetes.types.input.networking.v1.NetworkPolicySpec {
+}: Plain<NamespaceNetworkPolicy>): kubernetes.types.input.networking.v1.NetworkPolicySpec {
   const from = [
     { podSelector: {} },
     ...allowedNamespaces.map((name) => ({
@@ -133,29 +137,34 @@ function ingressSpec({
   return { podSelector: {}, policyTypes: ["Ingress"], ingress: [{ from }] };
 }
 
-function newNamespace(name: string, args: MeshNamespaceArgs, parent: pulumi.Resource): pulumi.Output<string> {
-  const metadata = {
+function newNamespace(name: string, args: MeshNamespaceArgs, parent: pulumi.Resource): kubernetes.core.v1.Namespace {
+  const metadata = derived(args.allowsExperiments, (allows) => ({
     name: args.name,
-    annotations: args.allowsExperiments === true ? { "chaos-mesh.org/inject": "enabled" } : undefined,
-    labels: {
-      ...args.labels,
+    annotations: allows === true ? { "chaos-mesh.org/inject": "enabled" } : undefined,
+    labels: unwrapped(args.labels ?? {}, (labels) => ({
+      ...labels,
       ...(args.inMesh === true ? { "istio-injection": "enabled" } : {}),
       "pod-security.kubernetes.io/enforce": "restricted",
-    },
-  };
+    })),
+  }));
   const { retainOnDelete } = args;
-  return new kubernetes.core.v1.Namespace(name, { metadata }, { parent, retainOnDelete }).metadata.name;
+  return new kubernetes.core.v1.Namespace(name, { metadata }, { parent, retainOnDelete });
 }
 
 /** It is read under the name of the one that would be created. So a stack that has created it lets go of it, and doesn't delete it. */
-function existingNamespace(name: string, args: MeshNamespaceArgs, parent: pulumi.Resource): pulumi.Output<string> {
-  const { metadata } = kubernetes.core.v1.Namespace.get(name, args.name, { parent });
-  metadata.apply((found: { labels?: Record<string, string> } | undefined) => {
-    // Each namespace has labels. They are missing only under mocks.
-    if (args.inMesh === true && found?.labels !== undefined) assertSidecars(args.name, found.labels);
-  });
-  // A plan can't read the namespace, but knows its name.
-  return pulumi.output(args.name);
+function existingNamespace(
+  name: string,
+  args: MeshNamespaceArgs,
+  parent: pulumi.Resource,
+): kubernetes.core.v1.Namespace {
+  const namespace = kubernetes.core.v1.Namespace.get(name, args.name, { parent });
+  pulumi
+    .all([args.name, namespace.metadata])
+    .apply(([own, found]: [string, { labels?: Record<string, string> } | undefined]) => {
+      // Each namespace has labels. They are missing only under mocks.
+      if (args.inMesh === true && found?.labels !== undefined) assertSidecars(own, found.labels);
+    });
+  return namespace;
 }
 
 /** @throws pulumi.RunError if Istio doesn't add its proxy to the pods of a namespace with these labels */

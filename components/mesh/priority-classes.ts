@@ -4,7 +4,7 @@ import { Bulkhead, bulkheads, podPriority, priorityClassName } from "./bulkheads
 
 export interface PriorityClassesArgs {
   /** Further labels, e.g. environment and owner. Default none. */
-  labels?: Record<string, pulumi.Input<string>>;
+  labels?: pulumi.Input<Record<string, pulumi.Input<string>>>;
 }
 
 /**
@@ -16,10 +16,13 @@ export interface PriorityClassesArgs {
  * new PriorityClasses("priorities");
  */
 export class PriorityClasses extends pulumi.ComponentResource {
+  /** By bulkhead. */
+  readonly classes: Record<string, kubernetes.scheduling.v1.PriorityClass> = {};
+
   constructor(name: string, args: PriorityClassesArgs = {}, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:PriorityClasses", name, {}, options);
     for (const bulkhead of bulkheads) {
-      new kubernetes.scheduling.v1.PriorityClass(
+      this.classes[bulkhead] = new kubernetes.scheduling.v1.PriorityClass(
         `${name}-${bulkhead}`,
         {
           metadata: {

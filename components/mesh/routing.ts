@@ -25,13 +25,15 @@ export interface Caller {
   /** Name of the service, its ServiceAccount and its `app.kubernetes.io/name`. */
   service: string;
   /** Namespace of the service, if it isn't the callee's. */
-  namespace?: string;
+  namespace?: pulumi.Input<string>;
   /**
    * Its calls, one entry for each class. The first one is for requests that name no class. Default: one entry with the callee's
    * class.
    */
   calls?: CallPolicyArgs[];
 }
+
+type Calls = Pick<Caller, "service" | "calls">;
 
 /** Request header in which a caller names the class of a call. */
 export const bulkheadHeader = "x-omega-bulkhead";
@@ -48,7 +50,7 @@ export const chaosHeader = "x-omega-chaos";
 
 interface RoutingArgs {
   host: pulumi.Input<string>;
-  callers: readonly Caller[];
+  callers: readonly Calls[];
   /** Class of requests from undeclared callers. */
   bulkhead: Bulkhead;
   faults: readonly RequestFault[];
@@ -99,7 +101,7 @@ export function serviceRoutes(protocol: Protocol, args: RoutingArgs): { http: Ht
 }
 
 /** Classes of the calls to a host, in the table's order. */
-export function reachingBulkheads(callers: readonly Caller[], bulkhead: Bulkhead): Bulkhead[] {
+export function reachingBulkheads(callers: readonly Calls[], bulkhead: Bulkhead): Bulkhead[] {
   const reaching = new Set([bulkhead, ...callers.flatMap(({ calls = [] }) => calls.map((call) => call.bulkhead))]);
   return bulkheads.filter((each) => reaching.has(each));
 }

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { daemonSetUpdate, releaseArgs, zoneSpread } from "../shared/helm";
+import { derived } from "../shared/inputs";
 import { meshTelemetryConfig } from "./telemetry";
 import { AuthorizationPolicy, MutualTlsMode, PeerAuthentication } from "./istio";
 
@@ -8,19 +9,19 @@ export interface ServiceMeshArgs {
   /** Version of Istio's charts. Default 1.31.4. */
   version?: pulumi.Input<string>;
   /** Whether the control plane has two or more replicas, over zones. Default true. */
-  highlyAvailable?: boolean;
+  highlyAvailable?: pulumi.Input<boolean>;
   /**
    * Requires mutual TLS in all namespaces, and denies requests that no policy allows. Default true. False if other applications
    * are in the mesh: then each `MeshNamespace` does it only for itself.
    */
   closed?: boolean;
   /** Namespace of an `Observability` that gets the proxies' traces. Default: there are no traces. */
-  observabilityNamespace?: string;
+  observabilityNamespace?: pulumi.Input<string>;
   /**
    * PriorityClass of istiod, at least as high as the services'. Otherwise they evict it from a full cluster, and then no sidecar
    * starts. Default none.
    */
-  priorityClassName?: string;
+  priorityClassName?: pulumi.Input<string>;
 }
 
 const chartRepository = "https://blob.istio.io/istio-release/charts";
@@ -38,6 +39,9 @@ const rootNamespace = "istio-system";
 export class ServiceMesh extends pulumi.ComponentResource {
   /** Namespace of Istio's control plane, which also has policies for the whole mesh. */
   readonly rootNamespace: pulumi.Output<string>;
+  readonly namespace: kubernetes.core.v1.Namespace;
+  /** istiod's chart. */
+  readonly controlPlane: kubernetes.helm.v3.Release;
 
   constructor(name: string, args: ServiceMeshArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:ServiceMesh", name, {}, options);
@@ -81,7 +85,7 @@ export class ServiceMesh extends pulumi.ComponentResource {
       {
         pilot: {
           cni: { enabled: true },
-          autoscaleMin: highlyAvailable ? 2 : 1,
+          autoscaleMin: derived(highlyAvailable, (isRedundant) => (isRedundant ? 2 : 1)),
           topologySpreadConstraints: zoneSpread({ app: "istiod" }),
           env: {
             // The proxy is an init container that keeps running, so a task's pod can end with its task.
@@ -95,10 +99,10 @@ export class ServiceMesh extends pulumi.ComponentResource {
           // Without this, namespaces with the standard "restricted" would refuse the proxy's container.
           proxy: { seccompProfile: { type: "RuntimeDefault" } },
         },
-        meshConfig: {
+        meshConfig: derived(args.observabilityNamespace, (observed) => ({
           outboundTrafficPolicy: { mode: "REGISTRY_ONLY" },
-          ...(args.observabilityNamespace === undefined ? {} : meshTelemetryConfig(args.observabilityNamespace)),
-        },
+          ...(observed === undefined ? {} : meshTelemetryConfig(observed)),
+        })),
       },
       [base, cni],
     );
@@ -121,6 +125,8 @@ export class ServiceMesh extends pulumi.ComponentResource {
     }
 
     this.rootNamespace = namespace.metadata.name;
+    this.namespace = namespace;
+    this.controlPlane = controlPlane;
     this.registerOutputs({ rootNamespace: this.rootNamespace });
   }
 }

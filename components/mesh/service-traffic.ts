@@ -2,6 +2,8 @@ import * as pulumi from "@pulumi/pulumi";
 import { type AdaptiveArgs, adaptivePatches } from "./adaptive";
 import type { StoreConnection } from "../shared/store-connection";
 import { storeHost } from "../shared/store-connection";
+import { type DeepInput, derived, text, unwrapped } from "../shared/inputs";
+import { formerName } from "../shared/aliases";
 import type { BreakerArgs } from "./breaker";
 import { type Bulkhead, connectionPool, idleTimeouts, inboundLimits, type Protocol } from "./bulkheads";
 import { AuthorizationPolicy, DestinationRule, EnvoyFilter, Sidecar, VirtualService } from "./istio";
@@ -23,24 +25,24 @@ export interface ServiceTrafficArgs {
   /** TCP port of the Service. 0: it has none, and nobody can call it. */
   port: number;
   /** TCP ports of its pods that its callers may reach. Default: the Service's. */
-  podPorts?: number[];
-  protocol: Protocol;
+  podPorts?: DeepInput<number[]>;
+  protocol: pulumi.Input<Protocol>;
   /** Class of the requests that it serves. */
-  bulkhead: Bulkhead;
-  /** Services that may call it. No others can. */
-  callers: Caller[];
-  /** Names of the services that it calls. Its proxies know no others. */
-  dependencies: string[];
+  bulkhead: pulumi.Input<Bulkhead>;
+  /** Services that may call it. No others can. Default none. */
+  callers?: Caller[];
+  /** Names of the services that it calls. Its proxies know no others. Default none. */
+  dependencies?: DeepInput<string[]>;
   /** Namespaces of services that are in another one, by name. Default none. */
-  dependencyNamespaces?: Readonly<Record<string, string>>;
-  /** Hosts outside the mesh that it calls, each an `ExternalHost` of its namespace. */
-  externalHosts: string[];
+  dependencyNamespaces?: DeepInput<Record<string, string>>;
+  /** Hosts outside the mesh that it calls, each an `ExternalHost` of its namespace. Default none. */
+  externalHosts?: pulumi.Input<pulumi.Input<string>[]>;
   /** Databases, caches and brokers that it connects to. Default none. */
   stores?: StoreConnection[];
-  breaker?: BreakerArgs;
+  breaker?: DeepInput<BreakerArgs>;
   adaptive?: AdaptiveArgs;
   /** Faults for requests that name one in a header. Default none. */
-  faults?: RequestFault[];
+  faults?: DeepInput<RequestFault[]>;
 }
 
 /**
@@ -57,17 +59,21 @@ export interface ServiceTrafficArgs {
  *   protocol: Protocol.Http1,
  *   bulkhead: Bulkhead.Standard,
  *   callers: [{ service: "cart", calls: [{ bulkhead: Bulkhead.Standard }] }],
- *   dependencies: [],
- *   externalHosts: [],
  * });
  */
 export class ServiceTraffic extends pulumi.ComponentResource {
   /** Fully qualified name in the cluster's DNS. */
   readonly host: pulumi.Output<string>;
+  /** What its pods may call. */
+  readonly sidecar: Sidecar;
+  /** Pools and breaker of its callers. Undefined without a port. */
+  readonly destinationRule: DestinationRule | undefined;
+  /** Timeouts and retries of its callers. Undefined without a port. */
+  readonly virtualService: VirtualService | undefined;
 
   constructor(name: string, args: ServiceTrafficArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:ServiceTraffic", name, {}, options);
-    const { service, namespace, protocol, bulkhead, callers } = args;
+    const { service, namespace, protocol, bulkhead, callers = [], dependencies = [], dependencyNamespaces = {} } = args;
     const child = { parent: this };
     const selector = { "app.kubernetes.io/name": service };
     const metadata = (suffix?: string) => ({
@@ -76,11 +82,12 @@ export class ServiceTraffic extends pulumi.ComponentResource {
       labels: selector,
     });
     const host = pulumi.interpolate`${service}.${namespace}.svc.cluster.local`;
-    const reaching = reachingBulkheads(callers, bulkhead);
-    const called = (dependency: string) => {
-      const other = args.dependencyNamespaces?.[dependency];
-      return pulumi.interpolate`${other ?? "."}/${dependency}.${other ?? namespace}.svc.cluster.local`;
-    };
+    const reaching = derived(bulkhead, (own) => reachingBulkheads(callers, own));
+    const called = derived([dependencies, dependencyNamespaces], ([names, homes]) =>
+      names.map(
+        (each) => pulumi.interpolate`${homes[each] ?? "."}/${each}.${homes[each] ?? namespace}.svc.cluster.local`,
+      ),
+    );
     const endpoints = (args.stores ?? []).flatMap((store) => store.endpoints);
 
     for (const caller of callers) {
@@ -94,7 +101,7 @@ export class ServiceTraffic extends pulumi.ComponentResource {
             rules: [
               {
                 from: [{ source: { principals: [principal(caller, namespace)] } }],
-                to: [{ operation: { ports: (args.podPorts ?? [args.port]).map(String) } }],
+                to: [{ operation: { ports: derived(args.podPorts ?? [args.port], (ports) => ports.map(String)) } }],
               },
             ],
           },
@@ -104,14 +111,14 @@ export class ServiceTraffic extends pulumi.ComponentResource {
     }
 
     if (args.port !== 0) {
-      new DestinationRule(
+      this.destinationRule = new DestinationRule(
         `${name}-destination-rule`,
         {
           metadata: metadata(),
           spec: {
             host,
-            trafficPolicy: trafficPolicy(protocol, bulkhead, args.breaker ?? {}),
-            subsets: bulkheadSubsets(protocol, reaching),
+            trafficPolicy: derived([protocol, bulkhead, args.breaker ?? {}], (values) => trafficPolicy(...values)),
+            subsets: derived([protocol, reaching], (values) => bulkheadSubsets(...values)),
           },
         },
         // In older stacks it is a child of the service's component. Without the alias an update would remove the breaker for a
@@ -119,21 +126,21 @@ export class ServiceTraffic extends pulumi.ComponentResource {
         { parent: this, aliases: options?.parent === undefined ? [] : [{ parent: options.parent }] },
       );
 
-      new VirtualService(
+      this.virtualService = new VirtualService(
         `${name}-virtual-service`,
         {
           metadata: metadata(),
-          spec: {
+          spec: derived({ protocol, bulkhead, faults: args.faults ?? [] }, (known) => ({
             hosts: [host],
             gateways: ["mesh"],
-            ...serviceRoutes(protocol, { host, callers, bulkhead, faults: args.faults ?? [] }),
-          },
+            ...serviceRoutes(known.protocol, { ...known, host, callers }),
+          })),
         },
         child,
       );
     }
 
-    new Sidecar(
+    this.sidecar = new Sidecar(
       `${name}-sidecar`,
       {
         metadata: metadata(),
@@ -141,17 +148,21 @@ export class ServiceTraffic extends pulumi.ComponentResource {
           workloadSelector: { labels: selector },
           egress: [
             {
-              hosts: [
-                ...args.dependencies.map(called),
-                ...args.externalHosts.map((external) => `./${external}`),
-                ...endpoints.map(storeHost),
-                // Proxies send their traces and metrics there.
-                ...platformNamespaces.map((platform) => `${platform}/*`),
-              ],
+              hosts: unwrapped(called, (services) =>
+                unwrapped(args.externalHosts ?? [], (externals) => [
+                  ...services,
+                  ...externals.map((external) => text`./${external}`),
+                  ...endpoints.map(storeHost),
+                  // Proxies send their traces and metrics there.
+                  ...platformNamespaces.map((platform) => `${platform}/*`),
+                ]),
+              ),
             },
           ],
           outboundTrafficPolicy: { mode: "REGISTRY_ONLY" },
-          inboundConnectionPool: connectionPool(protocol, inboundLimits(reaching), idleTimeouts.application),
+          inboundConnectionPool: derived({ protocol, reaching }, (known) =>
+            connectionPool(known.protocol, inboundLimits(known.reaching), idleTimeouts.application),
+          ),
         },
       },
       child,
@@ -159,16 +170,18 @@ export class ServiceTraffic extends pulumi.ComponentResource {
 
     for (const store of args.stores ?? []) {
       store.endpoints.forEach(({ host: storeHostName }, index) => {
+        const ruleName = `${service}-${store.name}-${index}`;
         new TcpBoundary(
-          `${service}-${store.name}-${index}`,
+          `${name}-${store.name}-${index}`,
           {
+            ruleName,
             namespace,
             host: storeHostName,
             clients: selector,
             connectionsPerProxy: store.connectionsPerReplica,
             breaker: args.breaker,
           },
-          child,
+          { ...child, aliases: formerName("ServiceTraffic$TcpBoundary", `${name}-${store.name}-${index}`, ruleName) },
         );
       });
     }

@@ -1,10 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
+import { type DeepInput, derived } from "../shared/inputs";
 import type { BreakerArgs } from "./breaker";
 import { DestinationRule } from "./istio";
 import { tcpTrafficPolicy } from "./routing";
 
 export interface TcpBoundaryArgs {
+  /** Name of its DestinationRule. Default: the component's name. */
+  ruleName?: pulumi.Input<string>;
   /** Namespace of the database, cache or broker, or of its clients. */
   namespace: pulumi.Input<string>;
   /** Fully qualified host, e.g. `orders-vtgate.data.svc.cluster.local`. */
@@ -13,15 +16,15 @@ export interface TcpBoundaryArgs {
    * Most connections from one client proxy, at least 1. There is no queue: further ones are refused at once. So use the size of
    * the clients' own pool, and some more for its renewal.
    */
-  connectionsPerProxy: number;
+  connectionsPerProxy: pulumi.Input<number>;
   /**
    * Labels of the client pods for which it holds, in that namespace. Default: all clients in all namespaces. If the server has a
    * proxy too, that one then allows as many from all clients together.
    */
-  clients?: Record<string, string>;
+  clients?: DeepInput<Record<string, string>>;
   /** Seconds after which a connection is closed, even if it is in use, from 1 on. Default: never. */
-  connectionSeconds?: number;
-  breaker?: BreakerArgs;
+  connectionSeconds?: pulumi.Input<number>;
+  breaker?: DeepInput<BreakerArgs>;
 }
 
 /**
@@ -34,17 +37,20 @@ export interface TcpBoundaryArgs {
  * new TcpBoundary("cache-boundary", { namespace: "cache", host: "cache.cache.svc.cluster.local", connectionsPerProxy: 100 });
  */
 export class TcpBoundary extends pulumi.ComponentResource {
+  readonly destinationRule: DestinationRule;
+
   constructor(name: string, args: TcpBoundaryArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:TcpBoundary", name, {}, options);
-    assertNoProblems(`TcpBoundary "${name}"`, boundaryProblems(args));
-    new DestinationRule(
+    super("omega:index:TcpBoundary", name, {}, checked(`TcpBoundary "${name}"`, args, boundaryProblems, options));
+    this.destinationRule = new DestinationRule(
       `${name}-destination-rule`,
       {
-        metadata: { name, namespace: args.namespace },
+        metadata: { name: args.ruleName ?? name, namespace: args.namespace },
         spec: {
           host: args.host,
           workloadSelector: args.clients && { matchLabels: args.clients },
-          trafficPolicy: tcpTrafficPolicy(args.connectionsPerProxy, args.breaker ?? {}, args.connectionSeconds),
+          trafficPolicy: derived([args.connectionsPerProxy, args.breaker ?? {}, args.connectionSeconds], (values) =>
+            tcpTrafficPolicy(...values),
+          ),
         },
       },
       { parent: this },
@@ -54,6 +60,10 @@ export class TcpBoundary extends pulumi.ComponentResource {
 }
 
 const boundaryProblems = ({ connectionsPerProxy, connectionSeconds }: TcpBoundaryArgs): ArgumentProblem[] =>
-  Object.entries({ connectionsPerProxy, connectionSeconds })
-    .filter(([, value]) => value !== undefined && !(Number.isInteger(value) && value >= 1))
-    .map(([path, value]) => ({ path, reason: `is ${value}, must be a whole number of at least 1` }));
+  Object.entries({ connectionsPerProxy, connectionSeconds }).flatMap(([path, input]) =>
+    ifKnown(input, (value) =>
+      value === undefined || (Number.isInteger(value) && value >= 1)
+        ? []
+        : [{ path, reason: `is ${value}, must be a whole number of at least 1` }],
+    ),
+  );

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { Metadata } from "../mesh/istio";
+import type { InputSpec } from "../shared/inputs";
 
 /** The Prometheus operator's custom resources, as far as this platform uses them. */
 
@@ -42,7 +43,7 @@ export interface PodMonitorArgs {
 }
 
 export class PodMonitor extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: PodMonitorArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<PodMonitorArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion, kind: "PodMonitor", ...args }, options);
   }
 }
@@ -53,7 +54,7 @@ export interface ServiceMonitorArgs {
 }
 
 export class ServiceMonitor extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: ServiceMonitorArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<ServiceMonitorArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion, kind: "ServiceMonitor", ...args }, options);
   }
 }
@@ -91,7 +92,7 @@ export interface PrometheusRuleArgs {
 }
 
 export class PrometheusRule extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: PrometheusRuleArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<PrometheusRuleArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion, kind: "PrometheusRule", ...args }, options);
   }
 }
@@ -141,7 +142,7 @@ export interface AlertmanagerConfigArgs {
 }
 
 export class AlertmanagerConfig extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: AlertmanagerConfigArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<AlertmanagerConfigArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: "monitoring.coreos.com/v1alpha1", kind: "AlertmanagerConfig", ...args }, options);
   }
 }

@@ -1,10 +1,12 @@
+import type * as pulumi from "@pulumi/pulumi";
 import type { AdaptiveArgs } from "../mesh/adaptive";
 import type { BreakerArgs } from "../mesh/breaker";
 import type { Bulkhead, Protocol } from "../mesh/bulkheads";
 import type { Caller, RequestFault } from "../mesh/routing";
 import type { TenantTier } from "../shared/tenant-tier";
+import type { DeepInput } from "../shared/inputs";
 import type { Autoscaling, ConsumerLag, Replicas } from "./autoscaling";
-import type { ServiceContract } from "./contract";
+import type { ContractArgs } from "./contract-args";
 import type { ServiceVolume } from "./files";
 import type { Isolation } from "./isolation";
 import type { FurtherPort } from "./ports";
@@ -12,23 +14,24 @@ import type { ReleaseArgs } from "./release";
 import type { WorkloadArgs } from "./workload";
 
 export interface AgenticServiceArgs extends WorkloadArgs {
-  contract: ServiceContract;
+  /** What it offers and needs. Default: it has the component's name, and calls nobody. */
+  contract?: ContractArgs;
   /** TCP port for calls of others. 0 for a worker, which nobody calls. Default 8080. */
   port?: number;
   /** TCP port at which the container listens. Default: port. From 1 to 65,535. */
-  targetPort?: number;
+  targetPort?: pulumi.Input<number>;
   /** Protocol of the port. tcp is for all that isn't HTTP. Default http1. */
-  protocol?: Protocol;
+  protocol?: pulumi.Input<Protocol>;
   /** Further ports. */
-  ports?: FurtherPort[];
+  ports?: DeepInput<FurtherPort[]>;
   /** Default 2 to 100. With exactly one, the old pod stops before the new one starts. 0 to 0 stops the service. */
   replicas?: Replicas;
   /** When the autoscaler adds replicas. */
-  autoscaling?: Autoscaling;
+  autoscaling?: DeepInput<Autoscaling>;
   /** False: there are always `replicas.min` replicas. Default true. */
   isAutoscaled?: boolean;
   /** Topics whose lag adds replicas, in addition to `autoscaling`. Needs KEDA. Default none. */
-  consumerLag?: ConsumerLag;
+  consumerLag?: pulumi.Input<ConsumerLag>;
   /** Disks that keep their data when the pod is replaced. They need exactly one replica, and have no backups. */
   volumes?: ServiceVolume[];
   /** Whether an update that would delete its volumes is refused. Default true. */
@@ -37,30 +40,30 @@ export interface AgenticServiceArgs extends WorkloadArgs {
    * Class of the service: how many calls it takes at once, and whose pods are evicted last. Use critical for what users can't do
    * without. Default standard.
    */
-  bulkhead?: Bulkhead;
+  bulkhead?: pulumi.Input<Bulkhead>;
   /** Serves only this tier's tenants: its pods count for the tier's quota, see `TenantTiers`. Default: all tenants. */
-  tier?: TenantTier;
+  tier?: pulumi.Input<TenantTier>;
   /** Circuit breaker for each replica. */
-  breaker?: BreakerArgs;
+  breaker?: DeepInput<BreakerArgs>;
   /** Protects the service from overload. */
   adaptive?: AdaptiveArgs;
   /**
    * Seconds after which an unfinished rollout has failed. Default: 600, or four times health.startupSeconds if that is more. From
    * 1 to 3600.
    */
-  rolloutSeconds?: number;
+  rolloutSeconds?: pulumi.Input<number>;
   /**
    * Gives a new version a growing share of the replicas, and returns to the old one if more requests fail than the service's
    * objective allows. Needs Argo Rollouts and a `ReleaseAnalysis`. Default: a new version replaces the old one as soon as it is
    * ready.
    */
-  release?: ReleaseArgs;
+  release?: DeepInput<ReleaseArgs>;
   /** Services that may call it. No others can. Default none. */
   callers?: Caller[];
   /** Dedicated: no other service is in its namespace. Policies check that by the label of its pods. Default shared. */
-  isolation?: Isolation;
+  isolation?: pulumi.Input<Isolation>;
   /** Faults for requests that name one in a header. Default none. */
-  faults?: RequestFault[];
+  faults?: DeepInput<RequestFault[]>;
 }
 
 export const serviceBounds = { rolloutSeconds: [1, 3600] } as const;

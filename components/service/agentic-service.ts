@@ -1,5 +1,7 @@
+import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { assertNoProblems } from "../shared/arguments";
+import { checked } from "../shared/arguments";
+import type { ServiceTraffic } from "../mesh/service-traffic";
 import type { AgenticServiceArgs } from "./agentic-service-args";
 import { argumentProblems } from "./argument-problems";
 import { isStopped } from "./autoscaling";
@@ -13,7 +15,6 @@ import {
   createTraffic,
   serviceObjects,
 } from "./objects";
-import { withConnections } from "./outside";
 import { workloadParts } from "./workload";
 
 /**
@@ -21,45 +22,46 @@ import { workloadParts } from "./workload";
  * its probes fail, scales between bounds, and survives the loss of a zone. Only services whose contracts name it may call it,
  * through a circuit breaker and a bulkhead.
  *
- * @example
- * import { AgenticService, Bulkhead } from "omega-platform";
+ * With `bulkhead`, `tier` or `contract.version` its pods have the PriorityClass of their bulkhead, and the cluster needs
+ * `PriorityClasses`. `priorityClassName` overrides that.
  *
- * new AgenticService("catalog", {
- *   namespace: "shop",
- *   image: "registry.example.com/shop/catalog:1.0.0",
- *   contract: {
- *     name: "catalog",
- *     version: "1.0.0",
- *     capabilities: ["search-products"],
- *     owns: ["products"],
- *     publishes: [],
- *     consumes: [],
- *     dependencies: [{ service: "inventory", bulkhead: Bulkhead.Standard }],
- *   },
- * });
+ * @example
+ * import { AgenticService } from "omega-platform";
+ *
+ * new AgenticService("catalog", { namespace: "shop", image: "registry.example.com/shop/catalog:1.0.0" });
  */
 export class AgenticService extends pulumi.ComponentResource {
   /** Fully qualified name in the cluster's DNS. */
   readonly host: pulumi.Output<string>;
+  readonly serviceAccount: kubernetes.core.v1.ServiceAccount;
+  /** Undefined for a worker, which has no port. */
+  readonly service: kubernetes.core.v1.Service | undefined;
+  /** Undefined while the service is stopped. */
+  readonly deployment: kubernetes.apps.v1.Deployment | undefined;
+  /** Undefined without a mesh. */
+  readonly networkPolicy: kubernetes.networking.v1.NetworkPolicy | undefined;
+  /** Undefined without a mesh. */
+  readonly traffic: ServiceTraffic | undefined;
 
   constructor(name: string, args: AgenticServiceArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:AgenticService", name, {}, options);
-    assertNoProblems(`AgenticService "${name}"`, argumentProblems(args));
-    const service = serviceObjects(name, withConnections(args), this);
-    const address = createAddress(service);
+    const problemsOf = (given: AgenticServiceArgs) => argumentProblems(given, name);
+    super("omega:index:AgenticService", name, {}, checked(`AgenticService "${name}"`, args, problemsOf, options));
+    const service = serviceObjects(name, args, this);
+    this.service = createAddress(service);
     const parts = workloadParts(name, service, service.metadata, service.child);
+    this.serviceAccount = parts.serviceAccount;
     // A Deployment with 0 replicas would never start again under an autoscaler, which leaves 0 alone.
     if (!isStopped(service.replicas)) {
-      const deployment = createDeployment(service, parts, address);
-      createRollout(service, deployment);
-      createAutoscaler(service, deployment);
+      this.deployment = createDeployment(service, parts, this.service);
+      createRollout(service, this.deployment);
+      createAutoscaler(service, this.deployment);
       createDisruptionBudget(service);
     }
     if (service.inMesh) {
-      createNetworkPolicy(service);
-      createTraffic(service);
+      this.networkPolicy = createNetworkPolicy(service);
+      this.traffic = createTraffic(service);
     }
-    this.host = pulumi.interpolate`${args.contract.name}.${args.namespace}.svc.cluster.local`;
+    this.host = pulumi.interpolate`${service.metadata.name}.${args.namespace}.svc.cluster.local`;
     this.registerOutputs({ host: this.host });
   }
 }

@@ -1,10 +1,12 @@
 import { breakerBounds } from "../mesh/breaker";
-import { type ArgumentProblem, boundsProblems } from "../shared/arguments";
+import { type ArgumentProblem, boundsProblems, ifKnown, ifUnwrapped } from "../shared/arguments";
 import { Protocol } from "../mesh/bulkheads";
+import { isPlain, picked } from "../shared/inputs";
 import { type AgenticServiceArgs, serviceBounds } from "./agentic-service-args";
 import { autoscalingBounds, consumerLagBounds, isSingle, isStopped, maxReplicas, replicaProblems } from "./autoscaling";
-import { contractProblems } from "./contract";
-import { noPort, portProblems, portsOf } from "./ports";
+import { contractProblems, type HealthCheck } from "./contract";
+import { filledContract } from "./contract-args";
+import { noPort, type PortArgs, portProblems, portsOf } from "./ports";
 import { releaseProblems } from "./release";
 import { workloadProblems } from "./workload";
 
@@ -12,7 +14,7 @@ import { workloadProblems } from "./workload";
 export function healthPortProblems({
   contract: { health },
   ...args
-}: Pick<AgenticServiceArgs, "contract" | "protocol" | "port" | "targetPort" | "ports">): ArgumentProblem[] {
+}: PortArgs & { contract: { health?: HealthCheck } }): ArgumentProblem[] {
   const path = "contract.health.port";
   if (portsOf(args).some(({ targetPort }) => targetPort === health?.port)) {
     return [{ path, reason: `is ${health?.port}, must be another one than the service's own` }];
@@ -47,23 +49,43 @@ export function singleProblems({
     : [];
 }
 
-/** All problems of the arguments, in their order. */
-export function argumentProblems(args: AgenticServiceArgs): ArgumentProblem[] {
-  const problems = contractProblems(args.contract);
-  problems.push(...portProblems(args), ...healthPortProblems(args));
+/**
+ * All problems of the arguments, in their order.
+ *
+ * @param component its name, which is the service's by default
+ */
+export function argumentProblems(args: AgenticServiceArgs, component = ""): ArgumentProblem[] {
+  const { contract = {}, consumerLag } = args;
+  const { name = component, externalHosts } = contract;
+  const ports = picked(args, "port", "targetPort", "ports", "protocol");
+  // Hosts often are Outputs. The rest of the contract doesn't wait for them.
+  const parts = isPlain(externalHosts) ? contract : { ...contract, externalHosts: undefined };
+  const problems = ifKnown(parts, (known) => contractProblems(filledContract(name, known)));
+  if (parts !== contract) problems.push(...ifKnown(externalHosts, () => []));
+  problems.push(
+    ...ifKnown(ports, portProblems),
+    ...ifKnown({ ...ports, contract: { health: contract.health } }, healthPortProblems),
+  );
   problems.push(...boundsProblems("", args, serviceBounds));
   if (args.replicas !== undefined && !isSingle(args.replicas) && !isStopped(args.replicas)) {
     problems.push(...replicaProblems(args.replicas, maxReplicas));
   }
-  problems.push(...singleProblems(args), ...releaseProblems(args));
+  problems.push(
+    ...singleProblems(args),
+    ...ifKnown(picked(args, "release", "replicas", "port", "protocol"), releaseProblems),
+  );
   problems.push(
     ...boundsProblems("autoscaling.", args.autoscaling ?? {}, autoscalingBounds),
     ...boundsProblems("breaker.", args.breaker ?? {}, breakerBounds),
-    ...boundsProblems("consumerLag.", args.consumerLag ?? {}, consumerLagBounds),
+    ...boundsProblems("consumerLag.", consumerLag ?? {}, consumerLagBounds),
   );
-  problems.push(...workloadProblems(args, args.contract.name));
-  if (args.consumerLag?.subscriptions.length === 0) {
-    problems.push({ path: "consumerLag.subscriptions", reason: "must have at least one topic" });
-  }
+  problems.push(...workloadProblems(args, name));
+  problems.push(
+    ...ifUnwrapped(consumerLag, (lag) =>
+      lag?.subscriptions.length === 0
+        ? [{ path: "consumerLag.subscriptions", reason: "must have at least one topic" }]
+        : [],
+    ),
+  );
   return problems;
 }

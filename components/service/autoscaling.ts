@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, boundsProblems } from "../shared/arguments";
+import { text } from "../shared/inputs";
 
 export interface Replicas {
   /** Default 2. A single replica is a single point of failure, so 1 is only possible if `max` is 1 too, and 0 if it is 0. */
@@ -50,17 +51,17 @@ export interface ConsumerLag {
   /**
    * One replica is added for each this many unread messages, up to the number of partitions. Default 100, from 1 to 1,000,000.
    */
-  messagesPerReplica?: number;
+  messagesPerReplica?: pulumi.Input<number>;
   /** TriggerAuthentication in the namespace, with credentials and the authority. Default: no TLS and no credentials. */
-  authentication?: string;
+  authentication?: pulumi.Input<string>;
   /** AWS region of brokers with IAM sign-in. Default: another kind of sign-in. */
-  awsRegion?: string;
+  awsRegion?: pulumi.Input<string>;
 }
 
 export interface ConsumedTopic {
-  topic: string;
+  topic: pulumi.Input<string>;
   /** Consumer group of the service. */
-  group: string;
+  group: pulumi.Input<string>;
 }
 
 /** The object that an autoscaler changes. */
@@ -137,7 +138,7 @@ export interface ScaledObjectSpec {
     type: "cpu" | "memory" | "kafka";
     metricType?: "Utilization" | "AverageValue";
     metadata: Record<string, pulumi.Input<string>>;
-    authenticationRef?: { name: string };
+    authenticationRef?: { name: pulumi.Input<string> };
   }[];
 }
 
@@ -173,7 +174,7 @@ export function scaledObjectSpec(args: AutoscalingArgs, lag: ConsumerLag): Scale
           bootstrapServers: lag.bootstrapServers,
           consumerGroup: group,
           topic,
-          lagThreshold: String(lag.messagesPerReplica ?? defaultMessagesPerReplica),
+          lagThreshold: text`${lag.messagesPerReplica ?? defaultMessagesPerReplica}`,
           // Without this, a group that has never committed would look idle.
           offsetResetPolicy: "earliest",
           ...(lag.authentication === undefined ? {} : { tls: "enable" }),
@@ -187,7 +188,7 @@ export function scaledObjectSpec(args: AutoscalingArgs, lag: ConsumerLag): Scale
 
 export interface ScaledObjectArgs {
   metadata: pulumi.Input<kubernetes.types.input.meta.v1.ObjectMeta>;
-  spec: ScaledObjectSpec;
+  spec: pulumi.Input<ScaledObjectSpec>;
 }
 
 export class ScaledObject extends kubernetes.apiextensions.CustomResource {

@@ -1,10 +1,11 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, placed, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown, placed } from "../shared/arguments";
 import { type BulkheadExposure, bulkheadExposure, inboundLimits, type ReplicaRange } from "../mesh/bulkheads";
 import { callPolicy } from "../mesh/call-policy";
 import { externalConnection } from "../mesh/external-host";
 import { reachingBulkheads } from "../mesh/routing";
+import type { DeepInput } from "../shared/inputs";
 import { dependencyDeadline, healthPaths, metricsPath, type ServiceContract } from "./contract";
 import { callersOf, contractGraphProblems, type ServiceNode } from "./contract-graph";
 
@@ -18,7 +19,7 @@ export interface ContractRegistryArgs {
   namespace: pulumi.Input<string>;
   services: RegisteredService[];
   /** Services of other stacks that these call. Default none. */
-  others?: ServiceNode[];
+  others?: DeepInput<ServiceNode[]>;
 }
 
 /**
@@ -32,14 +33,21 @@ export interface ContractRegistryArgs {
  * new ContractRegistry("contracts", { namespace: "shop", services: [] });
  */
 export class ContractRegistry extends pulumi.ComponentResource {
+  /** By service. */
+  readonly configMaps: Record<string, kubernetes.core.v1.ConfigMap> = {};
+
   constructor(name: string, args: ContractRegistryArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:ContractRegistry", name, {}, options);
-    assertNoProblems(`ContractRegistry "${name}"`, registryProblems(args));
+    super(
+      "omega:index:ContractRegistry",
+      name,
+      {},
+      checked(`ContractRegistry "${name}"`, args, registryProblems, options),
+    );
     const { namespace, services } = args;
     const labels = { "omega-platform/registry": "contracts" };
     for (const service of services) {
       const contract = JSON.stringify(publishedContract(service, services), undefined, 2);
-      new kubernetes.core.v1.ConfigMap(
+      this.configMaps[service.name] = new kubernetes.core.v1.ConfigMap(
         `${name}-${service.name}-contract`,
         { metadata: { name: `${service.name}.contract`, namespace, labels }, data: { "contract.json": contract } },
         { parent: this },
@@ -50,7 +58,7 @@ export class ContractRegistry extends pulumi.ComponentResource {
 }
 
 const registryProblems = ({ services, others = [] }: ContractRegistryArgs): ArgumentProblem[] =>
-  placed("services", contractGraphProblems([...services, ...others]));
+  ifKnown(others, (known) => placed("services", contractGraphProblems([...services, ...known])));
 
 interface PublishedCaller {
   service: string;

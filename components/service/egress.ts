@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { StoreConnection } from "../shared/store-connection";
+import { type DeepInput, derived, type Plain } from "../shared/inputs";
 import { linkLocal, toDns } from "./network-policy";
 import { isIpv6, networksWithout } from "./networks";
 import { storeEgress } from "./stores";
@@ -23,7 +24,7 @@ export interface EgressArgs {
    * Address ranges of the cluster's pods, Services and nodes that aren't private, for the egress `public`. IPv6 is closed unless one
    * of them is an IPv6 range. Default none.
    */
-  clusterCidrs?: string[];
+  clusterCidrs?: DeepInput<string[]>;
 }
 
 /** https://www.iana.org/assignments/iana-ipv4-special-registry, and iana-ipv6-special-registry. */
@@ -48,7 +49,7 @@ export function publicNetworks(clusterCidrs: readonly string[] = []): string[] {
 interface Pods extends EgressArgs {
   inMesh?: boolean;
   stores?: StoreConnection[];
-  hasAwsRole?: Parameters<typeof storeEgress>[1];
+  hasAwsRole?: pulumi.Input<boolean>;
   /** Annotations of the objects that select the pods. */
   selecting?: Record<string, string>;
 }
@@ -60,7 +61,7 @@ const bypass = "traffic.sidecar.istio.io/excludeOutboundIPRanges";
  * those that aren't declared. With Istio's ALLOW_ANY, every private address would be open at the port of a declared host.
  */
 export function withEgress(
-  { egress, clusterCidrs, inMesh = true }: Pods,
+  { egress, clusterCidrs, inMesh = true }: Plain<Pick<Pods, "egress" | "clusterCidrs" | "inMesh">>,
   annotations: Record<string, string>,
 ): Record<string, string> {
   if (egress !== Egress.Public || !inMesh) return annotations;
@@ -72,13 +73,13 @@ export function withEgress(
 export function createEgressPolicy(
   name: string,
   pods: Pods,
-  metadata: { name: string; namespace: pulumi.Input<string>; labels: Record<string, pulumi.Input<string>> },
+  metadata: { name: string; namespace: pulumi.Input<string>; labels: pulumi.Input<Record<string, string>> },
   child: pulumi.CustomResourceOptions,
 ): kubernetes.networking.v1.NetworkPolicy[] {
   const { egress, clusterCidrs, inMesh = true, stores = [] } = pods;
   if (egress !== Egress.Public) return [];
   const toPublic = {
-    to: publicNetworks(clusterCidrs).map((cidr) => ({ ipBlock: { cidr } })),
+    to: derived(clusterCidrs, (known) => publicNetworks(known).map((cidr) => ({ ipBlock: { cidr } }))),
     ports: [{ protocol: "TCP" }],
   };
   // Only a proxy can tell a host without known addresses from other private ones.
@@ -87,7 +88,8 @@ export function createEgressPolicy(
     endpoints: store.endpoints.filter((endpoint) => endpoint.pods !== undefined || endpoint.cidrBlock !== undefined),
   }));
   // Without a mesh nobody declares calls, so the pods of its namespace stay reachable.
-  const inside = inMesh ? [] : [toDns, { to: [{ podSelector: {} }] }, ...storeEgress(located, pods.hasAwsRole)];
+  const inside = (hasAwsRole?: boolean) =>
+    inMesh ? [] : [toDns, { to: [{ podSelector: {} }] }, ...storeEgress(located, hasAwsRole)];
   const policy = new kubernetes.networking.v1.NetworkPolicy(
     `${name}-public-egress`,
     {
@@ -95,7 +97,7 @@ export function createEgressPolicy(
       spec: {
         podSelector: { matchLabels: { "app.kubernetes.io/name": metadata.name } },
         policyTypes: ["Egress"],
-        egress: [...inside, toPublic],
+        egress: derived(pods.hasAwsRole, (hasAwsRole) => [...inside(hasAwsRole), toPublic]),
       },
     },
     child,

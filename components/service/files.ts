@@ -1,17 +1,23 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { ArgumentProblem } from "../shared/arguments";
+import { derived, isPending } from "../shared/inputs";
+import { isSecret } from "./texts";
 
 /** A file in a container, from a text or from a Secret. */
 export interface ServiceFile {
   /** Path in the container, e.g. /etc/flagd/flags.json. */
   path: string;
-  /** Content, without secrets. Set this or secretName. */
-  text?: string;
+  /**
+   * Content, without secrets. Set this or secretName.
+   *
+   * @remarks An Output may be secret. Its value then goes into a Secret.
+   */
+  text?: pulumi.Input<string>;
   /** Secret with the content. */
   secretName?: pulumi.Input<string>;
   /** Key in this Secret. */
-  key?: string;
+  key?: pulumi.Input<string>;
 }
 
 /** Disk that outlives the pod. */
@@ -19,9 +25,9 @@ export interface ServiceVolume {
   /** Path in the container. A new path gets a new, empty volume, unless claimName names the old one. */
   path: string;
   /** Size in GiB. You can raise it later, but not lower it. From 1 to 65,536. */
-  gibibytes: number;
+  gibibytes: pulumi.Input<number>;
   /** StorageClass of the volume. Default: the cluster's default. */
-  storageClassName?: string;
+  storageClassName?: pulumi.Input<string>;
   /** Name of its PersistentVolumeClaim. Set it to keep the data of a renamed service. Default: the service's name and the path, e.g. db-var-lib. */
   claimName?: string;
 }
@@ -36,21 +42,36 @@ export interface Mounts {
 const keyOf = (path: string, index: number) => `${index}-${path.replace(/^.*\//, "").replace(/[^\w.-]/g, "_")}`;
 
 /** Texts by their keys in the ConfigMap. */
-export const fileTexts = (files: readonly ServiceFile[]): Record<string, string> =>
+export const fileTexts = (files: readonly ServiceFile[]): Record<string, pulumi.Input<string>> =>
   Object.fromEntries(
     files.flatMap(({ path, text }, index) => (text === undefined ? [] : [[keyOf(path, index), text]])),
   );
 
-/** Mounts each file separately, so that other files of the image in the same folder stay. */
-export function fileMounts(files: readonly ServiceFile[], configMapName: pulumi.Input<string> | undefined): Mounts {
+/**
+ * Mounts each file separately, so that other files of the image in the same folder stay.
+ *
+ * @param ownSecretName Secret with the texts that are secret
+ */
+export function fileMounts(
+  files: readonly ServiceFile[],
+  configMapName?: pulumi.Input<string>,
+  ownSecretName?: pulumi.Input<string | undefined>,
+): Mounts {
   if (files.length === 0) return { volumes: [], volumeMounts: [] };
   const name = "files";
-  const sources = files.map(({ path, secretName, key }, index): types.input.core.v1.VolumeProjection => {
-    const inVolume = keyOf(path, index);
-    return secretName === undefined || key === undefined
-      ? { configMap: { ...(configMapName && { name: configMapName }), items: [{ key: inVolume, path: inVolume }] } }
-      : { secret: { name: secretName, items: [{ key, path: inVolume }] } };
-  });
+  const sources = files.map(
+    ({ path, text, secretName, key }, index): pulumi.Input<types.input.core.v1.VolumeProjection> => {
+      const inVolume = keyOf(path, index);
+      if (secretName !== undefined && key !== undefined)
+        return { secret: { name: secretName, items: [{ key, path: inVolume }] } };
+      const items = [{ key: inVolume, path: inVolume }];
+      return derived(isPending(text) && isSecret(text), (secret): pulumi.Input<types.input.core.v1.VolumeProjection> =>
+        secret
+          ? derived(ownSecretName, (own) => ({ secret: { name: own, items } }))
+          : { configMap: { name: configMapName, items } },
+      );
+    },
+  );
   return {
     volumes: [{ name, projected: { sources } }],
     volumeMounts: files.map(({ path }, index) => ({

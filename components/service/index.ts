@@ -22,6 +22,7 @@ export type { Caller, RequestFault } from "../mesh/routing";
 export { ServiceMesh, type ServiceMeshArgs } from "../mesh/service-mesh";
 export { ServiceTraffic, type ServiceTrafficArgs } from "../mesh/service-traffic";
 export { TcpBoundary, type TcpBoundaryArgs } from "../mesh/tcp-boundary";
+export type { DeepInput } from "../shared/inputs";
 export { AgenticService } from "./agentic-service";
 export type { AgenticServiceArgs } from "./agentic-service-args";
 export {
@@ -33,6 +34,7 @@ export {
   type ScaledObjectArgs,
 } from "./autoscaling";
 export type { ExternalDependency, HealthCheck, ServiceContract, ServiceDependency } from "./contract";
+export type { ContractArgs, ExternalDependencyArgs } from "./contract-args";
 export { callersOf } from "./contract-graph";
 export { ContractRegistry, type ContractRegistryArgs, type RegisteredService } from "./contract-registry";
 export type { ServiceFile, ServiceVolume } from "./files";

@@ -10,7 +10,7 @@ export interface NetworkPolicyArgs {
   /** Their further ports. Default none. */
   furtherPorts?: number[];
   /** Services that may call this one. */
-  callers: Caller[];
+  callers: Pick<Caller, "service" | "namespace">[];
   /** Names of the services that this one calls. */
   dependencies: string[];
   /** Namespaces of services that are in another one, by name. Default none. */

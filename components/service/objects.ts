@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { Bulkhead, priorityClassName, Protocol, tierPriorityClassName } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
+import { derived, isPending, picked, type Plain, unwrapped } from "../shared/inputs";
 import type { AgenticServiceArgs } from "./agentic-service-args";
 import {
   allowKedaTakeover,
@@ -14,62 +15,84 @@ import {
   scaledObjectSpec,
 } from "./autoscaling";
 import { disruptionBudgetSpec, oneAtATime, rollingUpdate } from "./availability";
-import { contractAnnotations, metricsPath } from "./contract";
+import { contractAnnotations, healthBounds, metricsPath } from "./contract";
+import { filledContract } from "./contract-args";
 import { calledServices } from "./contract-graph";
 import { probes } from "./health";
 import { Isolation, isolationLabel } from "./isolation";
 import { networkPolicySpec } from "./network-policy";
+import { splitExternalHosts } from "./outside";
 import { podSpec, proxyAnnotations } from "./pod";
 import { patched } from "./pod-patch";
-import { containerPorts, noPort, portsOf, servicePorts } from "./ports";
+import { containerPorts, defaultPort, noPort, portsOf, servicePorts } from "./ports";
 import { Rollout, rolloutKind, rolloutSpec } from "./release";
 import { storeEgress } from "./stores";
-import type { WorkloadParts } from "./workload";
+import type { PodParts, WorkloadParts } from "./workload";
 
 /** A service's arguments with their defaults, and what its objects have in common. */
 export type ServiceObjects = ReturnType<typeof serviceObjects>;
 
 export function serviceObjects(name: string, args: AgenticServiceArgs, parent: pulumi.Resource) {
-  const { contract, replicas = defaultReplicas, isolation, tier } = args;
-  const selector = { "app.kubernetes.io/name": contract.name };
+  const { replicas = defaultReplicas, protocol = Protocol.Http1, bulkhead = Bulkhead.Standard } = args;
+  const { name: serviceName = name, externalHosts = [], ...described } = args.contract ?? {};
+  const contract = derived(described, (known) => filledContract(serviceName, known));
+  const { called, connections } = splitExternalHosts(externalHosts);
+  const selector = { "app.kubernetes.io/name": serviceName };
+  const isClassified = (args.bulkhead ?? args.tier ?? described.version) !== undefined;
+  const ownClass = derived({ bulkhead, tier: args.tier }, (known) =>
+    known.tier === undefined ? priorityClassName(known.bulkhead) : tierPriorityClassName(known.bulkhead, known.tier),
+  );
   return {
     ...args,
     name,
+    contract,
+    externalHosts: [...new Set(called.map(({ host }) => host))],
+    stores: [...(args.stores ?? []), ...connections],
+    dependencies: derived(described.dependencies ?? [], (dependencies) => calledServices({ dependencies })),
     replicas,
     isSingle: isSingle(replicas),
-    protocol: args.protocol ?? Protocol.Http1,
-    bulkhead: args.bulkhead ?? Bulkhead.Standard,
+    protocol,
+    bulkhead,
+    priorityClassName: args.priorityClassName ?? (isClassified ? ownClass : undefined),
     inMesh: args.inMesh ?? true,
     isAutoscaled: args.isAutoscaled ?? true,
-    // A rollout replaces a quarter of the replicas at a time.
-    rolloutSeconds: args.rolloutSeconds ?? Math.max(600, 4 * (contract.health?.startupSeconds ?? 0)),
-    ports: portsOf(args),
+    rolloutSeconds:
+      args.rolloutSeconds ?? derived(described.health ?? {}, (health) => rolloutSecondsOf(health.startupSeconds)),
+    port: args.port ?? defaultPort,
+    ports: derived(picked(args, "port", "targetPort", "ports", "protocol"), portsOf),
     selector,
     // For the objects that select its pods.
     selecting: isStopped(replicas)
       ? { "omega-policies/external": "the service is stopped, so it has no pods" }
       : undefined,
     metadata: {
-      name: contract.name,
+      name: serviceName,
       namespace: args.namespace,
-      labels: {
+      labels: derived([contract, args.isolation, args.tier], ([{ version }, isolation, tier]) => ({
         ...selector,
-        "app.kubernetes.io/version": contract.version,
+        "app.kubernetes.io/version": version,
         ...(isolation === Isolation.Dedicated ? { [isolationLabel]: isolation } : {}),
         ...(tier === undefined ? {} : { "omega-platform/tier": tier }),
-      },
+      })),
     },
     child: { parent },
   };
 }
 
+/** A rollout replaces a quarter of the replicas at a time. */
+const rolloutSecondsOf = (startupSeconds = 0): number => Math.max(600, 4 * startupSeconds);
+
 /** Two services may wait for each other's name, so it is there before any pod, and nobody waits for pods behind it. */
-export function createAddress(service: ServiceObjects): pulumi.Resource[] {
+export function createAddress(service: ServiceObjects): kubernetes.core.v1.Service | undefined {
   const { name, contract, ports, selector, selecting, metadata, child } = service;
-  if (ports.length === 0) return [];
-  const annotations = { ...contractAnnotations(contract), ...selecting, "pulumi.com/skipAwait": "true" };
-  const spec = { selector, ports: servicePorts(ports) };
-  return [new kubernetes.core.v1.Service(`${name}-service`, { metadata: { ...metadata, annotations }, spec }, child)];
+  if (service.port === noPort) return undefined;
+  const annotations = derived(contract, (known) => ({
+    ...contractAnnotations(known),
+    ...selecting,
+    "pulumi.com/skipAwait": "true",
+  }));
+  const spec = { selector, ports: derived(ports, servicePorts) };
+  return new kubernetes.core.v1.Service(`${name}-service`, { metadata: { ...metadata, annotations }, spec }, child);
 }
 
 /**
@@ -81,44 +104,58 @@ function replicaOwnership(isFixed: boolean): { annotations?: Record<string, stri
   return isFixed ? { annotations: { "pulumi.com/patchForce": "true" } } : { ignoreChanges: ["spec.replicas"] };
 }
 
-export function createDeployment(
-  service: ServiceObjects,
-  parts: WorkloadParts,
-  address: pulumi.Resource[],
-): kubernetes.apps.v1.Deployment {
-  const { name, contract, protocol, ports, selector, metadata, replicas, rolloutSeconds, child } = service;
+type PodSettings = Plain<Pick<ServiceObjects, "contract" | "protocol" | "ports" | "priorityClassName">> & {
+  labels: Record<string, string>;
+};
+
+const isProbed = ({ contract, ports, protocol }: Omit<PodSettings, "labels" | "priorityClassName">): boolean =>
+  "livenessProbe" in probes({ contract, port: ports[0]?.targetPort ?? noPort, portName: protocol });
+
+function podTemplate(service: ServiceObjects, pod: PodParts, settings: PodSettings) {
+  const { contract, protocol, ports, labels } = settings;
   const [port = noPort] = ports.map(({ targetPort }) => targetPort);
   // Prometheus speaks HTTP/1.1. A port with another protocol would log an error for each of its requests.
   const metricsPort = contract.health?.port ?? (protocol === Protocol.Http1 ? port : noPort);
-  const isProbed = "livenessProbe" in probes({ contract, port, portName: protocol });
   const scraping = {
     "prometheus.io/scrape": "true",
     "prometheus.io/port": String(metricsPort),
     "prometheus.io/path": metricsPath(contract),
   };
-  const template = {
+  return {
     metadata: {
-      labels: metadata.labels,
+      labels,
       annotations: {
         ...(metricsPort === noPort ? {} : scraping),
         ...(service.inMesh ? proxyAnnotations : {}),
-        ...parts.annotations,
+        ...pod.annotations,
       },
     },
     spec: podSpec({
-      ...parts.pod,
+      ...pod,
       contract,
       port,
       portName: protocol,
       ports: containerPorts(ports),
-      labels: selector,
-      priorityClassName:
-        service.tier === undefined
-          ? priorityClassName(service.bulkhead)
-          : tierPriorityClassName(service.bulkhead, service.tier),
+      labels: service.selector,
+      priorityClassName: settings.priorityClassName,
       isSingle: service.isSingle,
     }),
   };
+}
+
+export function createDeployment(
+  service: ServiceObjects,
+  parts: WorkloadParts,
+  address: pulumi.Resource | undefined,
+): kubernetes.apps.v1.Deployment {
+  const { name, selector, metadata, replicas, rolloutSeconds, child } = service;
+  const probed = picked(service, "contract", "protocol", "ports");
+  const settings = { ...probed, priorityClassName: service.priorityClassName, labels: metadata.labels };
+  const template = derived(settings, (known) =>
+    unwrapped(parts.pod, (pod) => unwrapped(service.pod, (patch) => patched(podTemplate(service, pod, known), patch))),
+  );
+  // An option can't wait for an Output. The Deployment's own deadline then ends the wait.
+  const timeout = `${isPending(rolloutSeconds) ? rolloutSecondsOf(healthBounds.startupSeconds[1]) : rolloutSeconds}s`;
   const isFixed = service.release === undefined && (service.isSingle || !service.isAutoscaled);
   const { annotations, ignoreChanges } = replicaOwnership(isFixed);
   return new kubernetes.apps.v1.Deployment(
@@ -126,38 +163,40 @@ export function createDeployment(
     {
       metadata: {
         ...metadata,
-        annotations: {
-          ...contractAnnotations(contract),
+        annotations: derived(probed, (known) => ({
+          ...contractAnnotations(known.contract),
           ...annotations,
           ...(service.isSingle ? { "omega-policies/single-replica": "its configuration says exactly one" } : {}),
-          ...(isProbed ? {} : { "omega-policies/unprobed": "it has no port, and its configuration no command" }),
-        },
+          ...(isProbed(known) ? {} : { "omega-policies/unprobed": "it has no port, and its configuration no command" }),
+        })),
       },
       spec: {
         replicas: isFixed ? replicas.min : undefined,
         selector: { matchLabels: selector },
         progressDeadlineSeconds: rolloutSeconds,
         strategy: service.isSingle ? oneAtATime : rollingUpdate,
-        template: patched(template, service.pod),
+        template,
       },
     },
     {
       ...child,
-      dependsOn: address,
+      dependsOn: address === undefined ? [] : [address],
       ignoreChanges,
-      customTimeouts: { create: `${rolloutSeconds}s`, update: `${rolloutSeconds}s` },
+      customTimeouts: { create: timeout, update: timeout },
     },
   );
 }
 
 /** Gives new versions their share of the replicas, step by step. */
 export function createRollout(service: ServiceObjects, deployment: kubernetes.apps.v1.Deployment): void {
-  const { name, contract, namespace, metadata, replicas, rolloutSeconds, release, isAutoscaled, child } = service;
+  const { name, namespace, metadata, replicas, rolloutSeconds, release, isAutoscaled, child } = service;
   if (release === undefined) return;
   const { uid } = deployment.metadata;
   // It is deleted with the Deployment. If only `release` is removed, it stays, because it has the pods.
-  const ownerReferences = [{ apiVersion: "apps/v1", kind: "Deployment", name: contract.name, uid }];
-  const spec = rolloutSpec({ name: contract.name, namespace, replicas, rolloutSeconds, release });
+  const ownerReferences = [{ apiVersion: "apps/v1", kind: "Deployment", name: metadata.name, uid }];
+  const spec = derived({ rolloutSeconds, release }, (known) =>
+    rolloutSpec({ ...known, name: metadata.name, namespace, replicas }),
+  );
   const { annotations: ofFixed, ignoreChanges } = replicaOwnership(!isAutoscaled);
   const annotations = ofFixed ?? { "omega-policies/initial-replicas": "Pulumi ignores its changes" };
   new Rollout(
@@ -168,21 +207,25 @@ export function createRollout(service: ServiceObjects, deployment: kubernetes.ap
 }
 
 export function createAutoscaler(service: ServiceObjects, deployment: pulumi.Resource): void {
-  const { name, contract, metadata, replicas, consumerLag, child } = service;
+  const { name, metadata, replicas, consumerLag, child } = service;
   if (!service.isAutoscaled) return;
-  const scaling = {
-    name: contract.name,
+  const scaling = derived(service.autoscaling ?? defaultAutoscaling, (autoscaling) => ({
+    name: metadata.name,
     replicas,
-    autoscaling: service.autoscaling ?? defaultAutoscaling,
+    autoscaling,
     ...(service.release === undefined ? {} : { target: rolloutKind }),
-  };
+  }));
   const options = { ...child, dependsOn: [deployment] };
   if (consumerLag !== undefined) {
-    new ScaledObject(`${name}-scaled-object`, { metadata, spec: scaledObjectSpec(scaling, consumerLag) }, options);
+    const spec = derived(scaling, (known) => unwrapped(consumerLag, (lag) => scaledObjectSpec(known, lag)));
+    new ScaledObject(`${name}-scaled-object`, { metadata, spec }, options);
   } else if (!service.isSingle) {
     new kubernetes.autoscaling.v2.HorizontalPodAutoscaler(
       `${name}-autoscaler`,
-      { metadata: { ...metadata, annotations: allowKedaTakeover }, spec: horizontalPodAutoscalerSpec(scaling) },
+      {
+        metadata: { ...metadata, annotations: allowKedaTakeover },
+        spec: derived(scaling, horizontalPodAutoscalerSpec),
+      },
       options,
     );
   }
@@ -196,20 +239,21 @@ export function createDisruptionBudget({ name, selector, metadata, child, ...ser
 }
 
 /** Who reaches its pods, and what they reach. */
-export function createNetworkPolicy(service: ServiceObjects): void {
-  const { name, contract, ports, selector, metadata, child } = service;
-  const [port = noPort, ...furtherPorts] = ports.map(({ targetPort }) => targetPort);
-  const spec = networkPolicySpec({
-    matchLabels: selector,
-    port,
-    furtherPorts,
-    callers: service.callers ?? [],
-    dependencies: calledServices(contract),
-    dependencyNamespaces: service.dependencyNamespaces ?? {},
-    reachesOutside: (contract.externalHosts ?? []).length > 0,
-    toStores: storeEgress(service.stores ?? [], service.hasAwsRole),
+export function createNetworkPolicy(service: ServiceObjects): kubernetes.networking.v1.NetworkPolicy {
+  const { name, selector, metadata, child } = service;
+  const spec = derived(picked(service, "ports", "dependencies", "dependencyNamespaces", "hasAwsRole"), (known) => {
+    const [port = noPort, ...furtherPorts] = known.ports.map(({ targetPort }) => targetPort);
+    return networkPolicySpec({
+      ...known,
+      matchLabels: selector,
+      port,
+      furtherPorts,
+      callers: service.callers ?? [],
+      reachesOutside: service.externalHosts.length > 0,
+      toStores: storeEgress(service.stores, known.hasAwsRole),
+    });
   });
-  new kubernetes.networking.v1.NetworkPolicy(
+  return new kubernetes.networking.v1.NetworkPolicy(
     `${name}-network-policy`,
     { metadata: { ...metadata, annotations: service.selecting }, spec },
     child,
@@ -217,21 +261,21 @@ export function createNetworkPolicy(service: ServiceObjects): void {
 }
 
 /** Timeouts, retries, breaker and bulkheads of the calls that it gets and makes. */
-export function createTraffic({ name, contract, ports, child, ...service }: ServiceObjects): void {
-  new ServiceTraffic(
+export function createTraffic({ name, metadata, ports, child, ...service }: ServiceObjects): ServiceTraffic {
+  return new ServiceTraffic(
     name,
     {
       namespace: service.namespace,
-      service: contract.name,
+      service: metadata.name,
       protocol: service.protocol,
       bulkhead: service.bulkhead,
-      port: ports[0]?.port ?? noPort,
-      podPorts: ports.map(({ targetPort }) => targetPort),
+      port: service.port,
+      podPorts: derived(ports, (known) => known.map(({ targetPort }) => targetPort)),
       callers: service.callers ?? [],
-      dependencies: calledServices(contract),
+      dependencies: service.dependencies,
       dependencyNamespaces: service.dependencyNamespaces ?? {},
-      externalHosts: [...new Set((contract.externalHosts ?? []).map(({ host }) => host))],
-      stores: service.stores ?? [],
+      externalHosts: service.externalHosts,
+      stores: service.stores,
       breaker: service.breaker ?? {},
       adaptive: service.adaptive ?? {},
       faults: service.faults ?? [],

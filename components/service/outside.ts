@@ -1,15 +1,14 @@
 import type { StoreConnection } from "../shared/store-connection";
-import { externalConnection, type HostAndPort } from "../mesh/external-host";
-import type { AgenticServiceArgs } from "./agentic-service-args";
+import { externalConnection, type ExternalHostArgs } from "../mesh/external-host";
 
 /** Hosts outside the mesh, each once: those that are called with HTTP, and those to which proxies only see connections. */
-export function splitExternalHosts<Call extends HostAndPort>(
+export function splitExternalHosts<Call extends Pick<ExternalHostArgs, "host" | "protocol" | "port">>(
   externalHosts: readonly Call[],
 ): { called: Call[]; connections: StoreConnection[] } {
   // A host can be declared in several classes, but connections have no class.
   const connections = new Map(
-    externalHosts.flatMap((external) => {
-      const connection = externalConnection(external);
+    externalHosts.flatMap((external, index) => {
+      const connection = externalConnection(external, `external-${index}`);
       return connection === undefined ? [] : [[connection.name, connection] as const];
     }),
   );
@@ -17,12 +16,4 @@ export function splitExternalHosts<Call extends HostAndPort>(
     called: externalHosts.filter((external) => externalConnection(external) === undefined),
     connections: [...connections.values()],
   };
-}
-
-/** Adds the hosts outside to which proxies only see connections to a service's stores. */
-export function withConnections(args: AgenticServiceArgs): AgenticServiceArgs {
-  const { contract, stores = [] } = args;
-  const { called, connections } = splitExternalHosts(contract.externalHosts ?? []);
-  if (connections.length === 0) return args;
-  return { ...args, contract: { ...contract, externalHosts: called }, stores: [...stores, ...connections] };
 }

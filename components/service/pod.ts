@@ -1,6 +1,7 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { Protocol } from "../mesh/bulkheads";
+import { unwrapped } from "../shared/inputs";
 import type { ServiceContract } from "./contract";
 import type { Mounts } from "./files";
 import { healthPortName, probes } from "./health";
@@ -13,8 +14,8 @@ export interface PodArgs {
   contract: Pick<ServiceContract, "name" | "health">;
   image: pulumi.Input<string>;
   /** Replaces the image's entry point. Default: the image's own. */
-  command?: string[];
-  args?: string[];
+  command?: pulumi.Input<pulumi.Input<string>[]>;
+  args?: pulumi.Input<pulumi.Input<string>[]>;
   /** Port of the container, or `noPort`. */
   port: number;
   /** Protocol of the port. */
@@ -23,13 +24,11 @@ export interface PodArgs {
   ports?: types.input.core.v1.ContainerPort[];
   resources: ContainerResources;
   serviceAccountName: pulumi.Input<string>;
-  priorityClassName: string;
-  /** ConfigMap whose keys become environment variables. */
-  configMapName?: pulumi.Input<string>;
-  /** Secret whose keys become environment variables. They win over those of the ConfigMap. */
-  secretName?: pulumi.Input<string>;
-  /** Environment variables that refer to others. */
-  composed?: types.input.core.v1.EnvVar[];
+  priorityClassName?: string;
+  /** ConfigMaps and Secrets whose keys become environment variables. */
+  envFrom?: pulumi.Input<types.input.core.v1.EnvFromSource[]>;
+  /** Environment variables after those of its stores. */
+  env?: pulumi.Input<types.input.core.v1.EnvVar[]>;
   labels: Record<string, string>;
   /** Variables, volumes and annotations for its databases, caches and brokers. */
   stores: StoreAccess;
@@ -126,7 +125,7 @@ function commonSpec(args: PodArgs): Omit<types.input.core.v1.PodSpec, "container
     automountServiceAccountToken: false,
     // Otherwise a program that reads e.g. MEMOS_PORT would get an address there, from a Service of that name.
     enableServiceLinks: false,
-    priorityClassName: args.priorityClassName,
+    priorityClassName: args.priorityClassName || undefined,
     terminationGracePeriodSeconds: gracePeriodSeconds,
     securityContext: {
       ...restrictedPod,
@@ -142,25 +141,23 @@ function commonSpec(args: PodArgs): Omit<types.input.core.v1.PodSpec, "container
 }
 
 function container(args: PodArgs): types.input.core.v1.Container {
-  const { contract, stores, composed = [], mounts } = args;
+  const { contract, stores, mounts } = args;
   const healthPort = contract.health?.port;
   const ports = [
     ...portsOfContainer(args),
     ...(healthPort === undefined ? [] : [{ name: healthPortName, containerPort: healthPort }]),
   ];
-  const env = [...stores.env, ...composed];
-  const envFrom = [
-    ...(args.configMapName === undefined ? [] : [{ configMapRef: { name: args.configMapName } }]),
-    ...(args.secretName === undefined ? [] : [{ secretRef: { name: args.secretName } }]),
-  ];
+  const env = unwrapped(args.env ?? [], (own) =>
+    stores.env.length + own.length === 0 ? undefined : [...stores.env, ...own],
+  );
   return {
     name: contract.name,
     image: args.image,
     command: args.command,
     args: args.args,
     ports: ports.length === 0 ? undefined : ports,
-    env: env.length === 0 ? undefined : env,
-    envFrom: envFrom.length === 0 ? undefined : envFrom,
+    env,
+    envFrom: unwrapped(args.envFrom ?? [], (sources) => (sources.length === 0 ? undefined : sources)),
     resources: resourceRequirements(args.resources),
     // Kubernetes then tells why a program failed, and not only that it did.
     terminationMessagePolicy: "FallbackToLogsOnError",

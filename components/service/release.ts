@@ -85,7 +85,7 @@ export function rolloutSpec({ name, namespace, replicas, rolloutSeconds, release
 
 interface RolloutArgs {
   metadata: pulumi.Input<kubernetes.types.input.meta.v1.ObjectMeta>;
-  spec: ReturnType<typeof rolloutSpec>;
+  spec: pulumi.Input<ReturnType<typeof rolloutSpec>>;
 }
 
 export const rolloutKind = { apiVersion: "argoproj.io/v1alpha1", kind: "Rollout" };

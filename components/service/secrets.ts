@@ -17,7 +17,7 @@ export interface SecretArgs {
 interface Metadata {
   name: string;
   namespace: pulumi.Input<string>;
-  labels: Record<string, string>;
+  labels: pulumi.Input<Record<string, string>>;
 }
 
 export interface SecretParts {

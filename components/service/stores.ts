@@ -1,5 +1,6 @@
 import type { types } from "@pulumi/kubernetes";
 import { type ArgumentProblem, wholeNumberProblems } from "../shared/arguments";
+import { pendingIn, withValues } from "../shared/inputs";
 import type { SecretVariable, StoreConnection } from "../shared/store-connection";
 import { addressesWithout, inNamespace, linkLocal, podIdentityAgent, toPodIdentityAgent } from "./network-policy";
 
@@ -67,7 +68,11 @@ export function storeEgress(
       ports: [{ port, protocol: "TCP" }],
     })),
   );
-  const distinct = [...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values()];
+  // An Output equals only itself.
+  const outputs = pendingIn(rules);
+  const keyOf = (rule: object) =>
+    JSON.stringify(withValues(rule, new Map(outputs.map((each, index) => [each, { index }]))));
+  const distinct = [...new Map(rules.map((rule) => [keyOf(rule), rule])).values()];
   return hasAwsRole || needsAwsRole(stores) ? [...distinct, toPodIdentityAgent] : distinct;
 }
 

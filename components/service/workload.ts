@@ -1,15 +1,14 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { dataSizeProblems } from "../kubernetes/names";
-import { type ArgumentProblem, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, ifKnown, ifUnwrapped, wholeNumberProblems } from "../shared/arguments";
 import { dataOptions, deletableAnnotations } from "../shared/protection";
 import type { SecretVariable, StoreConnection } from "../shared/store-connection";
-import { configurationDigest } from "./configuration-digest";
+import { type DeepInput, derived, picked, text, unwrapped } from "../shared/inputs";
+import { createConfiguration, createFiles } from "./configuration";
 import { createEgressPolicy, type EgressArgs, withEgress } from "./egress";
-import { environmentOf } from "./environment";
 import {
   claimNameOf,
-  fileMounts,
   fileTexts,
   mountProblems,
   type ServiceFile,
@@ -35,71 +34,64 @@ export interface WorkloadArgs extends SecretArgs, EgressArgs {
   /** Container image. Use a digest if it must never change. */
   image: pulumi.Input<string>;
   /** Program that runs instead of the image's entry point. */
-  command?: string[];
+  command?: pulumi.Input<pulumi.Input<string>[]>;
   /** Arguments that replace the image's own. */
-  args?: string[];
+  args?: pulumi.Input<pulumi.Input<string>[]>;
   /**
    * Environment variables, without secrets. $(NAME) in a value inserts another variable, also one of the platform's. A change
    * restarts the replicas one by one.
+   *
+   * @remarks An Output may be secret. Its value then goes into a Secret as it is, and never into the ConfigMap.
    */
-  configuration?: Record<string, string>;
+  configuration?: pulumi.Input<Record<string, pulumi.Input<string>>>;
   /**
    * Environment variables from Secrets in its namespace, e.g. the key of a payment provider. Pods wait until the Secrets exist.
    * A new value reaches only new pods, unless it is in `restartTriggers`. Default none.
    */
-  secrets?: SecretVariable[];
+  secrets?: pulumi.Input<SecretVariable[]>;
   /**
    * CPU and memory of each replica. small: 0.25 vCPU and 256 MiB. medium: 1 vCPU and 1 GiB. large: 4 vCPU and 8 GiB. Add replicas
    * before you make them bigger. Default small.
    */
-  size?: Size;
+  size?: pulumi.Input<Size>;
   /** CPU and memory, if no size fits. */
-  resources?: ResourceArgs;
+  resources?: DeepInput<ResourceArgs>;
   /** Files that are mounted into the container. */
   files?: ServiceFile[];
   /** Folders that the container may write to, in addition to /tmp. They start empty, even if the image has files there. */
-  writablePaths?: string[];
+  writablePaths?: DeepInput<string[]>;
   /** Id of the user and the group that the container runs as, never root. Default 65,532, from 1 to 2,147,483,647. */
-  runAsUser?: number;
+  runAsUser?: pulumi.Input<number>;
   /** Databases, caches and brokers that it uses. Its pods may connect to them, and get their variables. Default none. */
   stores?: StoreConnection[];
   /** Namespaces of the called services that are in another one, by name. Default none. */
-  dependencyNamespaces?: Record<string, string>;
+  dependencyNamespaces?: DeepInput<Record<string, string>>;
   /** Whether its ServiceAccount has an IAM role, see `PodRole`. Default: only if a store needs one. */
-  hasAwsRole?: boolean;
+  hasAwsRole?: pulumi.Input<boolean>;
   /** Nodes on which its pods must run. Default: any. */
-  placement?: DedicatedPlacement;
+  placement?: DeepInput<DedicatedPlacement>;
+  /** PriorityClass of its pods, or "" for none. Default: see the component. */
+  priorityClassName?: pulumi.Input<string>;
   /** Secret with the credentials of a private image registry. */
   imagePullSecretName?: pulumi.Input<string>;
   /** Fields that are merged into its pods, in Kubernetes' own format. */
-  pod?: PodPatch;
+  pod?: pulumi.Input<PodPatch>;
 }
 
 interface Metadata {
   name: string;
   namespace: pulumi.Input<string>;
-  labels: Record<string, string>;
+  labels: pulumi.Input<Record<string, string>>;
 }
 
-/** The objects beside a workload's pods, and what the pods get from them. */
-export interface WorkloadParts {
-  pod: Pick<
-    PodArgs,
-    | "image"
-    | "command"
-    | "args"
-    | "resources"
-    | "serviceAccountName"
-    | "configMapName"
-    | "secretName"
-    | "composed"
-    | "stores"
-    | "mounts"
-    | "ownsVolumes"
-    | "userId"
-    | "placement"
-  >;
+/** What pods get from the common arguments, and from the objects beside them. */
+export interface PodParts extends Omit<PodArgs, "contract" | "port" | "portName" | "labels" | "priorityClassName"> {
   annotations: Record<string, pulumi.Input<string>>;
+}
+
+export interface WorkloadParts {
+  serviceAccount: kubernetes.core.v1.ServiceAccount;
+  pod: pulumi.Input<PodParts>;
 }
 
 /** Volumes of a service with data. */
@@ -115,7 +107,7 @@ export function workloadParts(
   metadata: Metadata,
   child: pulumi.CustomResourceOptions,
 ): WorkloadParts {
-  const { configuration, files = [], stores = [], volumes = [], hasAwsRole = false } = args;
+  const { files = [], stores = [], volumes = [], secrets = [] } = args;
   const serviceAccount = new kubernetes.core.v1.ServiceAccount(
     `${name}-account`,
     {
@@ -126,59 +118,63 @@ export function workloadParts(
     // Pods wait for their account, so none starts before the policy.
     { ...child, dependsOn: createEgressPolicy(name, args, metadata, child) },
   );
-  const access = storeAccess(stores, args.secrets);
-  const { plain, composed } = environmentOf(configuration ?? {}, [
-    ...variableNames(args),
+  const given = unwrapped(secrets, (own) => [
+    ...variableNames({ stores, secrets: own }),
     ...Object.keys(args.secretConfiguration ?? {}),
   ]);
-  const secrets = secretParts(name, args, metadata, child);
-  const isPlain = configuration !== undefined && (composed.length === 0 || Object.keys(plain).length > 0);
-  const configMap = isPlain
-    ? new kubernetes.core.v1.ConfigMap(`${name}-configuration`, { metadata, data: plain }, child)
-    : undefined;
-  const texts = fileTexts(files);
-  const filesMap =
-    Object.keys(texts).length === 0
-      ? undefined
-      : new kubernetes.core.v1.ConfigMap(
-          `${name}-files`,
-          { metadata: { ...metadata, name: `${metadata.name}.files` }, data: texts },
-          child,
-        );
+  const { secretName, annotations } = secretParts(name, args, metadata, child);
+  const configuration = createConfiguration(`${name}-configuration`, args.configuration, given, metadata, child);
+  const texts = createFiles(`${name}-files`, files, metadata, child);
   const claims = new Map(volumes.map((volume) => [volume, claim(name, args, volume, metadata, child)]));
-  return {
-    pod: {
-      image: args.image,
-      command: args.command,
-      args: args.args,
-      resources: { ...containerResources(args.size ?? Size.Small), ...args.resources },
-      serviceAccountName: serviceAccount.metadata.name,
-      configMapName: configMap?.metadata.name,
-      secretName: secrets.secretName,
-      composed,
-      stores: access,
-      mounts: together(
-        fileMounts(files, filesMap?.metadata.name),
-        writableMounts(args.writablePaths ?? []),
-        volumeMounts(volumes, (volume) => claims.get(volume)?.metadata.name ?? ""),
-      ),
-      ownsVolumes: volumes.length > 0,
-      userId: args.runAsUser,
-      placement: args.placement,
-    },
+  const settings = picked(
+    args,
+    "size",
+    "resources",
+    "writablePaths",
+    "runAsUser",
+    "placement",
+    "hasAwsRole",
+    "clusterCidrs",
+  );
+  const pod = derived(settings, (known): PodParts => ({
+    image: args.image,
+    command: args.command,
+    args: args.args,
+    resources: { ...containerResources(known.size ?? Size.Small), ...known.resources },
+    serviceAccountName: serviceAccount.metadata.name,
+    envFrom: unwrapped(configuration.envFrom, (sources) =>
+      secretName === undefined ? sources : [...sources, { secretRef: { name: secretName } }],
+    ),
+    env: unwrapped(secrets, (own) =>
+      unwrapped(configuration.composed, (composed) => [...storeAccess([], own).env, ...composed]),
+    ),
+    stores: storeAccess(stores),
+    mounts: together(
+      texts.mounts,
+      writableMounts(known.writablePaths ?? []),
+      volumeMounts(volumes, (volume) => claims.get(volume)?.metadata.name ?? ""),
+    ),
+    ownsVolumes: volumes.length > 0,
+    userId: known.runAsUser,
+    placement: known.placement,
     annotations: {
-      ...withEgress(args, storeAnnotations(stores, hasAwsRole)),
-      ...secrets.annotations,
-      // New content changes the template, and so starts a rollout.
-      ...(isPlain ? { "omega-platform/configuration": configurationDigest(sorted(plain)) } : {}),
-      ...(filesMap === undefined ? {} : { "omega-platform/files": configurationDigest(sorted(texts)) }),
+      ...withEgress({ ...args, clusterCidrs: known.clusterCidrs }, storeAnnotations(stores, known.hasAwsRole)),
+      ...annotations,
+      ...configuration.annotations,
+      ...texts.annotations,
     },
-  };
+  }));
+  return { serviceAccount, pod };
 }
 
 /** Names of a container's environment variables, except those of its configuration. */
-export const variableNames = ({ stores = [], secrets = [] }: Pick<WorkloadArgs, "stores" | "secrets">): string[] =>
-  storeAccess(stores, secrets).env.map(({ name }) => String(name));
+export const variableNames = ({
+  stores = [],
+  secrets = [],
+}: {
+  stores?: StoreConnection[];
+  secrets?: SecretVariable[];
+}): string[] => storeAccess(stores, secrets).env.map(({ name }) => String(name));
 
 function claim(
   name: string,
@@ -197,7 +193,7 @@ function claim(
       metadata: { ...metadata, name: claimName, annotations: deletableAnnotations(args) },
       spec: {
         accessModes: ["ReadWriteOnce"],
-        resources: { requests: { storage: `${gibibytes}Gi` } },
+        resources: { requests: { storage: text`${gibibytes}Gi` } },
         storageClassName,
       },
     },
@@ -211,9 +207,6 @@ const defaultNames = (claimName: string): pulumi.Alias[] =>
     name: `${claimName.slice(0, index)}-volume${claimName.slice(index)}`,
   }));
 
-const sorted = (texts: Record<string, string>): string =>
-  JSON.stringify(Object.entries(texts).sort(([left], [right]) => (left < right ? -1 : 1)));
-
 /** In GiB. */
 export const volumeBounds = [1, 65_536] as const;
 
@@ -224,17 +217,22 @@ export function workloadProblems(
 ): ArgumentProblem[] {
   const { command, configuration = {}, files = [], volumes = [] } = args;
   return [
-    ...(command?.length === 0 ? [{ path: "command", reason: "must name a program" }] : []),
-    ...resourceProblems(args.resources ?? {}),
-    ...mountProblems(args),
+    ...ifUnwrapped(command, (words) =>
+      words?.length === 0 ? [{ path: "command", reason: "must name a program" }] : [],
+    ),
+    ...ifKnown(args.resources ?? {}, resourceProblems),
+    ...ifKnown(args.writablePaths, (writablePaths) => mountProblems({ files, volumes, writablePaths })),
+    // An Output counts as empty: the API server refuses what is too large, and no pod waits for this check.
     ...dataSizeProblems("files", Object.values(fileTexts(files))),
-    ...dataSizeProblems("configuration", Object.values(configuration)),
+    ...ifUnwrapped(configuration, (texts) => dataSizeProblems("configuration", Object.values(texts))),
     ...volumes.flatMap(({ gibibytes }, index) =>
       wholeNumberProblems(`volumes[${index}].gibibytes`, gibibytes, ...volumeBounds),
     ),
     ...wholeNumberProblems("runAsUser", args.runAsUser, ...userBounds),
-    ...podPatchProblems(args.pod, container),
-    ...storeProblems(args.stores ?? [], args.secrets),
-    ...secretProblems(args, variableNames(args)),
+    ...ifUnwrapped(args.pod, (patch) => podPatchProblems(patch, container)),
+    ...ifUnwrapped(args.secrets, (secrets) => [
+      ...storeProblems(args.stores ?? [], secrets),
+      ...secretProblems(args, variableNames({ stores: args.stores, secrets })),
+    ]),
   ];
 }

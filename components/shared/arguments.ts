@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { isPending, isPlain, pendingIn, type Plain, withValues } from "./inputs";
 
 export interface ArgumentProblem {
   /** Path inside the component's arguments, e.g. `replicas.min`. */
@@ -11,9 +12,67 @@ export interface ArgumentProblem {
 export function assertNoProblems(component: string, problems: ArgumentProblem[]): void {
   if (problems.length === 0) return;
   throw new pulumi.InputPropertiesError({
-    message: `${component} has invalid arguments: ${problems.map(({ path, reason }) => `${path}: ${reason}`).join("; ")}`,
+    message: messageOf(component, problems),
     errors: problems.map(({ path, reason }) => ({ propertyPath: path, reason })),
   });
+}
+
+const messageOf = (component: string, problems: ArgumentProblem[]): string =>
+  `${component} has invalid arguments: ${problems.map(({ path, reason }) => `${path}: ${reason}`).join("; ")}`;
+
+/** The Outputs that the checks of `checked` have met, while these run. */
+let awaited: Set<unknown> | undefined;
+
+/** A check of Inputs. It finds nothing while one of them is an Output: `checked` runs it again with the values. */
+export function ifKnown<const Inputs>(
+  inputs: Inputs,
+  check: (values: Plain<Inputs>) => ArgumentProblem[],
+): ArgumentProblem[];
+export function ifKnown(inputs: unknown, check: (values: unknown) => ArgumentProblem[]): ArgumentProblem[] {
+  if (isPlain(inputs)) return check(inputs);
+  for (const pending of pendingIn(inputs)) awaited?.add(pending);
+  return [];
+}
+
+/** Like `ifKnown`, for a check that takes Outputs in the fields and entries of its input. */
+export function ifUnwrapped<Value>(
+  input: pulumi.Input<Value>,
+  check: (value: Value) => ArgumentProblem[],
+): ArgumentProblem[];
+export function ifUnwrapped(input: unknown, check: (value: unknown) => ArgumentProblem[]): ArgumentProblem[] {
+  return isPending(input) ? ifKnown(input, check) : check(input);
+}
+
+/**
+ * Checks a component's arguments, and returns its options. Problems of plain values throw at once. Outputs are checked when they
+ * have values. The component waits for that, and so do its children.
+ */
+export function checked<Args>(
+  component: string,
+  args: Args,
+  problemsOf: (args: Args) => ArgumentProblem[],
+  options: pulumi.ComponentResourceOptions | undefined,
+): pulumi.ComponentResourceOptions | undefined {
+  const met = (awaited = new Set());
+  try {
+    assertNoProblems(component, problemsOf(args));
+  } finally {
+    awaited = undefined;
+  }
+  if (met.size === 0) return options;
+  const pending = [...met];
+  const all = pulumi.all(pending);
+  const passed = all.apply(async (values) => {
+    const problems = problemsOf(withValues(args, new Map(pending.map((each, index) => [each, values[index]]))));
+    if (problems.length === 0) return;
+    // A reason quotes the value.
+    const hidden = problems.map(({ path }) => ({ path, reason: "is invalid; pass it without secrets to see why" }));
+    throw new pulumi.RunError(messageOf(component, (await pulumi.isSecret(all)) ? hidden : problems));
+  });
+  return {
+    ...options,
+    dependsOn: passed.apply(() => pulumi.output(options?.dependsOn ?? []).apply((each) => [each].flat())),
+  };
 }
 
 /** Place of an argument. Settings that aren't in `only` have no path of their own there. */
@@ -57,26 +116,36 @@ export type Bounds = readonly [least: number, most: number];
 /** Checks that a number is whole and within its bounds, unless it is left out. */
 export function wholeNumberProblems(
   path: string,
-  value: number | undefined,
+  input: pulumi.Input<number | undefined>,
   least: number,
   most: number,
 ): ArgumentProblem[] {
-  if (value === undefined || (Number.isInteger(value) && value >= least && value <= most)) return [];
-  return [{ path, reason: `is ${value}, must be a whole number from ${least} to ${most}` }];
+  return ifKnown(input, (value) =>
+    value === undefined || (Number.isInteger(value) && value >= least && value <= most)
+      ? []
+      : [{ path, reason: `is ${value}, must be a whole number from ${least} to ${most}` }],
+  );
 }
+
+export const emptyProblems = (path: string, list: readonly unknown[]): ArgumentProblem[] =>
+  list.length === 0 ? [{ path, reason: "must have at least one entry" }] : [];
 
 /** Checks each number that has bounds. `at` is what comes before its name in the path, e.g. `brokers.`. */
 export function boundsProblems<Key extends string>(
   at: string,
-  values: { readonly [key in NoInfer<Key>]?: number | undefined },
+  numbers: pulumi.Input<{ readonly [key in NoInfer<Key>]?: pulumi.Input<number | undefined> }>,
   bounds: Readonly<Record<Key, Bounds>>,
+): ArgumentProblem[];
+export function boundsProblems(
+  at: string,
+  numbers: pulumi.Input<Record<string, pulumi.Input<number | undefined>>>,
+  bounds: Readonly<Record<string, Bounds>>,
 ): ArgumentProblem[] {
-  const problems: ArgumentProblem[] = [];
-  for (const key in bounds) {
-    const [least, most]: Bounds = bounds[key];
-    problems.push(...wholeNumberProblems(`${at}${key}`, values[key], least, most));
-  }
-  return problems;
+  return ifUnwrapped(numbers, (values) =>
+    Object.entries(bounds).flatMap(([key, [least, most]]) =>
+      wholeNumberProblems(`${at}${key}`, values[key], least, most),
+    ),
+  );
 }
 
 /** The given values, and the default of each one that is left out or undefined. */

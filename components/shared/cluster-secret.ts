@@ -4,9 +4,9 @@ import * as pulumi from "@pulumi/pulumi";
 export interface ClusterSecretArgs {
   /** Name of an existing namespace. */
   namespace: pulumi.Input<string>;
-  secretName: string;
+  secretName: pulumi.Input<string>;
   /** Values by key. The state always encrypts them. */
-  data: Record<string, pulumi.Input<string>>;
+  data: pulumi.Input<Record<string, pulumi.Input<string>>>;
 }
 
 /**
@@ -23,10 +23,12 @@ export interface ClusterSecretArgs {
  * });
  */
 export class ClusterSecret extends pulumi.ComponentResource {
+  readonly secret: kubernetes.core.v1.Secret;
+
   constructor(name: string, args: ClusterSecretArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:ClusterSecret", name, {}, options);
     const { namespace, secretName, data } = args;
-    new kubernetes.core.v1.Secret(
+    this.secret = new kubernetes.core.v1.Secret(
       `${name}-secret`,
       { metadata: { name: secretName, namespace }, stringData: pulumi.secret(data) },
       { parent: this },

@@ -5,11 +5,11 @@ export interface StoreEndpoint {
   /** Fully qualified host name. */
   host: pulumi.Input<string>;
   /** TCP port. */
-  port: number;
+  port: pulumi.Input<number>;
   /** Its pods. Default: it has none in this cluster. */
   pods?: StorePods;
   /** IPv4 block with its addresses, if it has no pods in this cluster. Default: any address. */
-  cidrBlock?: string;
+  cidrBlock?: pulumi.Input<string>;
   /**
    * Whether a client's first bytes are a TLS greeting with the host's name, by which proxies can distinguish hosts at one
    * port. Default false, as for protocols that begin in plain text and change to TLS (MySQL, PostgreSQL).
@@ -19,7 +19,7 @@ export interface StoreEndpoint {
 
 export interface StorePods {
   /** Name of the namespace. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   labels: Record<string, string>;
 }
 
@@ -30,7 +30,7 @@ export interface SecretVariable {
   /** Name of the Secret. */
   secretName: pulumi.Input<string>;
   /** Key in the Secret. */
-  key: string;
+  key: pulumi.Input<string>;
 }
 
 /** All that a service needs to use a store: network access, its share of connections, and its containers' environment. */
@@ -69,7 +69,7 @@ export interface AwsCondition {
   operator: string;
   /** E.g. `kms:GrantIsForAWSResource`. */
   key: string;
-  value: string;
+  value: pulumi.Input<string>;
 }
 
 /** The host in the format of a `Sidecar`. Hosts outside the cluster are `ExternalStore`s in the services' own namespace. */

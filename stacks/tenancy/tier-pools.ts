@@ -88,7 +88,7 @@ export function tierPoolErrors(sections: Sections): ConfigurationError[] {
 /** Creates the quotas of tiers with pools, and returns what their pods must wait for. */
 export function buildTiers(
   sections: Sections,
-  namespace: MeshNamespace,
+  namespace: Pick<MeshNamespace, "namespaceName">,
   options: pulumi.ComponentResourceOptions,
 ): pulumi.Resource[] {
   const quotas = budgets(sections);

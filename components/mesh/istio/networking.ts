@@ -1,5 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import type { InputSpec } from "../../shared/inputs";
 import type { Metadata, WorkloadSelector } from "./common";
 
 export interface ConnectionPool {
@@ -64,7 +65,7 @@ export interface DestinationRuleArgs {
 }
 
 export class DestinationRule extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: DestinationRuleArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<DestinationRuleArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: "networking.istio.io/v1", kind: "DestinationRule", ...args }, options);
   }
 }
@@ -135,7 +136,7 @@ export interface TcpRoute {
 }
 
 export class VirtualService extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: VirtualServiceArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<VirtualServiceArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: "networking.istio.io/v1", kind: "VirtualService", ...args }, options);
   }
 }
@@ -152,7 +153,7 @@ export interface SidecarArgs {
 }
 
 export class Sidecar extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: SidecarArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<SidecarArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: "networking.istio.io/v1", kind: "Sidecar", ...args }, options);
   }
 }
@@ -169,7 +170,7 @@ export interface ServiceEntryArgs {
 }
 
 export class ServiceEntry extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: ServiceEntryArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<ServiceEntryArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: "networking.istio.io/v1", kind: "ServiceEntry", ...args }, options);
   }
 }
@@ -192,7 +193,7 @@ export interface EnvoyPatch {
 
 /** The API server accepts any patch. Only Envoy notices a wrong one, and keeps its old listener. */
 export class EnvoyFilter extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: EnvoyFilterArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<EnvoyFilterArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: "networking.istio.io/v1alpha3", kind: "EnvoyFilter", ...args }, options);
   }
 }

@@ -1,5 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import type { InputSpec } from "../../shared/inputs";
 import type { Metadata, TargetReference, WorkloadSelector } from "./common";
 
 export enum MutualTlsMode {
@@ -13,7 +14,7 @@ export interface PeerAuthenticationArgs {
 }
 
 export class PeerAuthentication extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: PeerAuthenticationArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<PeerAuthenticationArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: "security.istio.io/v1", kind: "PeerAuthentication", ...args }, options);
   }
 }
@@ -57,7 +58,7 @@ export interface AuthorizationPolicyArgs {
 }
 
 export class AuthorizationPolicy extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: AuthorizationPolicyArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<AuthorizationPolicyArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: "security.istio.io/v1", kind: "AuthorizationPolicy", ...args }, options);
   }
 }
@@ -81,7 +82,7 @@ export interface RequestAuthenticationArgs {
 
 /** Refuses requests with an invalid token. Requests without a token need an AuthorizationPolicy too. */
 export class RequestAuthentication extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: RequestAuthenticationArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<RequestAuthenticationArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: "security.istio.io/v1", kind: "RequestAuthentication", ...args }, options);
   }
 }

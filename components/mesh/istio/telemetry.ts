@@ -1,5 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import type { InputSpec } from "../../shared/inputs";
 import type { Metadata } from "./common";
 
 export interface MetricsOverride {
@@ -22,7 +23,7 @@ export interface TelemetryArgs {
 }
 
 export class Telemetry extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: TelemetryArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<TelemetryArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: "telemetry.istio.io/v1", kind: "Telemetry", ...args }, options);
   }
 }

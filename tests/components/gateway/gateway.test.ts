@@ -31,7 +31,7 @@ const order: GatewayRoute = {
   ],
 };
 
-const args: GatewayArgs = {
+const args: GatewayArgs & { sources: string[] } = {
   namespace: "gateway",
   hosts: ["api.example.com"],
   issuer: { kind: IssuerKind.Issuer, name: "gateway" },

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { type GatewayRoute, Size } from "../../../components";
 import { gatewayPodSpec, proxyConfiguration, statusPort, tlsPort } from "../../../components/gateway/proxy";
-import { drainSeconds, rollout } from "../../../components/gateway/rollout";
+import { drainSeconds, rollout, targetsPods } from "../../../components/gateway/rollout";
 
 const seconds = (duration: string) => Number(/^(\d+)s$/.exec(duration)?.[1]);
 const routes: fc.Arbitrary<GatewayRoute[]> = fc
@@ -66,7 +66,7 @@ test("a pod is not killed before its requests had the time to end, and needs no 
         name: "gateway",
         serviceAccountName: "gateway",
         size,
-        drainSeconds: drainSeconds(),
+        drainSeconds: drainSeconds(false),
       });
       const [container] = JSON.parse(JSON.stringify(pod.containers));
       const drain = container.lifecycle.preStop.sleep.seconds;
@@ -83,7 +83,7 @@ test("a pod is not killed before its requests had the time to end, and needs no 
 
 test("where AWS sends to the pods, none leaves before a new one has had the time to be registered", () => {
   const targetType = "service.beta.kubernetes.io/aws-load-balancer-nlb-target-type";
-  const pods = { annotations: { [targetType]: "ip" } };
+  const pods = targetsPods({ annotations: { [targetType]: "ip" } }) === true;
   // AWS takes up to five minutes for either.
   expect(drainSeconds(pods)).toBeGreaterThanOrEqual(300);
   const {
@@ -95,5 +95,6 @@ test("where AWS sends to the pods, none leaves before a new one has had the time
   expect(progressDeadlineSeconds).toBeGreaterThan(minReadySeconds);
   expect(strategy).toMatchObject({ rollingUpdate: { maxUnavailable: 0 } });
   const nodes = { annotations: { [targetType]: "instance" } };
-  for (const other of [undefined, {}, nodes]) expect(rollout(other)).not.toHaveProperty("minReadySeconds");
+  for (const other of [undefined, {}, nodes]) expect(targetsPods(other)).toBe(false);
+  expect(rollout(false)).not.toHaveProperty("minReadySeconds");
 });

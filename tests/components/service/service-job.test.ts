@@ -55,5 +55,5 @@ test.each([
   ["0 24 * * *", false],
   ["0 3 * *", false],
 ])("the schedule %s is one: %s", (schedule, isOne) => {
-  expect(jobProblems({ ...args, schedule }).length).toBe(isOne ? 0 : 1);
+  expect(jobProblems({ ...args, jobName: "migrate", schedule }).length).toBe(isOne ? 0 : 1);
 });

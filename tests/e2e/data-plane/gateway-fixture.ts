@@ -24,8 +24,10 @@ export const gatewayNamespace = "gateway";
 const namespace = gatewayNamespace;
 
 /** Of a gateway these proofs vary it; the rest is the component's default. */
-type Definition = Omit<GatewayArgs, "namespace" | "issuer" | "sources" | "routesNamespace" | "gatewayName"> &
-  Partial<Pick<GatewayArgs, "sources">>;
+type Definition = Omit<GatewayArgs, "namespace" | "issuer" | "sources" | "routesNamespace" | "gatewayName"> & {
+  hosts: string[];
+  sources?: string[];
+};
 
 /** One replica of a gateway, and who calls it. */
 export interface GatewayReplica {

@@ -15,9 +15,10 @@ import type { Mesh, MeshObject } from "../../harness/mesh/mesh";
 /** What of a service these proofs vary; the rest is the component's default. */
 export interface ServiceDefinition
   extends
-    Pick<AgenticServiceArgs, "protocol" | "bulkhead" | "breaker" | "adaptive" | "faults" | "stores">,
+    Pick<AgenticServiceArgs, "protocol" | "breaker" | "adaptive" | "faults" | "stores">,
     Pick<Partial<ServiceContract>, "dependencies" | "externalHosts"> {
   name: string;
+  bulkhead?: Bulkhead;
 }
 
 /** Istio's objects of services that know each other by their contracts, as a region's stack makes them. */

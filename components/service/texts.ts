@@ -1,0 +1,51 @@
+import * as kubernetes from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import { derived, isPending, isPlain, unwrapped } from "../shared/inputs";
+
+/** Texts by key, such as variables or files. Any of them may be a secret Output, and so may the whole map. */
+export type Texts = pulumi.Input<Record<string, pulumi.Input<string>>>;
+
+export const isSecret = (input: unknown): Promise<boolean> => pulumi.isSecret(pulumi.output(input));
+
+/** The value, or undefined if it is secret. The result is never secret. */
+export const unlessSecret = <Value>(input: pulumi.Input<Value>): pulumi.Input<Value | undefined> =>
+  isPending(input) ? derived(isSecret(input), (secret) => (secret ? undefined : input)) : input;
+
+/** All texts that may go into a ConfigMap or a digest. */
+export function publicTexts(texts: Texts): pulumi.Input<Record<string, string>> {
+  const each = isPending(texts)
+    ? unlessSecret(texts)
+    : Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, unlessSecret(text)]));
+  return derived(each, (known: Record<string, string | undefined> = {}) =>
+    Object.fromEntries(Object.entries(known).flatMap(([key, text]) => (text === undefined ? [] : [[key, text]]))),
+  );
+}
+
+/**
+ * Creates a Secret with the secret texts, if there are any, and returns its name. Pulumi chooses a new name when a text changes.
+ * That restarts the pods without a digest, from which a short secret could be guessed.
+ */
+export function secretOfTexts(
+  name: string,
+  texts: Texts,
+  metadata: Pick<kubernetes.types.input.meta.v1.ObjectMeta, "namespace" | "labels">,
+  child: pulumi.CustomResourceOptions,
+): pulumi.Input<string | undefined> {
+  if (isPlain(texts)) return undefined;
+  // A preview knows what is secret even if it doesn't know the value, so it shows this Secret too.
+  const created = secretTexts(texts).then((stringData) => {
+    if (stringData === undefined) return undefined;
+    const { namespace, labels } = metadata;
+    const inputs = { metadata: { namespace, labels }, immutable: true, stringData };
+    // The object's name begins with the resource's.
+    return new kubernetes.core.v1.Secret(name.toLowerCase().replace(/[^a-z0-9]+/g, "-"), inputs, child);
+  });
+  return unwrapped(created, (secret): pulumi.Input<string | undefined> => secret?.metadata.name);
+}
+
+async function secretTexts(texts: Texts): Promise<Texts | undefined> {
+  if (isPending(texts)) return (await isSecret(texts)) ? texts : undefined;
+  const entries = Object.entries(texts);
+  const areSecret = await Promise.all(entries.map(([, text]) => isSecret(text)));
+  return areSecret.includes(true) ? Object.fromEntries(entries.filter((_, index) => areSecret[index])) : undefined;
+}

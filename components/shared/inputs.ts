@@ -1,0 +1,76 @@
+import * as pulumi from "@pulumi/pulumi";
+
+type Pending<Value> = Promise<Value> | pulumi.OutputInstance<Value>;
+type Leaf = string | number | boolean | null | undefined | pulumi.Resource | Pending<unknown>;
+
+/** An `Input` of an object or a list. Its fields and entries may be Outputs too, at any depth. */
+export type DeepInput<Value> = WithInputs<Value> | Promise<Value> | pulumi.OutputInstance<Value>;
+type WithInputs<Value> = Value extends Leaf ? Value : { [Key in keyof Value]: DeepInput<Value[Key]> };
+
+/** Arguments of a Kubernetes object whose `spec` is a `DeepInput`. */
+export type InputSpec<Args extends { spec: unknown }> = Omit<Args, "spec"> & { spec: DeepInput<Args["spec"]> };
+
+/** The type with values in place of its Outputs and promises. */
+export type Plain<Given> =
+  Given extends Pending<infer Value>
+    ? Plain<Value>
+    : Given extends Leaf
+      ? Given
+      : { -readonly [Key in keyof Given]: Plain<Given[Key]> };
+
+/** Whether it is an Output or a promise. */
+export const isPending = (input: unknown): input is Pending<unknown> =>
+  input instanceof Promise || pulumi.Output.isInstance(input);
+
+const hasParts = (value: unknown): value is object =>
+  typeof value === "object" && value !== null && !pulumi.Resource.isInstance(value);
+
+/** Whether it has no Output and no promise, at any depth. */
+export const isPlain = (inputs: unknown): boolean =>
+  !isPending(inputs) && (!hasParts(inputs) || Object.values(inputs).every(isPlain));
+
+/** Its Outputs and promises, at any depth. */
+export const pendingIn = (inputs: unknown): Pending<unknown>[] =>
+  isPending(inputs) ? [inputs] : hasParts(inputs) ? Object.values(inputs).flatMap(pendingIn) : [];
+
+/** A copy in which these Outputs and promises are replaced by their values. */
+export function withValues<Given>(inputs: Given, values: ReadonlyMap<unknown, unknown>): Given;
+export function withValues(inputs: unknown, values: ReadonlyMap<unknown, unknown>): unknown {
+  if (isPending(inputs)) return values.has(inputs) ? values.get(inputs) : inputs;
+  if (isPlain(inputs) || !hasParts(inputs)) return inputs;
+  if (Array.isArray(inputs)) return inputs.map((each: unknown) => withValues(each, values));
+  return Object.fromEntries(Object.entries(inputs).map(([key, each]) => [key, withValues(each, values)]));
+}
+
+const outputOf = (inputs: unknown): pulumi.OutputInstance<unknown> => pulumi.output(inputs);
+
+/**
+ * `apply` for Inputs. Plain values give a plain result at once. The whole result is unknown or secret if one of the inputs is, so
+ * list only what `derive` computes with. What it only passes on, it takes from its closure.
+ */
+export function derived<const Given, Result>(
+  inputs: Given,
+  derive: (values: Plain<Given>) => pulumi.Input<Result>,
+): pulumi.Input<Result>;
+export function derived(inputs: unknown, derive: (values: unknown) => unknown): unknown {
+  return isPlain(inputs) ? derive(inputs) : outputOf(inputs).apply(derive);
+}
+
+/** Like `derived`, but waits only if the input is an Output as a whole. Outputs in its fields and entries are passed on. */
+export function unwrapped<Value, Result>(
+  input: pulumi.Input<Value>,
+  derive: (value: Value) => pulumi.Input<Result>,
+): pulumi.Input<Result>;
+export function unwrapped(input: unknown, derive: (value: unknown) => unknown): unknown {
+  return isPending(input) ? outputOf(input).apply(derive) : derive(input);
+}
+
+/** Like `pulumi.interpolate`, but plain values give a plain text. */
+export const text = (parts: TemplateStringsArray, ...inputs: pulumi.Input<string | number>[]): pulumi.Input<string> =>
+  derived(inputs, (values) => String.raw({ raw: parts }, ...values));
+
+/** These fields of the arguments, for `derived`. */
+export function picked<Args, Key extends keyof Args>(args: Args, ...keys: Key[]): Pick<Args, Key>;
+export function picked(args: Record<string, unknown>, ...keys: string[]): object {
+  return Object.fromEntries(keys.flatMap((key) => (args[key] === undefined ? [] : [[key, args[key]]])));
+}

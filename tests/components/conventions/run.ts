@@ -1,0 +1,69 @@
+import * as pulumi from "@pulumi/pulumi";
+import { withQuickMocks } from "../../../plan/quick-mocks";
+import { mockCall, mockResource } from "../../../plan/tables/mocks";
+import type { Inputs } from "../service/made";
+
+export interface Registered {
+  /** Its type after those of its parents, and its name. */
+  urn: string;
+  type: string;
+  /** As the engine gets them: secrets are wrapped, and what is unknown is a marker. */
+  inputs: Inputs;
+  protect: boolean;
+  retainOnDelete: boolean;
+  aliases: string[];
+}
+
+export const unknown = <Value>() => pulumi.output<unknown>(pulumi.unknown) as pulumi.Output<Value>;
+export const isUnknown = (value: unknown) => value === pulumi.runtime.unknownValue;
+
+/** Without the wrappers of secrets. */
+export function revealed(value: unknown): unknown {
+  if (pulumi.runtime.isRpcSecret(value)) return revealed(pulumi.runtime.unwrapRpcSecret(value));
+  if (Array.isArray(value)) return value.map(revealed);
+  if (typeof value !== "object" || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, revealed(each)]));
+}
+
+/** What a program registers under mocks, sorted by URN. */
+export function registered(program: () => unknown, isPreview = false): Promise<Registered[]> {
+  return withQuickMocks(async () => {
+    const all: Registered[] = [];
+    await pulumi.runtime.setMocks(
+      {
+        newResource: ({ type, name, inputs }) => {
+          const { id, outputs } = mockResource(type, name, revealed(inputs) as Inputs);
+          return { id, state: outputs };
+        },
+        call: ({ token, inputs }) => mockCall(token, inputs),
+      },
+      "project",
+      "stack",
+      isPreview,
+    );
+    const monitor = pulumi.runtime.getMonitor() as Inputs;
+    const register = monitor.registerResource.bind(monitor);
+    const types = new Map<string, string>();
+    monitor.registerResource = (request: Inputs, answer: (error: unknown, response?: Inputs) => void) =>
+      register(request, (error: unknown, response?: Inputs) => {
+        const [type, name] = [request.getType(), request.getName()];
+        const chain = type === "pulumi:pulumi:Stack" ? "" : `${types.get(request.getParent()) ?? ""}$${type}`;
+        // The mocks' URNs have only the nearest parent's type.
+        types.set(response?.getUrn(), chain);
+        if (chain !== "") {
+          all.push({
+            urn: `${chain.slice(1)}::${name}`,
+            type,
+            inputs: request.getObject().toJavaScript(),
+            protect: request.getProtect(),
+            retainOnDelete: request.getRetainondelete(),
+            aliases: request.getAliasesList().map((alias: Inputs) => alias.getSpec()?.getName() ?? alias.getUrn()),
+          });
+        }
+        answer(error, response);
+      });
+    await pulumi.runtime.runInPulumiStack(async () => void program());
+    await pulumi.runtime.disconnect();
+    return all.sort((left, right) => (left.urn < right.urn ? -1 : 1));
+  });
+}
