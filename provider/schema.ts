@@ -1,9 +1,35 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { Analyzer } from "@pulumi/pulumi/provider/experimental/analyzer";
 import { ComponentProvider } from "@pulumi/pulumi/provider/experimental/provider";
+import type ts from "typescript";
 import { components } from "./index";
 
 export const schemaPath = join(__dirname, "schema.json");
+
+/** The private part of Pulumi's analyzer that reads the members of a class or an interface. */
+interface MemberReader {
+  checker: ts.TypeChecker;
+  analyzeSymbols(context: { component: string }, members: ts.Symbol[]): unknown;
+}
+
+function isChild(checker: ts.TypeChecker, type: ts.Type): boolean {
+  const own = checker.getNonNullableType(type);
+  const entry = own.getStringIndexType() ?? own.getNumberIndexType();
+  const isResource = (each: ts.Type | undefined) => each?.getProperty("getProvider") !== undefined;
+  return isResource(own) || isResource(entry);
+}
+
+// Children are for TypeScript only: the analyzer refuses custom resources, and each other one would tie the SDKs to one version of
+// its provider. `Cluster.cluster` is released.
+const reader = Analyzer.prototype as unknown as MemberReader;
+const { analyzeSymbols } = reader;
+reader.analyzeSymbols = function (context, members) {
+  const isOffered = (member: ts.Symbol) =>
+    `${context.component}.${member.name}` === "Cluster.cluster" ||
+    !isChild(this.checker, this.checker.getTypeOfSymbol(member));
+  return analyzeSymbols.call(this, context, members.filter(isOffered));
+};
 
 /** What other languages' SDKs are made from, read from the components' types. Takes half a minute. */
 export async function providerSchema(): Promise<string> {
