@@ -19,7 +19,7 @@ export interface PostgresServerArgs extends EngineArgs {
 
 /** A running PostgreSQL, whoever runs it. It refuses connections without TLS. */
 export interface PostgresServer {
-  writer: StoreEndpoint;
+  writer: StoreEndpoint & { port: number };
   /** The writer itself, where there is no replica to read from. */
   reader: StoreEndpoint;
   /**
