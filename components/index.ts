@@ -67,6 +67,7 @@ export { Dialect } from "./database/dialect";
 export type { DatabaseClient, Keyspace } from "./database/engine";
 export type { ExternalReader, ExternalSettings } from "./database/external/engine";
 export { type RdsConnection, RdsPostgres, type RdsPostgresArgs } from "./database/postgres/rds/rds-postgres";
+export type { PostgresBackups, PostgresRestore } from "./database/cloudnative-pg/settings";
 export type { PostgresSettings } from "./database/postgres/settings";
 export { ShardedDatabase } from "./database/sharded-database";
 export { type ColumnDefinition, ColumnType, type IndexDefinition, type TableDefinition } from "./database/tables";

@@ -19,6 +19,7 @@ import { readSecrets } from "./secrets/read-secrets";
 import { Scope, secretKeys } from "./schema";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { poolWarnings } from "./database/database";
+import { backupWarnings } from "./database/postgres";
 import { dialectWarnings } from "./database/dialects";
 import { edgeWarnings } from "./edge/plan";
 import { eventsWarnings } from "./events/events";
@@ -79,6 +80,7 @@ export function readConfiguration(
     ...unusedWithMesh(sections),
     ...eventsWarnings(sections),
     ...poolWarnings(sections),
+    ...backupWarnings(sections),
     ...dialectWarnings(sections, () => stackFiles(projectDirectory)),
   ];
   const warnings = [

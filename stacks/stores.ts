@@ -71,7 +71,7 @@ export function buildStores(
     inCluster: options,
     cloud,
   };
-  const { certManager, prometheus } = operators;
+  const { certManager, prometheus, cloudNativePg, barmanCloud } = operators;
   const caches =
     cache &&
     buildCaches(cache, config, region, {
@@ -85,7 +85,10 @@ export function buildStores(
       database,
       config,
       region,
-      { ...context, dependsOn: [...namespaces.resources, ...certManager, ...prometheus] },
+      {
+        ...context,
+        dependsOn: [...namespaces.resources, ...certManager, ...prometheus, ...cloudNativePg, ...barmanCloud],
+      },
       entityTables(config),
     );
   const archive =

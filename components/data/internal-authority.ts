@@ -13,6 +13,9 @@ export interface InternalAuthorityArgs {
   namespace?: string;
 }
 
+/** The Secret that `trustIn` creates. */
+export const trustSecretName = "stores-trust";
+
 /**
  * The certificate authority of a region's stores, in all namespaces. Each namespace of clients gets a Secret with its certificate
  * (`ca.crt`), by which they check servers.
@@ -66,7 +69,7 @@ export class InternalAuthority extends pulumi.ComponentResource {
    * that no store needs: cert-manager writes the authority's certificate only beside one that it issued.
    */
   trustIn(namespaceName: string, namespace: pulumi.Input<string>): string {
-    const secretName = "stores-trust";
+    const secretName = trustSecretName;
     new Certificate(
       `${namespaceName}-stores-trust`,
       {

@@ -64,7 +64,7 @@ export interface EngineDefinition<Own> {
     args: Own & Pick<EngineArgs, "keyspaces" | "clients" | "gibibytes"> & { regions: string[] },
   ) => ArgumentProblem[];
   /** Arguments that it needs from other components. */
-  requires: readonly ("aurora" | "issuer")[];
+  requires: (args: Own) => readonly ("aurora" | "issuer")[];
   /** Undefined if arguments are missing. */
   create: (
     name: string,

@@ -123,7 +123,7 @@ export class ShardedDatabase extends pulumi.ComponentResource {
 }
 
 function argumentProblems(args: ShardedDatabaseArgs): ArgumentProblem[] {
-  const required = isEngine(args.engine) ? engineDefinitions[args.engine].requires : [];
+  const required = isEngine(args.engine) ? engineDefinitions[args.engine].requires(args) : [];
   return [
     ...databaseProblems(args),
     ...required.filter((key) => args[key] === undefined).map((key) => missingFor(args.engine, key)),

@@ -126,10 +126,13 @@ function withoutParameter(resource: Resource, name: string): Finding {
 function checkHostRules(resource: Resource): Finding[] {
   const path = "spec.postgresql.pg_hba";
   const rules = at(resource.props, ...path.split("."));
-  const first = (rules === unknown ? [rules] : list(rules)).find(
-    (rule) => rule === unknown || /^\s*host(nossl)?\s/.test(textOf(rule)),
-  );
-  if (first === unknown || /^\s*\w+\s+all\s+all\s+(all|0\.0\.0\.0\/0)\s+reject\b/.test(textOf(first))) return [];
+  const first = list(rules).find((rule) => rule === unknown || /^\s*host(nossl)?\s/.test(textOf(rule)));
+  if (
+    rules === unknown ||
+    first === unknown ||
+    /^\s*\w+\s+all\s+all\s+(all|0\.0\.0\.0\/0)\s+reject\b/.test(textOf(first))
+  )
+    return [];
   const fix = `begin ${path} with "hostnossl all all all reject"`;
   return [{ resource, path, reason: `doesn't reject connections without TLS, ${optionalReason}`, fix }];
 }

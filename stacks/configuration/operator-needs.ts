@@ -88,8 +88,9 @@ function reasonFor(operator: OperatorName, sections: Sections): string | undefin
     case "dragonfly":
       return cache?.engine === CacheEngine.Dragonfly ? "cache.engine is dragonfly" : undefined;
     case "cloudNativePg":
+      return forEngine;
     case "barmanCloud":
-      return undefined;
+      return database?.postgres.backups && reasonFor("cloudNativePg", sections) && "database.postgres has backups";
   }
 }
 

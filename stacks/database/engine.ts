@@ -8,7 +8,9 @@ import type { DatabaseSection, PlatformSections } from "../schema";
 import type { DatabasePart } from "./parts";
 
 /** Sections that an engine's settings depend on. */
-export type EngineSections = Pick<PlatformSections, "scope" | "environment" | "regions" | "cluster">;
+export type EngineSections = Pick<PlatformSections, "scope" | "environment" | "regions" | "cluster"> &
+  // Checks of the stack file have no secrets.
+  Partial<Pick<PlatformConfig, "secrets">>;
 
 /** A database on a cluster that the platform creates on AWS. */
 export interface DatabaseOnAws {

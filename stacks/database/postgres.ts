@@ -1,16 +1,40 @@
-import { RdsPostgres } from "../../components";
+import { DatabaseEngine, type PostgresBackups, RdsPostgres } from "../../components";
 import { regionProblems } from "../../components/database/amazon-rds/authorities";
 import { rdsProblems } from "../../components/database/postgres/rds/rds-postgres";
 import { placed } from "../../components/shared/arguments";
 import { isProduction } from "../protection";
-import { ClusterSource } from "../schema";
-import type { StackEngine } from "./engine";
+import { ClusterSource, type DatabaseSection, type PlatformSections, Scope } from "../schema";
+import type { EngineSections, StackEngine } from "./engine";
 
 const identifierOf = (environment: string, region: string): string => `${environment}-${region}-postgres`;
 
+/** Stacks and regions may share a bucket. */
+function backupsIn(
+  region: string,
+  { backups }: DatabaseSection["postgres"],
+  { scope, environment, secrets }: EngineSections,
+): PostgresBackups | undefined {
+  if (backups === undefined) return undefined;
+  const folder = `${backups.folder ?? environment}${scope === Scope.Region ? `-${region}` : ""}`;
+  return { ...backups, folder, secretAccessKey: secrets?.databaseBackupKey };
+}
+
+/** Warns of a production database that is lost with its volumes. */
+export function backupWarnings(sections: PlatformSections): string[] {
+  const { database, cluster } = sections;
+  const isInCluster = database?.engine === DatabaseEngine.Postgres && cluster.source !== ClusterSource.Eks;
+  return isInCluster && database.postgres.backups === undefined && isProduction(sections)
+    ? ["database.postgres.backups: is missing, so nothing can be restored: name an S3-compatible bucket"]
+    : [];
+}
+
 export const postgresInStack: StackEngine = {
-  argsOf: ({ postgres }, sections) => ({
-    postgres: { ...postgres, highAvailability: postgres.highAvailability ?? isProduction(sections) },
+  argsOf: ({ postgres }, sections, region) => ({
+    postgres: {
+      ...postgres,
+      highAvailability: postgres.highAvailability ?? isProduction(sections),
+      backups: backupsIn(region, postgres, sections),
+    },
   }),
   errors: ({ gibibytes }, { cluster, environment, regions }) =>
     cluster.source === ClusterSource.Eks
@@ -21,9 +45,8 @@ export const postgresInStack: StackEngine = {
           ),
           ...(aws === undefined ? [] : regionProblems(`regions[${index}].aws`, aws)),
         ])
-      : [{ path: "database.engine", reason: "is postgres, which needs cluster.source eks" }],
-  // Backups of CloudNativePG are outside the cluster.
-  namespace: (isOnAws) => ({ hasData: !isOnAws, reachesOutside: !isOnAws }),
+      : [],
+  namespace: (isOnAws) => ({ hasData: !isOnAws }),
   buildOnAws: ({ part: { name, section }, config: { environment, regions }, args, cloud }) => {
     const { region, cidrBlock, vpcId, dataSubnetIds: subnetIds, alarmTopicArn, logs, options } = cloud;
     const place = regions.findIndex((each) => each.name === args.region);

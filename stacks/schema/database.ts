@@ -19,6 +19,7 @@ import {
   databaseClientDefaults,
   databaseDefaults,
 } from "../../components/database/database-args";
+import { defaultBucketRegion, defaultOperatorNamespace } from "../../components/database/cloudnative-pg/settings";
 import { usualConnections } from "../../components/database/pools";
 import { postgresBounds, postgresDefaults } from "../../components/database/postgres/settings";
 import { defaultTextLength, textLengthBounds } from "../../components/database/tables";
@@ -107,7 +108,7 @@ const vitessSchema = argumentsOf("VitessSettings", {
   .exactOptional()
   .describe("Settings of the engine vitess. The cluster must already have its operator");
 
-const postgresSchema = argumentsOf("PostgresSettings", {
+const postgresSchema = argumentsOf(["PostgresSettings", "CloudNativePgSettings"], {
   highAvailability: z
     .boolean()
     .exactOptional()
@@ -121,6 +122,23 @@ const postgresSchema = argumentsOf("PostgresSettings", {
     .regex(/^db\.[a-z0-9-]+\.[a-z0-9]+$/, "must be a class of RDS such as db.m7g.large")
     .exactOptional()
     .describe("RDS: instance class, with at least the memory of database.size. Default: by database.size"),
+  backups: argumentsOf("PostgresBackups", {
+    bucket: z.string(),
+    endpoint: z.string().exactOptional(),
+    region: z.string().min(1).default(defaultBucketRegion),
+    folder: z
+      .string()
+      .exactOptional()
+      .describe(
+        "Name of this database's backups in the bucket. It must be unused for a new database, also for a restored one. If scope is region, -<region> is added. Default: environment",
+      ),
+    accessKeyId: z.string().min(1).exactOptional(),
+  }).exactOptional(),
+  restore: argumentsOf("PostgresRestore", {
+    folder: z.string(),
+    targetTime: z.string().exactOptional(),
+  }).exactOptional(),
+  operatorNamespace: dnsLabel.default(defaultOperatorNamespace),
 })
   .prefault({})
   .describe("Settings of the engine postgres");

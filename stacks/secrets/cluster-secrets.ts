@@ -3,8 +3,9 @@ import { ClusterSecret } from "../../components";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformSections, SecretKey } from "../schema";
+import { secretErrors } from "./secrets";
 
-type Sections = Pick<PlatformSections, "schemaRegistry" | "gateway" | "observability">;
+type Sections = Pick<PlatformSections, "schemaRegistry" | "gateway" | "observability" | "database">;
 
 /** Secrets that the configuration names, and whose values can be in the stack. */
 const named = {
@@ -24,11 +25,14 @@ const named = {
 
 /** A value needs the name of a Secret to be written to. */
 export function clusterSecretErrors(sections: Sections, secrets: readonly SecretKey[]): ConfigurationError[] {
-  return Object.entries(named).flatMap(([key, { path, of }]) =>
+  const hasBackupKey = sections.database?.postgres.backups?.accessKeyId !== undefined;
+  const ofBackups = secretErrors("databaseBackupKey", "database.postgres.backups.accessKeyId", hasBackupKey, secrets);
+  const unnamed = Object.entries(named).flatMap(([key, { path, of }]) =>
     secrets.some((secret) => secret === key) && of(sections) === undefined
       ? [{ path, reason: `is missing, but ${key} is set` }]
       : [],
   );
+  return [...unnamed, ...ofBackups];
 }
 
 /** Creates the Secret if this stack has its value. Otherwise somebody else does, e.g. External Secrets. */

@@ -16,7 +16,7 @@ export const auroraDefinition: EngineDefinition<{ aurora?: AuroraConnection }> =
     regions.length > 1 && new Set(keyspaces.map(({ spansRegions }) => spansRegions)).size > 1
       ? [{ path: "keyspaces", reason: "must all have the same spansRegions, because they are in one Aurora cluster" }]
       : [],
-  requires: ["aurora"],
+  requires: () => ["aurora"],
   create: (name, { aurora, image = images.awsCli, ...args }, options) =>
     aurora && new AuroraEngine(name, { ...args, connection: aurora, image }, options),
 };

@@ -1,4 +1,4 @@
-import { backupDefaults, credentialKeys, type PostgresBackups } from "./settings";
+import { credentialKeys, credentialsName, defaultBucketRegion, type PostgresBackups } from "./settings";
 
 export const barmanPlugin = "barman-cloud.cloudnative-pg.io";
 
@@ -8,18 +8,19 @@ export const pluginFor = (objectStore: string, folder: string) => ({
   parameters: { barmanObjectName: objectStore, serverName: folder },
 });
 
-export function objectStoreSpec(backups: PostgresBackups, retentionDays: number) {
-  const { bucket, endpoint, region = backupDefaults.region, secretName: name = backupDefaults.secretName } = backups;
+/** Backups are in `s3://<bucket>/<cluster>/<folder>`, because the databases of dedicated services have the same settings. */
+export function objectStoreSpec(cluster: string, backups: PostgresBackups, retentionDays: number) {
+  const { bucket, endpoint, region = defaultBucketRegion } = backups;
   // Many other object stores refuse the checksums that AWS' library sends by default.
   const checksums = ["AWS_REQUEST_CHECKSUM_CALCULATION", "AWS_RESPONSE_CHECKSUM_VALIDATION"];
   return {
     retentionPolicy: `${retentionDays}d`,
     configuration: {
-      destinationPath: `s3://${bucket}/`,
+      destinationPath: `s3://${bucket}/${cluster}`,
       endpointURL: endpoint,
       s3Credentials: {
-        accessKeyId: { name, key: credentialKeys.accessKeyId },
-        secretAccessKey: { name, key: credentialKeys.secretAccessKey },
+        accessKeyId: { name: credentialsName, key: credentialKeys.accessKeyId },
+        secretAccessKey: { name: credentialsName, key: credentialKeys.secretAccessKey },
       },
       data: { compression: "gzip", immediateCheckpoint: true },
       wal: { compression: "gzip", maxParallel: 2 },

@@ -19,23 +19,24 @@ const source = "backups";
 
 /** The ObjectStore has the cluster's name. */
 export function clusterSpec(cluster: string, args: CloudNativePgArgs) {
-  const { highAvailability, capacity, gibibytes, namespace } = args;
+  const { highAvailability, capacity, gibibytes } = args;
   const { backups, restore } = args.settings;
-  const memory = `${capacity.memoryGibibytes}Gi`;
+  const { cpu, memory, maxConnections } = capacity;
+  const megabytes = Number.parseInt(memory) * 1024;
   return {
     instances: instancesOf(args),
     imageName: imagesByVersion[args.version],
-    resources: { requests: { cpu: capacity.cpu, memory }, limits: { memory } },
+    resources: { requests: { cpu, memory }, limits: { memory } },
     storage: { size: `${gibibytes}Gi`, storageClass: args.storageClassName },
     certificates: { serverTLSSecret: certificateName(cluster), serverCASecret: certificateName(cluster) },
     bootstrap: bootstrap(args),
     externalClusters: restore && [{ name: source, plugin: pluginFor(cluster, restore.folder) }],
-    plugins: backups && [{ ...pluginFor(cluster, backups.folder ?? namespace), isWALArchiver: true }],
+    plugins: backups && [{ ...pluginFor(cluster, backups.folder), isWALArchiver: true }],
     postgresql: {
       parameters: {
-        max_connections: String(capacity.maxConnections),
-        shared_buffers: `${capacity.memoryGibibytes * 256}MB`,
-        effective_cache_size: `${capacity.memoryGibibytes * 768}MB`,
+        max_connections: String(maxConnections),
+        shared_buffers: `${megabytes / 4}MB`,
+        effective_cache_size: `${(megabytes * 3) / 4}MB`,
         archive_timeout: `${archiveSeconds}s`,
         // A replica that is away must not fill the primary's volume.
         max_slot_wal_keep_size: `${gibibytes * 256}MB`,

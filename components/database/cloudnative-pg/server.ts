@@ -7,12 +7,13 @@ import { dataOptions } from "../../shared/protection";
 import type { StoreEndpoint } from "../../shared/store-connection";
 import { cloudNativePgAlerts, monitorSpec } from "./alerts";
 import { objectStoreSpec, scheduledBackupSpec } from "./backups";
-import { certificateName, clusterSpec, instanceLabels } from "./cluster-spec";
+import { archiveSeconds, certificateName, clusterSpec, instanceLabels } from "./cluster-spec";
 import { networkPolicySpec, postgresPort } from "./network";
-import type { CloudNativePgArgs } from "./settings";
+import { type CloudNativePgArgs, credentialKeys, credentialsName, type PostgresBackups } from "./settings";
 
 const { CustomResource } = kubernetes.apiextensions;
 const apiVersion = "postgresql.cnpg.io/v1";
+const restoreSeconds = 4 * 3600;
 
 /** PostgreSQL in the region's own cluster. CloudNativePG must be installed, and creates the pods and their Services. */
 export class CloudNativePgServer {
@@ -75,9 +76,17 @@ export class CloudNativePgServer {
     const store = {
       ...{ apiVersion: "barmancloud.cnpg.io/v1", kind: "ObjectStore" },
       metadata: { name, namespace: args.namespace },
-      spec: objectStoreSpec(backups, args.retentionDays),
+      spec: objectStoreSpec(name, backups, args.retentionDays),
     };
-    return [new CustomResource(`${name}-object-store`, store, options)];
+    const dependsOn = this.createCredentials(backups);
+    return [new CustomResource(`${name}-object-store`, store, { ...options, dependsOn })];
+  }
+
+  private createCredentials({ accessKeyId, secretAccessKey }: PostgresBackups): pulumi.Resource[] {
+    if (accessKeyId === undefined || secretAccessKey === undefined) return [];
+    const metadata = { name: credentialsName, namespace: this.args.namespace };
+    const stringData = { [credentialKeys.accessKeyId]: accessKeyId, [credentialKeys.secretAccessKey]: secretAccessKey };
+    return [new kubernetes.core.v1.Secret(`${this.name}-backup-credentials`, { metadata, stringData }, this.options)];
   }
 
   /** Its volumes are deleted with it. */
@@ -86,7 +95,9 @@ export class CloudNativePgServer {
     const { backups, restore } = args.settings;
     // A wrong bucket or key fails the update, and not the first restore.
     const waitFor = JSON.stringify(["condition=Ready", ...(backups ? ["condition=ContinuousArchiving"] : [])]);
-    const annotations = { ...recoveryAnnotations(args.recovery), "pulumi.com/waitFor": waitFor };
+    // Without backups there is nothing to promise.
+    const recovery = args.recovery ?? (backups && { pointSeconds: archiveSeconds, timeSeconds: restoreSeconds });
+    const annotations = { ...(recovery && recoveryAnnotations(recovery)), "pulumi.com/waitFor": waitFor };
     return new CustomResource(
       `${name}-cluster`,
       {
@@ -99,7 +110,7 @@ export class CloudNativePgServer {
         ...options,
         ...dataOptions(args),
         dependsOn,
-        customTimeouts: { create: restore ? "4h" : "15m", update: "30m" },
+        customTimeouts: { create: restore ? `${restoreSeconds}s` : "15m", update: "30m" },
       },
     );
   }

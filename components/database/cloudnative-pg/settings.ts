@@ -11,17 +11,20 @@ export interface PostgresBackups {
   endpoint?: string;
   /** Region of the bucket; `auto` for R2. Default us-east-1. */
   region?: string;
-  /** Folder in the bucket. It must be empty for a new database, also for a restored one. Default: the database's namespace. */
-  folder?: string;
+  /** Name of this database's backups in the bucket. It must be unused for a new database, also for a restored one. */
+  folder: string;
   /**
-   * Secret in the database's namespace with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default backup-credentials.
+   * ID of a key that may read, write and delete in the bucket. Default: you create the Secret backup-credentials in the
+   * database's namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
    */
-  secretName?: string;
+  accessKeyId?: string;
+  /** Secret of that key. */
+  secretAccessKey?: pulumi.Input<string>;
 }
 
 /** The backups from which a new database starts. A database that exists stays as it is. */
 export interface PostgresRestore {
-  /** Folder in the bucket of `backups` that has them. */
+  /** The `backups.folder` of the database that made them, in the bucket of `backups`. */
   folder: string;
   /** Point in time to return to, e.g. 2026-03-01T09:30:00Z. Default: the end of the archived WAL. */
   targetTime?: string;
@@ -43,20 +46,21 @@ export interface CloudNativePgArgs extends EngineArgs {
   /** Major version. */
   version: number;
   retentionDays: number;
-  /** Of each instance. */
-  capacity: { cpu: string; memoryGibibytes: number; maxConnections: number };
+  /** Of each instance. The memory is in whole `Gi`. */
+  capacity: { cpu: string; memory: string; maxConnections: number };
   /** The login that creates databases and other logins, with its Secret of the type basic-auth. */
   admin: { username: string; secretName: pulumi.Input<string> };
   /** Prometheus' operator is there. */
   isMonitored: boolean;
   settings: CloudNativePgSettings;
-  recovery: RecoveryObjectives;
+  recovery?: RecoveryObjectives;
 }
 
-export const backupDefaults = { region: "us-east-1", secretName: "backup-credentials" };
+export const defaultBucketRegion = "us-east-1";
 export const defaultOperatorNamespace = "cnpg-system";
 
-/** Keys of the backups' Secret. */
+/** The Secret with the bucket's key, and its keys. */
+export const credentialsName = "backup-credentials";
 export const credentialKeys = { accessKeyId: "AWS_ACCESS_KEY_ID", secretAccessKey: "AWS_SECRET_ACCESS_KEY" };
 
 export const imagesByVersion: Readonly<Record<number, string>> = {
@@ -82,33 +86,25 @@ function isTime(text: string): boolean {
   return day !== undefined && !Number.isNaN(Date.parse(text)) && new Date(day).toISOString().startsWith(day);
 }
 
-/** @param namespace the database's */
-export function cloudNativePgProblems(
-  { backups, restore }: CloudNativePgSettings,
-  version: number,
-  namespace: string,
-): ArgumentProblem[] {
+export function cloudNativePgProblems({ backups, restore }: CloudNativePgSettings): ArgumentProblem[] {
   const problems: ArgumentProblem[] = [];
   const unless = (isRight: boolean, path: string, reason: string): void => {
     if (!isRight) problems.push({ path, reason });
   };
-  const versions = Object.keys(imagesByVersion).join(", ");
-  unless(version in imagesByVersion, "version", `is ${version}, must on CloudNativePG be one of: ${versions}`);
   if (backups !== undefined) {
     const { bucket, endpoint, folder } = backups;
     const isBucket = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/.test(bucket);
     unless(isBucket, "backups.bucket", "must be a bucket's name, without s3:// and without a folder");
     const example = "must be a URL without a login and a path, e.g. https://s3.example.com";
     unless(endpoint === undefined || isEndpoint(endpoint), "backups.endpoint", example);
-    unless(folder === undefined || isFolder(folder), "backups.folder", folderReason);
+    unless(isFolder(folder), "backups.folder", folderReason);
   }
   if (restore !== undefined) {
     const { folder, targetTime } = restore;
     unless(backups !== undefined, "backups", "is missing: restore reads from its bucket");
     unless(isFolder(folder), "restore.folder", folderReason);
-    const isApart = backups === undefined || (backups.folder ?? namespace) !== folder;
-    const another = `is ${folder}, which restore reads: name an empty folder for the restored database's backups`;
-    unless(isApart, "backups.folder", another);
+    const another = `is ${folder}, which restore reads: name an unused folder for the restored database's backups`;
+    unless(backups?.folder !== folder, "backups.folder", another);
     const time = "must be a time with its zone, e.g. 2026-03-01T09:30:00Z";
     unless(targetTime === undefined || isTime(targetTime), "restore.targetTime", time);
   }

@@ -15,7 +15,7 @@ export const externalDefinition: EngineDefinition<{ external?: ExternalSettings 
     tenantJobObstacle: jobObstacle(external),
   }),
   problems: ({ external }) => (external === undefined ? [missingFor("external", "external")] : []),
-  requires: [],
+  requires: () => [],
   create: (name, { external, image, ...args }, options) =>
     external &&
     new ExternalEngine(name, { ...args, settings: external, image: image ?? clientImages[external.dialect] }, options),

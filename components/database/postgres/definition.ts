@@ -1,9 +1,11 @@
 import { applyDefaults, type ArgumentProblem, boundsProblems } from "../../shared/arguments";
 import { images } from "../../shared/images";
+import { cloudNativePgProblems } from "../cloudnative-pg/settings";
 import type { EngineDefinition } from "../definition";
 import { Dialect } from "../dialect";
 import type { EngineArgs } from "../engine";
 import { PostgresEngine } from "./engine";
+import { inClusterServer } from "./in-cluster";
 import type { RdsConnection } from "./rds/rds-postgres";
 import { rdsServer } from "./rds/server";
 import type { PostgresServerArgs } from "./server";
@@ -16,6 +18,8 @@ interface OwnArgs {
   isMonitored?: boolean;
 }
 
+const ofCloudNativePg = ["storageClassName", "postgres.backups", "postgres.restore", "postgres.operatorNamespace"];
+
 export const postgresDefinition: EngineDefinition<OwnArgs> = {
   facts: ({ size, isOnAws }) => ({
     dialect: Dialect.PostgreSql,
@@ -24,15 +28,22 @@ export const postgresDefinition: EngineDefinition<OwnArgs> = {
     usualConnections: 10,
     usualMaxReplicas: postgresSize(size).replicas,
     operators: isOnAws ? [] : ["certManager", "cloudNativePg"],
-    unusedSettings: ["drillDays", isOnAws ? "storageClassName" : "postgres.instanceClass"],
+    unusedSettings: ["drillDays", ...(isOnAws ? ofCloudNativePg : ["postgres.instanceClass"])],
     // RDS would accept only the dedicated nodes, and the Job that creates the logins doesn't run there.
     canBeDedicated: !isOnAws,
   }),
-  problems: (args) => [...boundsProblems("postgres.", args.postgres ?? {}, postgresBounds), ...nameProblems(args)],
-  requires: [],
+  problems: (args) => [
+    ...boundsProblems("postgres.", args.postgres ?? {}, postgresBounds),
+    ...cloudNativePgProblems(args.postgres ?? {}).map(({ path, reason }) => ({ path: `postgres.${path}`, reason })),
+    ...nameProblems(args),
+  ],
+  requires: ({ rds }) => (rds === undefined ? ["issuer"] : []),
   create: (name, { postgres: settings = {}, rds, isMonitored = false, image = images.postgres, ...args }, options) => {
     const filled: PostgresServerArgs = { ...args, ...applyDefaults(postgresDefaults, settings), settings, isMonitored };
-    const server = rds && rdsServer(name, filled, rds, options);
+    const { issuer } = args;
+    const server = rds
+      ? rdsServer(name, filled, rds, options)
+      : issuer && inClusterServer(name, { ...filled, issuer }, options);
     return server && new PostgresEngine(name, { ...args, server, image }, options);
   },
 };

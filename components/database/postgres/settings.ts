@@ -1,4 +1,6 @@
-export interface PostgresSettings {
+import type { CloudNativePgSettings } from "../cloudnative-pg/settings";
+
+export interface PostgresSettings extends CloudNativePgSettings {
   /**
    * Whether a standby in another zone takes over without losing a commit. RDS: Multi-AZ. CloudNativePG: three instances with
    * quorum commit. Default false.

@@ -27,7 +27,7 @@ export const vitessDefinition: EngineDefinition<{ vitess?: VitessSettings }> = {
       ...backupProblems("vitess.backups", backups),
     ];
   },
-  requires: ["issuer"],
+  requires: () => ["issuer"],
   create: (name, { vitess, issuer, image = images.vitess, ...args }, options) => {
     if (vitess === undefined || issuer === undefined) return undefined;
     const settings = applyDefaults(vitessDefaults, vitess);

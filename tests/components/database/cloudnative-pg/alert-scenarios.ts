@@ -3,7 +3,7 @@ import type { Scenario } from "../alert-scenarios";
 
 export const cluster = {
   ...{ namespace: "database", runbooksUrl: "", highAvailability: true },
-  settings: { backups: { bucket: "backups" } },
+  settings: { backups: { bucket: "backups", folder: "prod" } },
 };
 
 const of = (metric: string, instance: number, further = "", namespace = "database") =>

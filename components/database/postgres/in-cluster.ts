@@ -1,0 +1,27 @@
+import type * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
+import type { IssuerReference } from "../../certificates/certificates";
+import { trustSecretName } from "../../data/internal-authority";
+import { CloudNativePgServer } from "../cloudnative-pg/server";
+import { adminUsername, createAdminSecret, type PostgresServer, type PostgresServerArgs } from "./server";
+import { postgresSize } from "./sizes";
+
+/** A server on CloudNativePG, with a new password for its administrator. */
+export function inClusterServer(
+  name: string,
+  args: PostgresServerArgs & { issuer: IssuerReference },
+  options: pulumi.CustomResourceOptions,
+): PostgresServer {
+  const password = new random.RandomPassword(`${name}-admin`, { length: 32, special: false }, options).result;
+  const secretName = createAdminSecret(name, args.namespace, password, options).metadata.name;
+  const admin = { username: adminUsername, secretName };
+  const server = new CloudNativePgServer(name, { ...args, admin, capacity: postgresSize(args.size) }, options);
+  return {
+    writer: server.writer,
+    reader: server.reader,
+    adminSecretName: secretName,
+    authority: { secretName: trustSecretName },
+    adminAuthority: { secretName: server.authoritySecretName },
+    ready: [server.cluster],
+  };
+}
