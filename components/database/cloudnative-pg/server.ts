@@ -17,7 +17,7 @@ const restoreSeconds = 4 * 3600;
 
 /** PostgreSQL in the region's own cluster. CloudNativePG must be installed, and creates the pods and their Services. */
 export class CloudNativePgServer {
-  readonly writer: StoreEndpoint;
+  readonly writer: StoreEndpoint & { port: number };
   /** The replicas. With one instance it is the writer. */
   readonly reader: StoreEndpoint;
   /** Secret in the database's namespace with the server's CA in ca.crt. */
