@@ -20,6 +20,8 @@ export interface EngineFacts {
   operators: readonly string[];
   /** Keys of the section `database` that it doesn't read, apart from the sections of other engines. */
   unusedSettings: readonly string[];
+  /** ARNs of its resources that AWS Backup doesn't select by default. */
+  awsBackupResources?: readonly string[];
   /** Whether a dedicated service can have a database of its own. */
   canBeDedicated: boolean;
   /** Whether tables need a `shardingColumn`, unless tenants share them. */

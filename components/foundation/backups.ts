@@ -38,7 +38,7 @@ export interface BackupsArgs extends ProtectionArgs {
 export const backupDefaults = { retentionDays: 35, lockDays: 7, hour: 3 };
 const retentionBounds = [7, 3650] as const;
 export const backupBounds = { retentionDays: retentionBounds, lockDays: [1, 3650], hour: [0, 23] } as const;
-const defaultResources = ["arn:aws:rds:*:*:cluster:*", "arn:aws:ec2:*:*:volume/*"];
+export const defaultBackupResources = ["arn:aws:rds:*:*:cluster:*", "arn:aws:ec2:*:*:volume/*"];
 
 // https://docs.aws.amazon.com/aws-backup/latest/devguide/iam-service-roles.html
 const rolePolicies = ["AWSBackupServiceRolePolicyForBackup", "AWSBackupServiceRolePolicyForRestores"];
@@ -65,7 +65,7 @@ export class Backups extends pulumi.ComponentResource {
   constructor(name: string, args: BackupsArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:Backups", name, {}, options);
     const { retentionDays, lockDays, hour } = applyDefaults(backupDefaults, args);
-    const { resources = defaultResources, copy } = args;
+    const { resources = defaultBackupResources, copy } = args;
     assertNoProblems(`Backups "${name}"`, backupProblems({ ...args, retentionDays, lockDays, hour, resources }));
     const child = { parent: this };
     const vault = new aws.backup.Vault(

@@ -1,7 +1,9 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { AccountGuards, AlarmTopic, Backups, Budget, DataClass, DataKeys, KeyUser, Network } from "../../components";
+import { engineFacts } from "../../components/database/engines";
 import { apiSourceProblems } from "../../components/foundation/api-sources";
+import { defaultBackupResources } from "../../components/foundation/backups";
 import { accessProblems } from "../../components/foundation/cluster-problems";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
@@ -190,11 +192,13 @@ export function buildSafeguards(
   if (backups !== undefined && keys !== undefined) {
     const { copies, ...settings } = backups;
     const target = config.regions.find(({ name }) => name === copies[region.name]);
+    const ofDatabase = config.database && engineFacts(config.database, true).awsBackupResources;
     new Backups(
       "backups",
       {
         ...settings,
         vaultName: id,
+        resources: ofDatabase && [...defaultBackupResources, ...ofDatabase],
         keyArn: keys.keyArn(DataClass.Confidential),
         tags: { [stackTag]: pulumi.getStack() },
         protectData,

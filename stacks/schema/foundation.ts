@@ -79,7 +79,7 @@ export const foundationSchema = z
     })
       .exactOptional()
       .describe(
-        "Daily backups with AWS Backup of all RDS clusters and EBS volumes that have the stack's tags. Default: no such backups",
+        "Daily backups with AWS Backup of all databases on RDS and EBS volumes that have the stack's tags. Default: no such backups",
       ),
     alarmEmail: z
       .email()

@@ -14,7 +14,7 @@ const bucketSchema = argumentsOf("ExportBucket", {
 const offboardingSchema = z.strictObject({
   exportTo: bucketSchema
     .exactOptional()
-    .describe("Bucket to which a job exports the tenant's rows as CSV. Only with database.engine external"),
+    .describe("Bucket to which a job exports the tenant's rows as CSV. Only with database.engine postgres or external"),
   keptAt: z
     .string()
     .min(1)

@@ -29,6 +29,7 @@ export const postgresDefinition: EngineDefinition<OwnArgs> = {
     usualMaxReplicas: postgresSize(size).replicas,
     operators: isOnAws ? [] : ["certManager", "cloudNativePg"],
     unusedSettings: ["drillDays", ...(isOnAws ? ofCloudNativePg : ["postgres.instanceClass"])],
+    awsBackupResources: ["arn:aws:rds:*:*:db:*"],
     // RDS would accept only the dedicated nodes, and the Job that creates the logins doesn't run there.
     canBeDedicated: !isOnAws,
   }),

@@ -5,6 +5,7 @@ import { operatorReasons } from "../../../stacks/configuration/operator-needs";
 import { isProduction } from "../../../stacks/protection";
 import { platformSchema, Scope } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";
+import { assessState } from "../../assess/fixture";
 import { evaluate } from "../../policies/evaluate";
 import { plannedFile } from "../planned";
 
@@ -13,7 +14,7 @@ const east = { name: "us-east", aws: "us-east-1", cidrBlock: "10.0.0.0/16" };
 const onEks = {
   ...{ scope: "single", environment: "dev", cluster: { source: "eks" }, regions: [east] },
   cost: { owner: "platform", costCenter: "platform" },
-  foundation: { alarmEmail: "platform@example.com" },
+  foundation: { alarmEmail: "platform@example.com", dataKeys: ["confidential"], backups: {} },
   database: { engine: "postgres" },
   services: [
     { name: "web", image, database: {} },
@@ -45,6 +46,31 @@ describe("on EKS, in production", () => {
       },
     ]);
     expect(evaluate(resources).flatMap(({ urn, message }) => (/database/i.test(urn) ? message : []))).toEqual([]);
+  });
+
+  test("the policies refuse the instance without its safeguards", () => {
+    const instance = resources.find(({ type }) => type === "aws:rds/instance:Instance")!;
+    const off = { multiAz: false, storageEncrypted: false, deletionProtection: false, backupRetentionPeriod: 0 };
+    const changed = resources.map((each) => (each === instance ? { ...each, props: { ...each.props, ...off } } : each));
+    const found = evaluate(changed).map(({ message }) => message);
+    for (const key of Object.keys(off)) expect(found.join()).toContain(key);
+  });
+
+  test("AWS Backup selects it", () => {
+    expect(propsOf("Selection", "backups").resources).toContain("arn:aws:rds:*:*:db:*");
+  });
+
+  test("it costs less than 50 USD a month, also with the standby", () => {
+    const own = resources.filter(
+      ({ engineUrn, type }) => engineUrn.includes("RdsPostgres$") && type.startsWith("aws:"),
+    );
+    const { totals, unpriced } = assessState(
+      own.map(({ name, type, props }) => [name, type, props]),
+      { requestsPerSecond: 1 },
+    );
+    expect(unpriced).toEqual([]);
+    expect(totals.monthly[0]).toBeGreaterThan(30);
+    expect(totals.monthly[0]).toBeLessThan(50);
   });
 
   test("a service and its job have logins of their own, and another service has neither login nor path", () => {
