@@ -19,7 +19,7 @@ export OMEGA_CHARTS := $(CHARTS)
 endif
 OMEGA := node bin/omega-platform.js
 
-.PHONY: node build promote bench-change shop shop-down assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-edge bench-plan bench-bulkhead bench-teams bench-failures
+.PHONY: node build promote bench-change shop shop-down assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-teams bench-failures
 
 # MANIFESTS=<folder> also writes the Kubernetes objects there.
 plan doctor: node_modules
@@ -72,6 +72,9 @@ test-engines: node_modules
 test-long: node_modules
 	@node --require tsx/cjs tests/tools.ts long
 	@node tests/run.js long
+
+bench-breaker: node_modules
+	@node --require tsx/cjs tests/bench/breaker.ts
 
 bench-edge: node_modules
 	@node --require tsx/cjs tests/bench/edge.ts

@@ -1,8 +1,9 @@
 import { AsyncResource } from "node:async_hooks";
 import { SpanKind } from "@opentelemetry/api";
-import { bulkhead, circuitBreaker, CircuitState, ConsecutiveBreaker, handleWhen, wrap } from "cockatiel";
+import { bulkhead, CircuitState, wrap } from "cockatiel";
+import { breakerMetrics, breakerOf } from "./breaker";
 import { escalate } from "./escalation";
-import { CallerGoneError, ServiceError } from "./errors";
+import { ServiceError } from "./errors";
 import { type InnerScope, inSpan, traceparentOf } from "./scope";
 import type { CallSettings } from "./settings";
 
@@ -30,9 +31,10 @@ export class ServiceCalls {
   constructor(
     private readonly service: string,
     private readonly calls: readonly CallSettings[],
+    areAdaptive = false,
   ) {
     for (const call of calls) {
-      for (const url of call.urls) this.targets.set(`${call.bulkhead} ${url}`, targetOf(call));
+      for (const url of call.urls) this.targets.set(`${call.bulkhead} ${url}`, targetOf(call, url, areAdaptive));
     }
   }
 
@@ -54,8 +56,13 @@ export class ServiceCalls {
   /** Names of services with an open breaker. */
   get failing(): string[] {
     const isOpen = ({ urls, bulkhead: name }: CallSettings) =>
-      this.targets.get(`${name} ${urls[0]}`)?.breaker.state === CircuitState.Open;
+      this.targets.get(`${name} ${urls[0]}`)?.breaker.policy.state === CircuitState.Open;
     return [...new Set(this.calls.filter(isOpen).map((call) => call.service))];
+  }
+
+  /** In Prometheus' format. */
+  get metrics(): string {
+    return breakerMetrics([...this.targets.values()]);
   }
 
   /** Names of all declared services. */
@@ -87,15 +94,10 @@ export class ServiceCalls {
   }
 }
 
-function targetOf({ inFlight, queued, breaker: { consecutiveFailures, ejectionSeconds } }: CallSettings) {
-  const breaker = circuitBreaker(
-    handleWhen((error) => !(error instanceof CallerGoneError)),
-    {
-      halfOpenAfter: 1_000 * ejectionSeconds,
-      breaker: new ConsecutiveBreaker(consecutiveFailures),
-    },
-  );
-  return { breaker, policy: wrap(bulkhead(inFlight, queued), breaker) };
+function targetOf(call: CallSettings, url: string, isAdaptive: boolean) {
+  const breaker = breakerOf(call.breaker, isAdaptive);
+  const labels = `dependency="${call.service}",bulkhead="${call.bulkhead}",host="${new URL(url).host}"`;
+  return { breaker, labels, policy: wrap(bulkhead(call.inFlight, call.queued), breaker.policy) };
 }
 
 /** Headers by which the called service and its mesh proxy know the tenant and the request. */

@@ -30,6 +30,8 @@ export interface ServiceOptions {
   reload?: () => Promise<void>;
   /** Finds the user of a request, for flags and audits. */
   userOf?: (request: IncomingMessage) => string | undefined;
+  /** Whether the circuit breakers of calls learn their thresholds, starting from the stack file's. Default false. */
+  adaptiveBreakers?: boolean;
   /** Default: the process's. */
   environment?: NodeJS.ProcessEnv;
   /** Default: standard output. */
@@ -74,7 +76,7 @@ export class Service {
     this.log = log;
     this.settings = serviceSettings(environment);
     const { name, database, tenantsFile, hasEvents, entities, health } = this.settings;
-    this.calls = new ServiceCalls(name, this.settings.calls);
+    this.calls = new ServiceCalls(name, this.settings.calls, options.adaptiveBreakers);
     this.readTenants = tenantsFile === undefined ? () => [] : tenantsReader(tenantsFile);
     if (database !== undefined) {
       this.database = new ServiceDatabase(database, this.readTenants);
@@ -304,7 +306,7 @@ export class Service {
   }
 
   private async metrics(): Promise<string> {
-    return `${this.monitor.metrics}${(await this.events?.metrics()) ?? ""}`;
+    return `${this.monitor.metrics}${this.calls.metrics}${(await this.events?.metrics()) ?? ""}`;
   }
 
   private dependencies(): Record<string, Dependency> {

@@ -144,3 +144,17 @@ test("what the stack doesn't declare is named, with what it does", async () => {
   );
   await expect(calls.call(scopeOf(), "catalog", "/", { bulkhead: "critical" })).rejects.toThrow("catalog (critical)");
 });
+
+test("a breaker's state and thresholds are metrics", async () => {
+  const url = await servers.start((_, response) => response.writeHead(500).end());
+  const breaker = { consecutiveFailures: 1, ejectionSeconds: 60 };
+  const calls = new ServiceCalls("cart", [callTo([url], { breaker })], true);
+  const values = () => [...calls.metrics.matchAll(/^omega_breaker_(\w+){dependency="catalog",.+} (.+)$/gm)];
+  expect(values().map(([, name, value]) => `${name} ${value}`)).toEqual([
+    "state 0",
+    "consecutive_failures 1",
+    "ejection_seconds 60",
+  ]);
+  await expect(call(calls)).rejects.toThrow("all its fallbacks failed");
+  expect(values()[0]?.[2]).toBe("1");
+});
