@@ -25,13 +25,12 @@ pulumi.runtime.registerResourceTransform(({ type, props, opts }) =>
 const cloud = { provider: new aws.Provider("own", { region: "eu-west-1", maxRetries: 3 }) };
 const dead = new aws.sqs.Queue("dead-mails", { name: "dead-mails", sqsManagedSseEnabled: true }, cloud);
 const redrivePolicy = pulumi.jsonStringify({ deadLetterTargetArn: dead.arn, maxReceiveCount: 5 });
-const queue = new aws.sqs.Queue("mails", { name: "mails", sqsManagedSseEnabled: true, redrivePolicy }, cloud);
-const reports = new aws.athena.Workgroup("reports", {}, cloud);
+const queue = new aws.sqs.Queue("mails", { name: "mails", maxMessageSize: 2048, sqsManagedSseEnabled: true, redrivePolicy }, cloud);
 const group = new pulumi.ComponentResource("acme:index:Mail", "mail", {}, { transforms: [labelled("parent")] });
 const own = { parent: group, provider: new kubernetes.Provider("own") };
 const metadata = (name: string) => ({ name, namespace: "default" });
 new kubernetes.core.v1.ConfigMap("name", { metadata: metadata("name"), data: { name: queue.name } }, { ...own, transforms: [labelled("own")] });
-new kubernetes.core.v1.ConfigMap("address", { metadata: metadata("address"), data: { url: queue.url, reports: reports.id } }, own);
+new kubernetes.core.v1.ConfigMap("address", { metadata: metadata("address"), data: { url: queue.url } }, own);
 
 export const outputs = platform(__dirname);
 `;
@@ -76,13 +75,13 @@ beforeAll(() => {
 
 test("a plan with a queue and transforms has the Kubernetes objects that the engine then creates", async () => {
   const planned = await succeeded(omega("plan", "--manifests", "out"));
-  expect(planned).toContain("Not checked\n  aws:athena/workgroup:Workgroup reports:");
-  expect(planned).toMatch(/ConfigMap default\/address: data\.(url|reports).* known only after an update/);
+  expect(planned).toContain("Not checked\n  aws:sqs/queue:Queue mails: only its provider can check maxMessageSize");
+  expect(planned).toContain("ConfigMap default/address: data.url is known only after an update");
   const files = readdirSync(join(project.root, "out")).map(
     (file) => parse(readFileSync(join(project.root, "out", file), "utf8")) as KubernetesObject,
   );
 
-  expect(await succeeded(omega("rehearse", "up"))).toContain("aws:athena/workgroup:Workgroup reports: simulated");
+  expect(await succeeded(omega("rehearse", "up"))).toContain("aws:sqs/queue:Queue mails: simulated");
   const created = storedResources({ state: join(project.rehearsal, "state") }, "own")
     .filter(({ type }) => type.startsWith("kubernetes:"))
     .map(({ inputs }) => inputs as unknown as KubernetesObject);
@@ -101,7 +100,7 @@ test("a plan with a queue and transforms has the Kubernetes objects that the eng
     metadata: { labels: { by: "ownoutputparentplain" } },
   });
   expect(await project.json("get", "configmap", "address")).toMatchObject({
-    data: { url: expect.stringMatching(/^https:.*\/mails$/), reports: expect.stringMatching(/^simulated-/) },
+    data: { url: expect.stringMatching(/^https:.*\/mails$/) },
   });
   expect(await succeeded(omega("rehearse", "up"))).toContain("There is nothing to update.");
 });
