@@ -35,7 +35,6 @@ export async function addresses(
   plan: readonly PlannedResource[],
   tools: NodeTools,
 ): Promise<string> {
-  await closeAddresses(paths, stack);
   const api = clusterApi(paths);
   const folder = join(paths.controlPlanes, realCluster);
   const own = ofKind(plan, "Service").map(({ props }) => (props as unknown as Service).metadata);
@@ -47,19 +46,22 @@ export async function addresses(
   );
   const balanced = services.filter(({ spec }) => spec.type === "LoadBalancer");
   const hasMesh = plan.some(({ type }) => /^kubernetes:[a-z]+\.istio\.io\//.test(type));
+  const targets = (balanced.length > 0 || hasMesh ? balanced : services).flatMap(({ metadata, spec, status }) => {
+    const port = spec.ports.find(({ protocol }) => protocol === "TCP")?.port;
+    const address = status.loadBalancer?.ingress?.[0]?.ip ?? spec.clusterIP;
+    const name = `${prefixOf(stack)}${metadata.namespace}-${metadata.name}`;
+    return port === undefined || address === "None" ? [] : [{ name, address, port, service: metadata.name }];
+  });
+  await stopForwarding(folder, prefixOf(stack), targets);
   if (hasMesh && balanced.length === 0)
     return "\nNothing outside the cluster reaches its services: the stack has no gateway.";
   if (!hasMesh) await admitForwarding(api, plan, names);
   const lines: string[] = [];
-  for (const { metadata, spec, status } of balanced.length > 0 ? balanced : services) {
-    const { name, namespace } = metadata;
-    const port = spec.ports.find(({ protocol }) => protocol === "TCP")?.port;
-    const address = status.loadBalancer?.ingress?.[0]?.ip ?? spec.clusterIP;
-    if (port === undefined || address === "None") continue;
-    const target = { address, port };
-    await waitFor(`${name}, which doesn't answer at port ${port}`, () => isReachable(folder, target, tools), 120);
-    const local = await forwardService(folder, { name: `${prefixOf(stack)}${namespace}-${name}`, ...target }, tools);
-    lines.push(`  - ${name}: ${port === 443 ? requestThrough(local, plan) : `http://127.0.0.1:${local}`}`);
+  for (const target of targets) {
+    const { service, port } = target;
+    await waitFor(`${service}, which doesn't answer at port ${port}`, () => isReachable(folder, target, tools), 120);
+    const local = await forwardService(folder, target, tools);
+    lines.push(`  - ${service}: ${port === 443 ? requestThrough(local, plan) : `http://127.0.0.1:${local}`}`);
   }
   return ["", `Running here, until ${commandLine("down", { stack })} or ${commandLine("stop")}:`, ...lines].join("\n");
 }

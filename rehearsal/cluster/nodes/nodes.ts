@@ -184,33 +184,40 @@ export async function isReachable(folder: string, target: Target, { socat }: Nod
   );
 }
 
+type Forwarded = Target & { name: string };
+
+/** A process's name goes on with its own port. */
+const forwardingOf = ({ name, address, port }: Forwarded): string => `${forwarding}-${name}+${address}+${port}+`;
+
 /**
- * Makes a Service answer on the machine's loopback address: at its own port, or at the next free one.
+ * Makes a Service answer on the machine's loopback address: at its own port, or at the next free one. If it does already, its
+ * connections stay open.
  *
  * @returns the port
  */
-export async function forwardService(
-  folder: string,
-  { name, ...target }: Target & { name: string },
-  { socat }: NodeTools,
-): Promise<number> {
+export async function forwardService(folder: string, service: Forwarded, { socat }: NodeTools): Promise<number> {
+  await stopForwarding(folder, `${service.name}+`, [service]);
   const processes = new ProcessGroup(folder);
-  const process = `${forwarding}-${name}`;
-  await processes.stop(process);
-  let own = target.port;
+  const process = forwardingOf(service);
+  const running = processes.names().find((name) => name.startsWith(process));
+  if (running !== undefined) return Number(running.slice(process.length));
+  let own = service.port;
   while (!(await isPortFree(own))) own++;
   await processes.start({
-    name: process,
+    name: `${process}${own}`,
     command: socat,
-    args: [`TCP4-LISTEN:${own},bind=127.0.0.1,reuseaddr,fork`, fromNode(folder, target)],
+    args: [`TCP4-LISTEN:${own},bind=127.0.0.1,reuseaddr,fork`, fromNode(folder, service)],
   });
   return own;
 }
 
-/** Ends the forwarding of Services whose names begin with a prefix. */
-export async function stopForwarding(folder: string, prefix: string): Promise<void> {
+/** Ends the forwarding of Services whose names begin with a prefix, except those that are kept. */
+export async function stopForwarding(folder: string, prefix: string, kept: readonly Forwarded[] = []): Promise<void> {
   const processes = new ProcessGroup(folder);
-  for (const name of processes.names()) if (name.startsWith(`${forwarding}-${prefix}`)) await processes.stop(name);
+  const isKept = (name: string): boolean => kept.some((service) => name.startsWith(forwardingOf(service)));
+  for (const name of processes.names()) {
+    if (name.startsWith(`${forwarding}-${prefix}`) && !isKept(name)) await processes.stop(name);
+  }
 }
 
 /** Starts what is missing of the nodes, and gives them the images that every cluster needs. */
