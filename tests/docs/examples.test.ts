@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { stackNames } from "../../plan/stack-file";
 import { projectRoot } from "../../plan/shared/paths";
+import { resolveWorkloads } from "../../stacks/configuration/images";
 import { sections } from "../../stacks/schema";
 
 const folder = join(projectRoot, "docs");
@@ -30,8 +31,9 @@ test("the manual has examples of most sections", () => {
 });
 
 test.each(examples)("the example of $key in $page fits the schema", ({ key, value }) => {
-  const schema = Object.entries(sections).find(([name]) => `omega:${name}` === key)?.[1];
-  expect(schema?.safeParse(value).error?.issues).toBeUndefined();
+  const schema = Object.entries(sections).find(([each]) => `omega:${each}` === key)?.[1];
+  const name = key.slice("omega:".length);
+  expect(schema?.safeParse(resolveWorkloads({ [name]: value }).sections[name]).error?.issues).toBeUndefined();
   expect(schema).toBeDefined();
 });
 

@@ -87,6 +87,12 @@ describe.each([
   const refuses = async (text: string, ...argv: string[]) =>
     expect(await omega(...argv)).toEqual({ code: 1, output: expect.stringContaining(text) });
 
+  async function withStack(name: string, section: string, use: () => Promise<void>): Promise<void> {
+    const file = join(project, `Pulumi.${name}.yaml`);
+    writeFileSync(file, `config:\n  ${section}\n`);
+    await use().finally(() => rmSync(file));
+  }
+
   /** In the order in which they run. */
   const uses: Record<string, () => Promise<void>> = {
     init: async () => {
@@ -104,6 +110,18 @@ describe.each([
       expect(existsSync(join(project, "node_modules/.cache/omega-platform"))).toBe(manager === "npm");
       expect(await succeeded(start(globalCommand, ["plan"]))).toContain("0 policy violations");
     },
+    // Builds with a real builder are in build.test.ts.
+    build: () =>
+      withStack("built", "omega:services: [{ name: web, build: { context: nowhere } }]", () =>
+        refuses("services[0].build: nowhere is no folder", "build", "--stack", "built"),
+      ),
+    promote: () =>
+      withStack("one", "omega:images: { web: v2 }", () =>
+        withStack("two", "omega:services: [{ name: web, image: web }]", async () => {
+          await succeeded(omega("promote", "--from", "one", "--stack", "two"));
+          expect(read("Pulumi.two.yaml")).toContain("web: v2");
+        }),
+      ),
     assess: () => says("dist/assess/dev.html", "assess"),
     improve: async () => {
       const prometheus = createServer((_, response) => response.end('{ "status": "error", "error": "by the test" }'));

@@ -4,6 +4,7 @@ import { planProgram } from "../../../plan/plan";
 import { projectRoot } from "../../../plan/shared/paths";
 import { platform } from "../../../stacks";
 import { resolveLikes } from "../../../stacks/configuration/like";
+import { joinedSectionErrors } from "../../../stacks/teams/sections";
 import { plannedFile, quietly } from "../planned";
 
 const digest = `sha256:${"ab".repeat(32)}`;
@@ -138,4 +139,8 @@ test.each([
   ],
 ])("%j is one error", async (sections, start) => {
   expect((await errorsOf(sections)).map((line) => line.slice(0, start.length))).toEqual([start]);
+});
+
+test("a team's stack has a section images of its own", () => {
+  expect(joinedSectionErrors({ platform: "town", services: [web], images: {} })).toEqual([]);
 });
