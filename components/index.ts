@@ -78,6 +78,7 @@ export { Durability } from "./database/vitess/topology";
 export { VitessCluster, type VitessClusterArgs } from "./database/vitess/vitess-cluster";
 export { type EntityDefinition, EntityHook, type EntityHookDeclaration } from "./entities/entity";
 export { AccountGuards, type AccountGuardsArgs, type TrailArgs } from "./foundation/account-guards";
+export { ImageRepositories, type ImageRepositoriesArgs } from "./foundation/image-repositories";
 export { AlarmTopic, type AlarmTopicArgs } from "./foundation/alarm-topic";
 export { AutoModeDefaults, type AutoModeDefaultsArgs } from "./foundation/auto-mode-defaults";
 export { Backups, type BackupsArgs } from "./foundation/backups";

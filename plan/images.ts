@@ -40,9 +40,6 @@ export function namedImages(config: Config): NamedImage[] {
   });
 }
 
-/** Whether the name begins with a registry's host. Podman's `localhost/` stands for its own store. */
-export const hasRegistry = (image: string): boolean => /^[^/]*[.:][^/]*\//.test(image);
-
 export const isOnLoopback = (image: string): boolean => /^(localhost|127(\.\d+){3}):\d+(\/|$)/.test(image);
 
 /** Name of an image that only this machine has. */

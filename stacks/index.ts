@@ -6,6 +6,7 @@ needPeers("omega-platform/stack", ["@pulumi/kubernetes", "@pulumi/pulumi"]);
 
 import { previousLayout } from "./configuration/previous";
 import { checkCluster } from "./foundation/cluster-identity";
+import { refuseStoppedServices } from "./foundation/ecr";
 import { findParent } from "./previews/parent";
 import { parentOfPreview, readConfiguration, writtenSections } from "./read";
 import { gatewayAddresses } from "./global";
@@ -28,6 +29,7 @@ export async function platform(directory: string, args: PlatformArgs = {}): Prom
     ? findRelatedStacks(writtenSections(directory))
     : findParent(parent));
   const config = readConfiguration(directory, await previousLayout(), relatedStacks);
+  await refuseStoppedServices(config);
   const identity = await checkCluster(config);
   return Object.assign(buildPlatform(config, await gatewayAddresses(config), args), identity);
 }

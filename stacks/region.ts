@@ -10,6 +10,7 @@ import {
 import { noPort } from "../components/service/ports";
 import { chaosArgs } from "./chaos";
 import type { Contracts, PlatformOutput } from "./configuration/stack-outputs";
+import { buildEcr, type EcrOutput } from "./foundation/ecr";
 import { regionCluster, type RegionCluster } from "./foundation/cluster";
 import { buildClusterSecret } from "./secrets/cluster-secrets";
 import type { PlatformConfig } from "./configuration/platform-config";
@@ -51,6 +52,8 @@ export interface RegionOutputs extends PreviewsOutputs {
   services: Record<string, pulumi.Output<string>>;
   /** DNS name or IP address of the gateway's load balancer, for the edge. */
   gateway?: pulumi.Output<string>;
+  /** Only with the section `ecr`. */
+  ecr?: EcrOutput;
   /** For `events.regions[].msk` of the other regions. */
   msk?: MskSource;
   /** Only with the scope `services`: what the stack installed besides its own namespaces, with reasons. */
@@ -161,6 +164,7 @@ export function buildRegion(config: PlatformConfig, region: RegionSection, args:
     ),
     // Pulumi warns about an output without a value.
     ...(regional.kubeconfig === undefined ? {} : { kubeconfig: regional.kubeconfig }),
+    ...buildEcr(config, region, cloud),
     ...(msk === undefined ? {} : { msk }),
     ...(reasons.length === 0 ? {} : { operators: reasons }),
     ...(config.teams.length === 0

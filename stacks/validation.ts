@@ -17,6 +17,7 @@ import { eventArchiveErrors } from "./events/archive";
 import { eventSchemaErrors } from "./events/schemas";
 import { eventsErrors } from "./events/events";
 import { flagErrors } from "./flags";
+import { ecrErrors } from "./foundation/ecr";
 import { foundationErrors } from "./foundation/foundation";
 import { gatewayErrors } from "./gateway";
 import { isolationErrors } from "./configuration/isolation";
@@ -215,6 +216,7 @@ function errorsBetweenSections(
     ...namespaceErrors(sections),
     ...regionErrors(sections),
     ...foundationErrors(sections),
+    ...ecrErrors(sections),
     ...edgeErrors(sections, secrets),
     ...tenantErrors(sections, edgeContext(sections)),
     ...lifecycleErrors(sections, previous),

@@ -1,6 +1,6 @@
-import { isRepository, repositoryOf } from "../../components/shared/image-names";
+import { hasRegistry, isRepository, repositoryOf } from "../../components/shared/image-names";
 import { type Build, buildsOf } from "../../plan/builds";
-import { hasRegistry, localRepository, ownRegistry } from "../../plan/images";
+import { localRepository, ownRegistry } from "../../plan/images";
 import { UserError, warnAbout } from "../../plan/shared/errors";
 import { projectRoot } from "../../plan/shared/paths";
 import { checkStackFiles } from "../../plan/stack-checks";

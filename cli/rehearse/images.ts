@@ -1,13 +1,6 @@
-import { repositoryOf } from "../../components/shared/image-names";
+import { hasRegistry, repositoryOf } from "../../components/shared/image-names";
 import { buildsOf } from "../../plan/builds";
-import {
-  hasRegistry,
-  localReference,
-  localRepository,
-  madeUpImages,
-  namedImages,
-  ownRegistry,
-} from "../../plan/images";
+import { localReference, localRepository, madeUpImages, namedImages, ownRegistry } from "../../plan/images";
 import { UserError } from "../../plan/shared/errors";
 import { projectRoot } from "../../plan/shared/paths";
 import { readProject } from "../../plan/project";

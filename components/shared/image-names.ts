@@ -38,6 +38,9 @@ export function writtenImage({ name, image, build }: Readonly<Record<string, unk
   return typeof written === "string" && written !== "" ? written : undefined;
 }
 
+/** Whether the name begins with a registry's host. Podman's `localhost/` stands for its own store. */
+export const hasRegistry = (image: string): boolean => /^[^/]*[.:][^/]*\//.test(image);
+
 /** Whether the image has neither a tag nor a digest. */
 export const hasNoVersion = (image: string): boolean => repositoryOf(image) === image;
 

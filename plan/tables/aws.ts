@@ -7,6 +7,7 @@ import { eksAccessTypes } from "./aws-eks-access";
 import { accountOf, partitionOf } from "./aws-facts";
 import { getBrokerNodes, mskTypes } from "./aws-msk";
 import { eventArchiveTypes } from "./aws-event-archive";
+import { imageTypes } from "./aws-images";
 import { networkTypes } from "./aws-network";
 import { networkGuardTypes } from "./aws-network-guards";
 import { notificationTypes } from "./aws-notifications";
@@ -84,6 +85,7 @@ export const awsTable: PackageTable = {
     ...mskTypes,
     ...databaseTypes,
     ...eventArchiveTypes,
+    ...imageTypes,
   },
   functions: {
     "aws:msk/getBrokerNodes:getBrokerNodes": getBrokerNodes,

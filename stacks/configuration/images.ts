@@ -1,10 +1,22 @@
-import { hasNoVersion, imageKey, repositoryOf, resolveImage, writtenImage } from "../../components/shared/image-names";
+import {
+  hasNoVersion,
+  hasRegistry,
+  imageKey,
+  repositoryOf,
+  resolveImage,
+  writtenImage,
+} from "../../components/shared/image-names";
 import { isRecord } from "../../components/shared/records";
 import { suggestion } from "../../components/shared/suggestion";
 import type { ConfigurationError } from "./configuration-error";
 import { type Likes, resolveLikes } from "./like";
 
 type Sections = Record<string, unknown>;
+
+/** Stands for an image whose repository the stack must create before it can be pushed. No pod gets it. */
+const awaitedImage = `not/built@sha256:${"0".repeat(64)}`;
+
+export const isAwaited = (image: string): boolean => image === awaitedImage;
 
 interface Resolved extends Pick<Likes, "errors" | "explain"> {
   sections: Sections;
@@ -18,13 +30,8 @@ interface Resolved extends Pick<Likes, "errors" | "explain"> {
  */
 export function resolveWorkloads(written: Sections): Resolved {
   const listOf = (section: unknown): unknown[] => (Array.isArray(section) ? section : []);
-  const images = isRecord(written.images) ? written.images : {};
+  const given = isRecord(written.images) ? written.images : {};
   const { services, errors, explain } = resolveLikes(listOf(written.services));
-  const withImage = (workload: unknown): unknown => {
-    if (!isRecord(workload)) return workload;
-    const image = writtenImage(workload);
-    return image === undefined ? workload : { ...workload, image: resolveImage(image, images) };
-  };
   const uses = ["services", "jobs"].flatMap((section) =>
     listOf(written[section]).flatMap((settings, index) => {
       if (!isRecord(settings)) return [];
@@ -34,9 +41,18 @@ export function resolveWorkloads(written: Sections): Resolved {
         : [{ at: `${section}[${index}]`, image, build: settings.build, hasImage: "image" in settings }];
     }),
   );
+  const ofEcr = uses.filter(({ image, build }) => isRecord(written.ecr) && build !== undefined && !hasRegistry(image));
+  const awaited = ofEcr.filter(({ image }) => hasNoVersion(resolveImage(image, given)));
+  const images = { ...given, ...Object.fromEntries(awaited.map(({ image }) => [image, awaitedImage])) };
+  const withImage = (workload: unknown): unknown => {
+    if (!isRecord(workload)) return workload;
+    const image = writtenImage(workload);
+    return image === undefined ? workload : { ...workload, image: resolveImage(image, images) };
+  };
   return {
     sections: {
       ...written,
+      ...(isRecord(written.ecr) ? { ecr: withRepositories(written.ecr, ofEcr) } : {}),
       ...(Array.isArray(written.services) ? { services: services.map(withImage) } : {}),
       ...(Array.isArray(written.jobs) ? { jobs: written.jobs.map(withImage) } : {}),
     },
@@ -55,6 +71,13 @@ interface Use {
   build: unknown;
   /** false: the image has the name of the service or job. */
   hasImage: boolean;
+}
+
+function withRepositories(ecr: Sections, built: readonly Use[]): Sections {
+  const { repositories = [] } = ecr;
+  if (!Array.isArray(repositories)) return ecr;
+  const names = new Set(built.map(({ image }) => repositoryOf(image)).filter((name) => !repositories.includes(name)));
+  return { ...ecr, repositories: [...repositories, ...names] };
 }
 
 /** With a mistyped name a release would change nothing. */

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { buildDefaults, imageVersion } from "../../components/shared/image-names";
+import { argumentsOf } from "./common";
 
 const folder = z.string().min(1);
 
@@ -47,3 +48,18 @@ export const imagesSchema = z
   .describe(
     "Tag, digest or whole reference of each image, by the image's name without a tag. It holds for all services and jobs. omega-platform build and promote write it",
   );
+
+export const ecrSchema = argumentsOf("ImageRepositoriesArgs", {
+  prefix: z
+    .string()
+    .exactOptional()
+    .describe("Stands before each name, e.g. prod for prod/web. Default: the environment"),
+  repositories: z
+    .array(z.string())
+    .default([])
+    .describe("Further names of images. Each build whose image has no registry in its name gets a repository anyway"),
+  pullAccounts: z.array(z.string()).exactOptional(),
+  keepImages: z.int().min(1).exactOptional(),
+})
+  .optional()
+  .describe("Repositories in Amazon ECR for the images that are built. ecr: {} is enough. Needs cluster.source eks");

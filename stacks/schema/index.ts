@@ -12,7 +12,7 @@ import { eventsSchema } from "./events";
 import { flagsSchema } from "./flags";
 import { costSchema, foundationSchema, networkSchema } from "./foundation";
 import { gatewaySchema } from "./gateway";
-import { imagesSchema } from "./images";
+import { ecrSchema, imagesSchema } from "./images";
 import { assessmentSections } from "./load";
 import { type JobRun, jobsSchema } from "./jobs";
 import { observabilitySchema } from "./observability";
@@ -205,6 +205,7 @@ export const sections = {
     ),
   jobs: jobsSchema,
   images: imagesSchema,
+  ecr: ecrSchema,
   events: eventsSchema.optional(),
   eventArchive: eventArchiveSchema.optional(),
   schemaRegistry: schemaRegistrySchema.optional(),

@@ -3,6 +3,7 @@ import { ServiceJob } from "../../components";
 import { calledServices } from "../../components/service/contract-graph";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { splitExternalHosts } from "../../components/service/outside";
+import { isAwaited } from "../configuration/images";
 import { isJob, scheduleOf } from "../configuration/job-sections";
 import type { JobRun } from "../schema/jobs";
 import { type ServiceContext, workloadArgs } from "./workloads";
@@ -20,7 +21,7 @@ export function buildJobs(
 ): ServiceJob[] {
   return config.services.filter(isJob).flatMap((service) => {
     const { job } = service;
-    if (!runsNow(job)) return [];
+    if (!runsNow(job) || isAwaited(service.image)) return [];
     const { runs, timeoutSeconds, retries } = job;
     const { before, ...args } = workloadArgs(service, config, context);
     const { called, connections } = splitExternalHosts(service.externalHosts);

@@ -17,6 +17,7 @@ import type { PlatformConfig } from "../configuration/platform-config";
 import { gatewayName, isRouted } from "../gateway";
 import { servicesBeforeJobs } from "./before-jobs";
 import { versionOfImage } from "./image-version";
+import { isAwaited } from "../configuration/images";
 import { isBeforeUpdate, isJob } from "../configuration/job-sections";
 import { buildJobs } from "./jobs";
 import { callersFrom, type RegionNamespaces } from "../namespaces";
@@ -103,6 +104,7 @@ function serviceArgs(
     ...service,
     ...workload,
     stores: [...(workload.stores ?? []), ...settingsOf(service, contractOf(service), config)],
+    replicas: isAwaited(service.image) ? { min: 0, max: 0 } : service.replicas,
     tier: pool?.tier,
     isAutoscaled: isAutoscaled(service),
     consumerLag: lag,
