@@ -13,6 +13,9 @@ import { findOnPath, run } from "../toolchain/command";
 const kinds = ["docker", "podman", "buildah"] as const;
 export type BuilderKind = (typeof kinds)[number];
 
+/** `RUN` uses the nodes' runc. The one of conda-forge starts itself again without the variable that finds its libraries. */
+const ownTools = ["buildah", "netavark", "node-packages"] as const;
+
 export interface BuilderProgram {
   kind: BuilderKind;
   /** Beginning of each command line. */
@@ -32,7 +35,7 @@ export async function installedBuilder(): Promise<BuilderProgram | undefined> {
     const environment: Record<string, string> = kind === "docker" ? { BUILDX_NO_DEFAULT_ATTESTATIONS: "1" } : {};
     return { kind, command: [path], environment, options: { build: [], push: [] } };
   }
-  const isCached = (["buildah", "netavark"] as const).every((name) => existsSync(cachedFolder(name, catalog[name])));
+  const isCached = ownTools.every((name) => existsSync(cachedFolder(name, catalog[name])));
   return isCached && mayUseOwn() ? ownBuildah() : undefined;
 }
 
@@ -76,7 +79,8 @@ const mayUseOwn = (): boolean =>
 /** It needs no files in /etc/containers, and keeps its images in the toolchain's folder. */
 async function ownBuildah(): Promise<BuilderProgram> {
   const log = (line: string): void => void (line.endsWith("cached") || screen.log(line));
-  const { buildah, netavark } = await provideTools(["buildah", "netavark"], { log, during: screen.during });
+  const tools = await provideTools(ownTools, { log, during: screen.during });
+  const { buildah, netavark } = tools;
   const folder = join(dirname(buildah), "..");
   const [settings, registries] = [join(folder, "containers.conf"), join(folder, "registries.conf")];
   writePrivateFile(settings, `[engine]\nhelper_binaries_dir = [${JSON.stringify(dirname(netavark))}]\n`);
@@ -94,7 +98,14 @@ async function ownBuildah(): Promise<BuilderProgram> {
       CONTAINERS_REGISTRIES_CONF: process.env.CONTAINERS_REGISTRIES_CONF ?? registries,
     },
     options: {
-      build: [...policy, "--runtime", join(dirname(buildah), "runc"), "--network", "host", ...ownLimits()],
+      build: [
+        ...policy,
+        "--runtime",
+        join(tools["node-packages"], "usr/sbin/runc"),
+        "--network",
+        "host",
+        ...ownLimits(),
+      ],
       push: policy,
     },
   };

@@ -210,7 +210,7 @@ export const catalog = {
   buildah: {
     // renovate: datasource=conda depName=conda-forge/buildah
     version: "1.43.0",
-    sources: [condaProgram("buildah", ["bin/buildah", "bin/runc", "etc/containers/policy.json", "lib"])],
+    sources: [condaProgram("buildah", ["bin/buildah", "etc/containers/policy.json", "lib"])],
     program: "bin/buildah",
     diskMegabytes: 190,
   },
