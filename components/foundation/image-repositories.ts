@@ -10,7 +10,7 @@ export interface ImageRepositoriesArgs extends ProtectionArgs {
   repositories: string[];
   /** Ids of other AWS accounts that may pull, e.g. production's, to which images are promoted. Default: none. */
   pullAccounts?: string[];
-  /** Newest images that each repository keeps. ECR deletes older ones even if pods still use them. Default: all. */
+  /** Newest images that each repository keeps, by default all. ECR deletes older ones even if pods still use them. From 1. */
   keepImages?: number;
 }
 

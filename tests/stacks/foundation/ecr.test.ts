@@ -14,6 +14,7 @@ const config = {
   "omega:scope": "single",
   "omega:environment": "prod",
   "omega:allowDataDeletion": false,
+  "omega:cost": { owner: "notes", costCenter: "notes" },
   "omega:operators": { gatewayApi: false, prometheus: false, certManager: false, metricsServer: false, keda: false },
   "omega:ecr": { pullAccounts: ["210987654321"], keepImages: 500 },
   "omega:services": [
