@@ -1,3 +1,4 @@
+import { runLabel } from "../../components/kubernetes/names";
 import { suggestion } from "../../components/shared/suggestion";
 import { UserError } from "../../plan/shared/errors";
 import { valueAtPath } from "../../plan/shared/property-path";
@@ -40,9 +41,6 @@ export function workloadNamed(name: string | undefined, workloads: readonly Work
 }
 
 const nameLabel = "app.kubernetes.io/name";
-
-/** On the pods of `run`. */
-export const runLabel = "omega-platform/run";
 
 /** Selects a workload's own objects. */
 export const selectorOf = (...workloads: Workload[]): string =>

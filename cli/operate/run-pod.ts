@@ -1,4 +1,5 @@
-import { runLabel, type Workload } from "./deployed";
+import { runLabel } from "../../components/kubernetes/names";
+import type { Workload } from "./deployed";
 import type { Live, Pod } from "./kubectl";
 
 export type Template = Pick<Live<Pod>, "metadata" | "spec">;
@@ -19,7 +20,7 @@ export const claimsIn = ({ spec }: Template): (string | undefined)[] =>
 
 /**
  * A pod of a workload's template, for one command. It keeps the labels, by which network policies and the mesh know it. It has no
- * hash of a ReplicaSet, which would adopt it. It never gets ready, so no Service sends it traffic and no disruption budget counts it.
+ * hash of a ReplicaSet, which would adopt it. It has no ports and never gets ready, so no Service sends it traffic.
  */
 export function runPod(template: Template, workload: Workload, { podName, command, stdin, tty }: RunArgs): object {
   const { metadata: { labels = {}, annotations = {} } = {}, spec = {} } = template;

@@ -88,7 +88,7 @@ async function follow(kubectl: Kubectl, container: string, args: RunArgs, signal
   const { reason, message } = stateIn(started).terminated ?? {};
   if (reason === "StartError") throw new UserError(joined(`${args.command[0]} can't be started`, message));
   const ofContainer = [podName, `--container=${container}`];
-  const attach = ["attach", ...ofContainer, "--stdin", "--quiet"];
+  const attach = ["attach", ...ofContainer, "--stdin"];
   // `attach` misses what was printed before it. The log has everything.
   if (tty) {
     await kubectl.show(["logs", ...ofContainer], { signal });

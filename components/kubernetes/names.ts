@@ -56,3 +56,6 @@ function sizeProblems(path: string, values: readonly unknown[], most: number, li
   const size = `has ${Math.ceil(bytes / 1024)} KiB in all, and ${limiter} ${most / 1024} KiB at most`;
   return [{ path, reason: `${size}: put large data into the image or a volume` }];
 }
+
+/** Label of the pods of `omega-platform run`. They also have the labels of their service. */
+export const runLabel = "omega-platform/run";

@@ -1,5 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import { runLabel } from "../kubernetes/names";
 import { Bulkhead, priorityClassName, Protocol, tierPriorityClassName } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
 import { derived, isPending, picked, type Plain, unwrapped } from "../shared/inputs";
@@ -234,7 +235,8 @@ export function createAutoscaler(service: ServiceObjects, deployment: pulumi.Res
 /** For a single replica it would either block each drain, or have no effect. */
 export function createDisruptionBudget({ name, selector, metadata, child, ...service }: ServiceObjects): void {
   if (service.isSingle) return;
-  const spec = disruptionBudgetSpec(selector);
+  const matchExpressions = [{ key: runLabel, operator: "DoesNotExist" }];
+  const spec = { ...disruptionBudgetSpec(selector), selector: { matchLabels: selector, matchExpressions } };
   new kubernetes.policy.v1.PodDisruptionBudget(`${name}-disruption-budget`, { metadata, spec }, child);
 }
 
