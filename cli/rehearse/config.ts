@@ -31,7 +31,8 @@ export async function config(stack: string, [verb = "", ...rest]: string[], { se
   refuseSecondRun(paths, stack);
   const { pulumi } = await provideTools(["pulumi"], { during: screen.during, log: () => undefined });
   const tools = { pulumi, customResourceDefinitions: definitionsFolder, kubeconfig: stackKubeconfig(paths, stack) };
-  const { workDirectory, environment } = await openSession(paths, tools, stack);
+  // Without a plan, which may fail for the very secret that is to be set or removed.
+  const { workDirectory, environment } = await openSession(paths, tools, stack, {});
   // With the salt of the rehearsal's copy, which gets these values as they are.
   const { encryptionsalt } = parse(readFileSync(environment.PULUMI_OPTION_CONFIG_FILE ?? "", "utf8")) as {
     encryptionsalt: string;

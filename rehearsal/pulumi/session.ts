@@ -80,7 +80,7 @@ export async function openSession(
   paths: RehearsalPaths,
   tools: EngineTools,
   stackName: string,
-  plan?: Plan,
+  plan?: Pick<Plan, "secretsForm">,
 ): Promise<Session> {
   if (!existsSync(paths.passphraseFile)) createOnce(paths.passphraseFile, randomBytes(32).toString("base64url"));
   installCommands(paths, tools.pulumi);

@@ -4,6 +4,7 @@ import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformSections, SecretKey } from "../schema";
 import { secretErrors } from "./secrets";
+import { setCommand, type WrittenSecrets } from "./written";
 
 type Sections = Pick<PlatformSections, "schemaRegistry" | "gateway" | "observability" | "database">;
 
@@ -34,6 +35,21 @@ export function clusterSecretErrors(sections: Sections, secrets: readonly Secret
   );
   return [...unnamed, ...ofBackups];
 }
+
+/** Secrets that a parent stack fills and this one doesn't. Another tool may create them. */
+export const clusterSecretWarnings = (
+  sections: Sections,
+  given: ReadonlyMap<string, unknown>,
+  parents: readonly WrittenSecrets[],
+): string[] =>
+  Object.entries(named).flatMap(([key, { of }]) => {
+    const [place, parent] = [of(sections), parents.find(({ secrets }) => key in secrets)];
+    if (place === undefined || parent === undefined || given.has(key)) return [];
+    return (
+      `${key}: Pulumi.${parent.stack}.yaml sets it, and secrets aren't inherited. ` +
+      `Unless another tool creates the Secret ${place.secretName}, run: ${setCommand(key)}`
+    );
+  });
 
 /** Creates the Secret if this stack has its value. Otherwise somebody else does, e.g. External Secrets. */
 export function buildClusterSecret(

@@ -1,6 +1,7 @@
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { type PlatformSections, Scope } from "../schema";
+import { clusterSecretWarnings } from "./cluster-secrets";
 import { missingVariables, readSecretVariables } from "./secret-variables";
 import { readServiceSecrets } from "./service-secrets";
 import type { WrittenSecrets } from "./written";
@@ -40,6 +41,6 @@ export function readSecrets(
   return {
     values: { ...values, secretVariables },
     errors: [...errors, ...(isShared ? [] : missing), ...ofSecrets],
-    warnings: isShared ? [] : warnings,
+    warnings: isShared ? [] : [...warnings, ...clusterSecretWarnings(sections, given, parents)],
   };
 }

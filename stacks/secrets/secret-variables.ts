@@ -11,28 +11,27 @@ type Named = Pick<Workload, "name" | "like" | "pool" | "configuration" | "secret
 
 const pathOf = (...keys: string[]): string => keyPath("secrets", ...keys);
 
-/** The workload's name, and then those of the services that it is like. */
-function lineage(workload: Named, all: readonly Named[]): string[] {
-  const names: string[] = [];
-  for (let each: Named | undefined = workload; each !== undefined && !names.includes(each.name);) {
-    names.push(each.name);
-    const next: string | undefined = each.pool?.of ?? each.like;
-    each = all.find(({ name }) => name === next);
-  }
-  return names;
-}
-
-/** A workload's own secret variables, and those of the services that it is like. The nearest wins. */
+/**
+ * A workload's own secret variables, and those of the service that it is like. It doesn't get one that it sets itself, in whatever
+ * way.
+ */
 export function secretVariablesOf(
   workload: Named,
-  { services, secretVariables }: { services: readonly Named[]; secretVariables: SecretVariables },
+  { services: all, secretVariables }: { services: readonly Named[]; secretVariables: SecretVariables },
 ): Record<string, pulumi.Output<string>> {
+  const { name, like, pool, configuration, secrets = [] } = workload;
   if (secretVariables.size === 0) return {};
-  const fromSecrets = new Set(workload.secrets?.map(({ variable }) => variable));
-  const all = lineage(workload, services)
-    .reverse()
-    .flatMap((name) => Object.entries(secretVariables.get(name) ?? {}));
-  return Object.fromEntries(all.filter(([variable]) => !fromSecrets.has(variable)));
+  // Without itself, so that a cycle of `like` ends.
+  const services = all.filter((each) => each.name !== name);
+  const base = services.find((each) => each.name === (pool?.of ?? like));
+  const inherited = Object.entries(
+    base === undefined ? {} : secretVariablesOf(base, { services, secretVariables }),
+  ).filter(
+    ([variable]) =>
+      configuration?.[variable] === base?.configuration?.[variable] &&
+      !secrets.some((each) => each.variable === variable),
+  );
+  return { ...Object.fromEntries(inherited), ...secretVariables.get(name) };
 }
 
 /** Each service of `omega:secrets` with its variables. Parts of another form are left out. */

@@ -92,6 +92,14 @@ test("a value is in the Secrets of its service and of what is like it, and nothi
   );
 });
 
+test("a job that sets a variable itself doesn't get its service's secret", async () => {
+  const jobs = [{ name: "migrate", like: "web", runs: "once", configuration: { PIN: "" } }];
+  write("dev", { ...application(), "omega:jobs": jobs }, written);
+  const planned = await plan("dev");
+  expect(named(planned, "migrate-secrets")).toBeUndefined();
+  expect(warned()).toBe("");
+});
+
 test("a value of serviceSecrets restarts only those that name its key", async () => {
   write("dev", application({ secrets: fromPsp("a") }, { files: [{ path: "/key", secretName: "psp", key: "b" }] }));
   const given = (b: string) => ({ "omega:serviceSecrets": { psp: { a: "1", b } } });
