@@ -25,7 +25,7 @@ const config = {
   "omega:jobs": [{ name: "migrate", like: "web", runs: "before-update" }],
 };
 
-/** Without the digests that a plan makes up. @param last outputs of the stack's last update */
+/** A plan makes up AWS's answers only if it has no digest to make up. @param last outputs of the stack's last update */
 const updated = (change: object = {}, last?: Record<string, unknown>) =>
   quietly(() => {
     const file = { config: { ...config, ...change }, secrets: [] };
@@ -35,7 +35,7 @@ const updated = (change: object = {}, last?: Record<string, unknown>) =>
       file,
       true,
       () => last,
-      false,
+      "omega:images" in change,
     );
   });
 
@@ -46,7 +46,7 @@ const withPods = ({ resources }: Plan) =>
     .sort();
 
 test("the first update creates the repositories, and the second one what runs their images", async () => {
-  const first = await updated();
+  const first = await updated({}, { services: { web: "web.shop.svc" }, ecr: { running: [] } });
   const ofEcr = first.resources.filter(({ type }) => type.startsWith("aws:ecr/"));
   expect(ofEcr.map(({ type }) => type.split(":")[2]).sort()).toEqual([
     "LifecyclePolicy",
@@ -59,9 +59,9 @@ test("the first update creates the repositories, and the second one what runs th
   expect(JSON.stringify(first.resources)).not.toContain("not/built");
   expect(evaluate(first.resources).map(({ message }) => message)).toEqual([]);
 
-  expect(first.outputs).toMatchObject({ ecr: { running: ["search"] } });
-  const second = await updated(built, { ...first.outputs });
+  const second = await updated(built);
   expect(withPods(second)).toEqual(["migrate", "search", "web", "worker"]);
+  expect(second.outputs).toMatchObject({ ecr: { registry, running: ["web", "worker", "search"] } });
   await expect(updated({}, { ...second.outputs })).rejects.toThrow("images: has no entry for web, worker, so this");
 });
 
