@@ -37,6 +37,8 @@ export async function runProgram(program: PulumiFn): Promise<Outputs> {
     try {
       const exported = await program();
       outputs = pulumi.Output.isInstance(exported) ? await fieldsOf(exported) : { ...exported };
+      // As in `export const outputs = platform(__dirname)`. Its failure is the program's.
+      await Promise.all(Object.values(outputs));
       return outputs;
     } catch (failure) {
       // If it were thrown, each output that depends on the program's would repeat it.
