@@ -38,7 +38,7 @@ export function buildServices(
   options: pulumi.ComponentResourceOptions,
 ): Record<string, AgenticService> {
   const context = { namespaces, stores, cloud };
-  const warnings = serviceWarnings(config, (service) => stores.connectionsOf(service));
+  const warnings = serviceWarnings(config, stores);
   if (warnings.length > 0) void pulumi.log.warn(warnings.join("\n"));
   const hosts = buildExternalHosts(namespaces, options);
   buildTenantFiles(config, namespaces);

@@ -1,4 +1,3 @@
-import type { StoreConnection } from "../../components";
 import { calledServices, callersOf } from "../../components/service/contract-graph";
 import { referencesIn } from "../../components/service/environment";
 import { variableNames } from "../../components/service/workload";
@@ -8,6 +7,7 @@ import type { PlatformConfig } from "../configuration/platform-config";
 import { isRouted } from "../gateway";
 import { isServing } from "../configuration/job-sections";
 import { hasMesh } from "../configuration/operator-needs";
+import type { LinkedStores } from "../links/links";
 import type { Workload } from "../schema";
 import { secretVariablesOf } from "../secrets/secret-variables";
 import { sagaEnvironment } from "../events/sagas";
@@ -17,23 +17,23 @@ import { suggestion } from "../../components/shared/suggestion";
 /**
  * Valid settings that can't work.
  *
- * @param connectionsOf returns the databases, caches and brokers of a service
+ * @param stores with the databases, caches, brokers and links of each service
  */
 export function serviceWarnings(
   config: PlatformConfig,
-  connectionsOf: (service: Workload) => StoreConnection[],
+  stores: Pick<LinkedStores, "connectionsOf" | "linkedSecretsOf">,
 ): string[] {
   const { services } = config;
   const found = services.flatMap((service, index) => {
     // A pool has the settings of its service, which are already reported.
     if (service.pool !== undefined) return [];
     const { secrets = [] } = service;
-    const given = variableNames({ stores: connectionsOf(service), secrets });
+    const given = variableNames({ stores: stores.connectionsOf(service), secrets });
     return placed(`services[${index}]`, [
       ...variableWarnings(
         service,
         [...given, ...Object.keys(sagaEnvironment(config, service.name))],
-        Object.keys(secretVariablesOf(service, config)),
+        Object.keys({ ...stores.linkedSecretsOf(service), ...secretVariablesOf(service, config) }),
       ),
       ...(hasMesh(config) ? callWarnings(service, services) : []),
       ...eventWarnings(service, config),
