@@ -61,6 +61,10 @@ const omega = (...argv: string[]) =>
 
 const titleOf = ({ kind, metadata }: KubernetesObject) => `${kind} ${metadata.name}`;
 
+/** Pulumi draws the end of this Secret's name anew for each run. */
+const withoutDrawnNames = (object: KubernetesObject) =>
+  JSON.parse(JSON.stringify(object).replace(/(-secrets-version)-\w+/g, "$1")) as KubernetesObject;
+
 /** Without annotations for Pulumi's provider and for Argo CD. */
 function bare(object: KubernetesObject): KubernetesObject {
   const kept = Object.entries(object.metadata.annotations ?? {}).filter(([key]) => !/^(pulumi\.com|argocd)/.test(key));
@@ -86,11 +90,12 @@ test("a plan with a queue and transforms has the Kubernetes objects that the eng
     .filter(({ type }) => type.startsWith("kubernetes:"))
     .map(({ inputs }) => inputs as unknown as KubernetesObject);
   const byTitle = (objects: KubernetesObject[]) =>
-    Object.fromEntries(objects.map((each) => [titleOf(each), bare(each)]));
+    Object.fromEntries(objects.map(withoutDrawnNames).map((each) => [titleOf(each), bare(each)]));
   expect(byTitle(created)).toEqual({
     ...byTitle(files),
     "ConfigMap address": expect.anything(),
     "Secret psp": expect.anything(),
+    "Secret podinfo-secrets-version": expect.anything(),
   });
 
   expect(await project.json("get", "deployment", "podinfo", "-n", "mail")).toMatchObject({
