@@ -6,6 +6,7 @@ import { type AgenticServiceArgs, serviceBounds } from "./agentic-service-args";
 import { autoscalingBounds, consumerLagBounds, isSingle, isStopped, maxReplicas, replicaProblems } from "./autoscaling";
 import { contractProblems, type HealthCheck } from "./contract";
 import { filledContract } from "./contract-args";
+import { egressProblems, httpHostPaths } from "./egress";
 import { noPort, type PortArgs, portProblems, portsOf } from "./ports";
 import { releaseProblems } from "./release";
 import { workloadProblems } from "./workload";
@@ -79,6 +80,7 @@ export function argumentProblems(args: AgenticServiceArgs, component = ""): Argu
     ...boundsProblems("breaker.", args.breaker ?? {}, breakerBounds),
     ...boundsProblems("consumerLag.", consumerLag ?? {}, consumerLagBounds),
   );
+  problems.push(...egressProblems(args, httpHostPaths("contract.externalHosts", externalHosts)));
   problems.push(...workloadProblems(args, name));
   problems.push(
     ...ifUnwrapped(consumerLag, (lag) =>

@@ -1,5 +1,8 @@
+import { isIP } from "node:net";
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import { ExternalProtocol } from "../mesh/external-host";
+import { type ArgumentProblem, ifKnown } from "../shared/arguments";
 import type { StoreConnection } from "../shared/store-connection";
 import { type DeepInput, derived, type Plain } from "../shared/inputs";
 import { linkLocal, toDns } from "./network-policy";
@@ -69,6 +72,14 @@ export function withEgress(
   return { ...annotations, [bypass]: ranges.join(",") };
 }
 
+function toPublic(
+  clusterCidrs: readonly string[] | undefined,
+): kubernetes.types.input.networking.v1.NetworkPolicyEgressRule[] {
+  const to = publicNetworks(clusterCidrs).map((cidr) => ({ ipBlock: { cidr } }));
+  // An empty `to` would allow everything.
+  return to.length === 0 ? [] : [{ to, ports: [{ protocol: "TCP" }] }];
+}
+
 /** The NetworkPolicy for the egress `public`. With a mesh it adds to the pods' own policy. Without one it is their only limit. */
 export function createEgressPolicy(
   name: string,
@@ -78,10 +89,6 @@ export function createEgressPolicy(
 ): kubernetes.networking.v1.NetworkPolicy[] {
   const { egress, clusterCidrs, inMesh = true, stores = [] } = pods;
   if (egress !== Egress.Public) return [];
-  const toPublic = {
-    to: derived(clusterCidrs, (known) => publicNetworks(known).map((cidr) => ({ ipBlock: { cidr } }))),
-    ports: [{ protocol: "TCP" }],
-  };
   // Only a proxy can tell a host without known addresses from other private ones.
   const located = stores.map((store) => ({
     ...store,
@@ -97,10 +104,38 @@ export function createEgressPolicy(
       spec: {
         podSelector: { matchLabels: { "app.kubernetes.io/name": metadata.name } },
         policyTypes: ["Egress"],
-        egress: derived(pods.hasAwsRole, (hasAwsRole) => [...inside(hasAwsRole), toPublic]),
+        egress: derived([pods.hasAwsRole, clusterCidrs], ([hasRole, cidrs]) => [
+          ...inside(hasRole),
+          ...toPublic(cidrs),
+        ]),
       },
     },
     child,
   );
   return [policy];
+}
+
+/** @param called paths of the hosts that the pods call with the protocol `http` */
+export function egressProblems({ egress, clusterCidrs }: EgressArgs, called: readonly string[]): ArgumentProblem[] {
+  if (egress !== Egress.Public) return [];
+  const reason = "must be tls with egress public, where calls may bypass the proxy that encrypts http: call https://";
+  return [
+    ...called.map((path) => ({ path, reason })),
+    ...ifKnown(clusterCidrs, (known) =>
+      (known ?? []).flatMap((cidr, index) =>
+        isCidr(cidr) ? [] : [{ path: `clusterCidrs[${index}]`, reason: "must be a CIDR such as 10.0.0.0/16" }],
+      ),
+    ),
+  ];
+}
+
+/** Paths of the hosts with the protocol `http`, for `egressProblems`. */
+export const httpHostPaths = (list: string, hosts: readonly { protocol?: ExternalProtocol }[] = []): string[] =>
+  hosts.flatMap(({ protocol = ExternalProtocol.Http }, index) =>
+    protocol === ExternalProtocol.Http ? [`${list}[${index}].protocol`] : [],
+  );
+
+function isCidr(text: string): boolean {
+  const [, address = "", bits] = /^([^%/]+)\/(\d+)$/.exec(text) ?? [];
+  return isIP(address) !== 0 && Number(bits) <= (isIpv6(address) ? 128 : 32);
 }

@@ -1,12 +1,20 @@
 import { AsyncResource } from "node:async_hooks";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { applyDefaults, type ArgumentProblem, boundsProblems, checked, ifKnown } from "../shared/arguments";
+import {
+  applyDefaults,
+  type ArgumentProblem,
+  boundsProblems,
+  checked,
+  ifKnown,
+  ifUnwrapped,
+} from "../shared/arguments";
 import { scheduleProblems } from "../kubernetes/cron";
 import { Bulkhead, priorityClassName, Protocol } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
 import { type DeepInput, derived, isPending, isPlain, unwrapped } from "../shared/inputs";
 import { configurationDigest, textDigest } from "./configuration-digest";
+import { egressProblems } from "./egress";
 import { networkPolicySpec } from "./network-policy";
 import { proxyAnnotations, taskSpec, undisturbed } from "./pod";
 import { patched } from "./pod-patch";
@@ -63,7 +71,15 @@ export class ServiceJob extends pulumi.ComponentResource {
   readonly cronJob: kubernetes.batch.v1.CronJob | undefined;
 
   constructor(name: string, args: ServiceJobArgs, options?: pulumi.ComponentResourceOptions) {
-    const problemsOf = (given: ServiceJobArgs) => jobProblems({ ...given, jobName: given.jobName ?? name });
+    const problemsOf = (given: ServiceJobArgs) => [
+      ...jobProblems({ ...given, jobName: given.jobName ?? name }),
+      ...ifUnwrapped(given.externalHosts, (hosts = []) =>
+        egressProblems(
+          given,
+          hosts.map((_, index) => `externalHosts[${index}]`),
+        ),
+      ),
+    ];
     super("omega:index:ServiceJob", name, {}, checked(`ServiceJob "${name}"`, args, problemsOf, options));
     const { jobName = name, namespace, stores = [], dependencies = [] } = args;
     const { timeoutSeconds, retries } = applyDefaults(jobDefaults, args);

@@ -1,4 +1,4 @@
-import * as pulumi from "@pulumi/pulumi";
+import { derived, isPending, unwrapped } from "./inputs";
 
 // Patches of values with Outputs in them. Only an Output on the way to a change is awaited, so that the rest stays known in a
 // preview, and nothing else becomes secret.
@@ -21,18 +21,12 @@ export const podMergeKeys: MergeKeys = {
   hostAliases: "ip",
 };
 
-export const isPending = (value: unknown): boolean => pulumi.Output.isInstance(value) || value instanceof Promise;
-
 export const isFields = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value) && !isPending(value);
 
-/** Calls at once if the value is plain. */
-export const whenKnown = (value: unknown, use: (known: unknown) => unknown): unknown =>
-  isPending(value) ? pulumi.all([value]).apply(([known]) => use(known)) : use(value);
-
 /** A field of a map, which may be an Output. */
 export const fieldOf = (value: unknown, name: string): unknown =>
-  whenKnown(value, (known) => (isFields(known) && Object.hasOwn(known, name) ? known[name] : undefined));
+  unwrapped(value, (known) => (isFields(known) && Object.hasOwn(known, name) ? known[name] : undefined));
 
 /**
  * Merges as `kubectl patch` does: null removes a field, and `$patch: delete` an entry of a merged list.
@@ -42,10 +36,10 @@ export const fieldOf = (value: unknown, name: string): unknown =>
 export function merged(value: unknown, patch: unknown, keys: MergeKeys, field = ""): unknown {
   const key = Object.hasOwn(keys, field) ? keys[field] : undefined;
   if (key !== undefined && Array.isArray(patch)) {
-    return whenKnown(value, (list) => byKey(key, Array.isArray(list) ? list : [], patch.filter(isFields), keys));
+    return unwrapped(value, (list) => byKey(key, Array.isArray(list) ? list : [], patch.filter(isFields), keys));
   }
   if (!isFields(patch)) return patch;
-  return whenKnown(value, (known) => {
+  return unwrapped(value, (known) => {
     const changed = Object.entries(patch)
       .filter(([, each]) => each !== null)
       .map(([name, each]) => [name, merged(fieldOf(known, name), each, keys, name)]);
@@ -67,7 +61,7 @@ function byKey(key: string, before: readonly unknown[], patch: readonly Fields[]
     ),
     ...patch.filter((each) => !known.includes(each[key])).flatMap((each) => changed(undefined, each)),
   ];
-  return names.some(isPending) ? pulumi.all(names).apply(list) : list(names);
+  return derived(names, list);
 }
 
 /** An operation of a JSON Patch (RFC 6902). */
@@ -88,7 +82,7 @@ export const stepsOf = (pointer: string): string[] =>
 export function operated(whole: unknown, operation: PatchOperation, report: (step: string) => void): unknown {
   const { op } = operation;
   const below = (value: unknown, [step = "", ...rest]: string[]): unknown =>
-    whenKnown(value, (known) => {
+    unwrapped(value, (known) => {
       const missing = (): unknown => {
         report(step);
         return known;

@@ -1,4 +1,5 @@
-import { Egress, ExternalProtocol } from "../../components";
+import { Egress, egressProblems, httpHostPaths } from "../../components/service/egress";
+import { placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "./configuration-error";
 import { isDedicated } from "./isolation";
 import type { PlatformConfig } from "./platform-config";
@@ -21,11 +22,6 @@ export function egressErrors({ services }: Pick<PlatformSections, "services">): 
     if (isDedicated(service)) {
       return [{ path: `${at}.egress`, reason: "is public, and its isolation is dedicated: list its externalHosts" }];
     }
-    const reason = "must be tls with egress public, where calls may bypass the proxy that encrypts http: call https://";
-    return service.externalHosts.flatMap(({ host, protocol = ExternalProtocol.Http }, position) =>
-      protocol === ExternalProtocol.Http
-        ? [{ path: `${at}.externalHosts[${position}].protocol`, reason: `${reason}${host}` }]
-        : [],
-    );
+    return placed(at, egressProblems(service, httpHostPaths("externalHosts", service.externalHosts)));
   });
 }

@@ -1,8 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
+import { z } from "zod";
 import { ExternalProtocol, type StoreConnection } from "../../components";
 import { externalHostProblems } from "../../components/mesh/external-host";
 import { placed } from "../../components/shared/arguments";
-import { isFields, isPending } from "../../components/shared/patch";
+import { isPending } from "../../components/shared/inputs";
+import { isFields } from "../../components/shared/patch";
 import { suggestion } from "../../components/shared/suggestion";
 import { type ConfigurationError, errorList } from "../configuration/configuration-error";
 import type { PlatformConfig } from "../configuration/platform-config";
@@ -85,7 +87,10 @@ function variableProblems(values: unknown): ConfigurationError[] {
 function hostProblems(given: LinkHost): ConfigurationError[] {
   const shape = shapeProblems(given, hostKeys);
   if (shape.length > 0) return shape;
-  const { host, port, protocol = "tls" } = given;
+  const { host, port, protocol = "tls", cidrBlock } = given;
+  if (!z.cidrv4().optional().safeParse(cidrBlock).success) {
+    return [{ path: "cidrBlock", reason: "must be an IPv4 block such as 10.0.0.0/16" }];
+  }
   if (!["tls", "tcp"].includes(protocol)) return [{ path: "protocol", reason: "must be tls or tcp" }];
   const problems = externalHostProblems({
     host: typeof host === "string" ? host : "",

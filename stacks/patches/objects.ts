@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
+import { isPending } from "../../components/shared/inputs";
 import {
   fieldOf,
   isFields,
-  isPending,
   merged,
   type MergeKeys,
   operated,

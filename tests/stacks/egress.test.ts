@@ -1,4 +1,6 @@
 import { BlockList, isIPv6 } from "node:net";
+import { Bulkhead, Egress } from "../../components";
+import { argumentProblems } from "../../components/service/argument-problems";
 import { publicNetworks } from "../../components/service/egress";
 import { evaluate } from "../policies/evaluate";
 import { errorsOf, image, objectOf, objectsOf, planOf } from "./extended";
@@ -77,5 +79,19 @@ test("it is refused where it would send plain text, or open a dedicated service"
   expect(await errorsOf(planOf({ services }))).toEqual([
     expect.stringMatching(/^services\[0\].externalHosts\[0\].protocol: must be tls with egress public/),
     expect.stringMatching(/^services\[1\].egress: is public, and its isolation is dedicated/),
+  ]);
+});
+
+test("ranges that leave no public address open nothing", async () => {
+  const plan = await planOf({ cluster: { source: "existing", cidrs: ["0.0.0.0/0"] }, services: [hooks] });
+  expect(objectOf(plan, "NetworkPolicy", "hooks.egress").spec.egress.slice(1)).toEqual([{ to: [{ podSelector: {} }] }]);
+});
+
+test("the component has the same checks", () => {
+  const args = { namespace: "a", image, egress: Egress.Public, clusterCidrs: ["10.0.0.0/33", "fd00::/8"] };
+  const externalHosts = [{ host: "a.example", bulkhead: Bulkhead.Standard }];
+  expect(argumentProblems({ ...args, contract: { externalHosts } }, "hooks").map(({ path }) => path)).toEqual([
+    "contract.externalHosts[0].protocol",
+    "clusterCidrs[0]",
   ]);
 });
