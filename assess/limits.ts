@@ -109,7 +109,8 @@ function volumeRooms(part: Part, { usage, traffic }: Situation): Room[] {
       what: `${part.name}: volumes for ${whole(claimed / copiesOfData(part))} GB`,
       capacity: claimed / copiesOfData(part),
       needed: (isKafka(part) ? usage.eventGigabytes * days : usage.databaseGigabytes) / alike.length,
-      change: (needed) => `give it volumes for ${whole(needed)} GB${isKafka(part) ? "" : ", or more shards"}`,
+      change: (needed) =>
+        `give it volumes for ${whole(needed)} GB${part.resource.kind === "kubernetes:VitessCluster" ? ", or more shards" : ""}`,
     },
   ];
 }

@@ -1,6 +1,6 @@
 import { type Design, metadata, type Resource } from "../design";
 import { awsParts } from "./aws";
-import { external, kafka, operated, vitess, workload } from "./kubernetes";
+import { cluster, external, kafka, operated, vitess, workload } from "./kubernetes";
 import type { Part, Recognise } from "./part";
 
 export type { Part } from "./part";
@@ -13,6 +13,7 @@ const kubernetesParts: Record<string, Recognise> = {
   "kubernetes:ServiceEntry": external,
   "kubernetes:Kafka": kafka,
   "kubernetes:VitessCluster": vitess,
+  "kubernetes:Cluster": cluster,
 };
 
 /** The services and stores of a design, each once. */

@@ -198,6 +198,20 @@ export const vitess: Recognise = (resource, design) => {
   };
 };
 
+/** CloudNativePG: a primary and its replicas. Other operators have a kind with this name too. */
+export const cluster: Recognise = (resource, design) => {
+  const found = operated(resource, design);
+  if (found === undefined || !resource.type.startsWith("kubernetes:postgresql.cnpg.io/")) return found;
+  const spec = recordAt(resource.props, "spec");
+  const hasBackups = spec.backup !== undefined || listAt(spec, "plugins").some((each) => at(each, "isWALArchiver"));
+  const isSynchronous = at(spec, "postgresql.synchronous") !== undefined || Boolean(spec.minSyncReplicas);
+  const recovery =
+    found.copies < 2
+      ? `CloudNativePG starts it again with its volume; without that ${hasBackups ? "a restore from its backups" : "the data is lost: it has no backups"}`
+      : `CloudNativePG promotes a replica, ${isSynchronous ? "which has every commit" : "which may lack the newest commits"}`;
+  return { ...found, unit: "instance", recovery };
+};
+
 /** Hosts outside that services of a mesh call. AWS' own hosts are recognised as AWS resources. */
 export const external: Recognise = ({ props }) => {
   const [host] = textsAt(props, "spec.hosts");
@@ -219,7 +233,7 @@ const noStores =
 
 const numbersOfCopies = ["replicas", "instances", "members", "numberOfInstances", "size", "nodes", "redis.replicas"];
 
-/** Resources of any operator that state a number of copies, e.g. of Dragonfly, CloudNativePG or RabbitMQ. */
+/** Resources of any operator that state a number of copies, e.g. of Dragonfly or RabbitMQ. */
 export const operated: Recognise = (resource, design) => {
   const group = textAt(resource.props, "apiVersion") ?? resource.type.split(":")[1] ?? "";
   if (!group.includes(".") || noStores.test(group)) return undefined;

@@ -11,10 +11,10 @@ interface ClusterInputs {
   metadata?: { name: string; namespace: string };
 }
 
-const builtHere = (): string =>
-  hasRealNodes()
-    ? ". Their programs are built here from source. Proxies are stock Envoys, without Istio's own metrics"
-    : "";
+function builtHere(charts: string[]): string {
+  const proxies = charts.includes("istiod") ? ". Proxies are stock Envoys, without Istio's own metrics" : "";
+  return hasRealNodes() ? `. Their programs are built here from source${proxies}` : "";
+}
 
 /** What somebody could do by hand, beside the stack file. */
 const patch = ({ name, namespace }: { name: string; namespace: string }): string =>
@@ -54,7 +54,7 @@ export function summary(
   const real = [
     `the Pulumi engine, its state and the policy pack: ${counted(resources.length, "resource")} of stack ${stack}`,
     ...(inCluster > 0 ? [`Kubernetes (${cluster}): ${inCluster} objects, validated and stored`] : []),
-    ...(installed.length > 0 ? [`the charts ${installed.join(", ")}, installed by Helm${builtHere()}`] : []),
+    ...(installed.length > 0 ? [`the charts ${installed.join(", ")}, installed by Helm${builtHere(installed)}`] : []),
   ];
   const autoscaler = resources.find(({ type }) => type.endsWith(":HorizontalPodAutoscaler"))?.inputs?.metadata;
   const next =

@@ -38,6 +38,17 @@ test("a loss takes down what needs it, by its part of the requests", () => {
   expect(lossOf([web, reports, data], "service reports", load)?.share).toBeCloseTo(0.1);
 });
 
+test.each([
+  [{ instances: 1 }, "the data is lost"],
+  [{ instances: 1, plugins: [{ isWALArchiver: true }] }, "a restore from its backups"],
+  [{ instances: 3 }, "may lack the newest commits"],
+  [{ instances: 3, postgresql: { synchronous: { number: 1 } } }, "has every commit"],
+])("CloudNativePG with %j: %s", (spec, recovery) => {
+  const apiVersion = "postgresql.cnpg.io/v1";
+  const cluster: Entry = ["data", `kubernetes:${apiVersion}:Cluster`, object(apiVersion, "data", spec)];
+  expect(lossOf([cluster], "store data")?.recovery).toContain(recovery);
+});
+
 test("the loss of one copy is told apart from that of all", () => {
   expect(lossOf([web, data], "service web")?.recovery).toBe(
     "if one task is lost, the other tasks answer while ECS starts another",

@@ -15,6 +15,9 @@ const { CustomResource } = kubernetes.apiextensions;
 const apiVersion = "postgresql.cnpg.io/v1";
 const restoreSeconds = 4 * 3600;
 
+/** The instances follow changes of a Secret that has them. */
+export const reloadLabels = { "cnpg.io/reload": "true" };
+
 /** PostgreSQL in the region's own cluster. CloudNativePG must be installed, and creates the pods and their Services. */
 export class CloudNativePgServer {
   readonly writer: StoreEndpoint & { port: number };
@@ -61,10 +64,9 @@ export class CloudNativePgServer {
     const name = certificateName(this.name);
     // Replicas reach their primary by the short name.
     const hosts = [this.host("rw"), this.host("ro"), `${this.name}-rw`];
-    // With the label the instances load a renewed certificate.
     const spec = {
       ...serverCertificateSpec(name, hosts, issuer),
-      secretTemplate: { labels: { "cnpg.io/reload": "true" } },
+      secretTemplate: { labels: reloadLabels },
     };
     return new Certificate(name, { metadata: { name, namespace }, spec }, this.options);
   }

@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import type { IssuerReference } from "../../certificates/certificates";
 import { trustSecretName } from "../../data/internal-authority";
-import { CloudNativePgServer } from "../cloudnative-pg/server";
+import { CloudNativePgServer, reloadLabels } from "../cloudnative-pg/server";
 import { adminUsername, createAdminSecret, type PostgresServer, type PostgresServerArgs } from "./server";
 import { postgresSize } from "./sizes";
 
@@ -13,7 +13,7 @@ export function inClusterServer(
   options: pulumi.CustomResourceOptions,
 ): PostgresServer {
   const password = new random.RandomPassword(`${name}-admin`, { length: 32, special: false }, options).result;
-  const secretName = createAdminSecret(name, args.namespace, password, options).metadata.name;
+  const secretName = createAdminSecret(name, args.namespace, password, options, reloadLabels).metadata.name;
   const admin = { username: adminUsername, secretName };
   const server = new CloudNativePgServer(name, { ...args, admin, capacity: postgresSize(args.size) }, options);
   return {

@@ -42,11 +42,12 @@ export const createAdminSecret = (
   namespace: pulumi.Input<string>,
   password: pulumi.Input<string>,
   options: pulumi.CustomResourceOptions,
+  labels?: Record<string, string>,
 ): kubernetes.core.v1.Secret =>
   new kubernetes.core.v1.Secret(
     `${name}-admin`,
     {
-      metadata: { name: `${name}-admin`, namespace },
+      metadata: { name: `${name}-admin`, namespace, labels },
       type: "kubernetes.io/basic-auth",
       stringData: { username: adminUsername, password },
     },
