@@ -98,7 +98,11 @@ export const catalog = {
   django: {
     version: djangoVersion,
     sources: [
-      wheels("django", [`django==${djangoVersion}`, "dj-database-url", "gunicorn", "psycopg[binary]"], pythonVersion),
+      wheels(
+        "django",
+        [`django==${djangoVersion}`, "dj-database-url", "gunicorn", "psycopg[binary]", "tzdata"],
+        pythonVersion,
+      ),
     ],
     files: true,
     diskMegabytes: 55,

@@ -1,0 +1,253 @@
+import { execFileSync } from "node:child_process";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { parse, stringify } from "yaml";
+import { send } from "../../../examples/shop/run/http";
+import { projectRoot } from "../../../plan/shared/paths";
+import { startControlPlanes } from "../../../rehearsal/cluster";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
+import { startInside } from "../../../rehearsal/cluster/nodes/inside";
+import { Network, nodeAddress } from "../../../rehearsal/cluster/nodes/network";
+import { importImages, isReachable, realCluster } from "../../../rehearsal/cluster/nodes/nodes";
+import { pythonWith } from "../../../rehearsal/cluster/nodes/postgres-images";
+import { provideNodeTools } from "../../../rehearsal/cluster/nodes/tools";
+import { controlPlaneOptions } from "../../../rehearsal/environment";
+import { rehearsalPaths } from "../../../rehearsal/shared/paths";
+import { healthy } from "../../components/database/cloudnative-pg/alert-scenarios";
+import { provideTools } from "../../harness/tools";
+import { ProjectCopy, succeeded } from "../support";
+
+// A Django project on the engine postgres: real pods, the real operator and its plug-in, and SeaweedFS as the bucket. Each test goes
+// on from the one before it.
+
+jest.setTimeout(1_800_000);
+
+const obstacle = obstacleOfMachine();
+if (obstacle === undefined) describe("Django on CloudNativePG", onNodes);
+else test.skip(`Django on CloudNativePG: ${obstacle}`, () => undefined);
+
+const image = "omega.local/notes:1";
+const bucket = { address: nodeAddress(0), port: 8333, keyId: "backups", key: "only-for-this-test" };
+const backups = { bucket: "backups", endpoint: `http://${bucket.address}:${bucket.port}`, accessKeyId: bucket.keyId };
+
+const web = {
+  ...{ name: "web", image, port: 8000, database: {}, replicas: 1 },
+  command: ["python3", "-m", "gunicorn", "--bind=:8000", "--threads=4", "django.core.wsgi:get_wsgi_application()"],
+};
+const migrate = {
+  name: "migrate",
+  like: "web",
+  runs: "before-update",
+  command: ["python3", "-m", "django", "migrate"],
+};
+
+/** The settings that the manual shows for a restore, with this test's bucket. */
+function restoreOfManual(): { backups: object; restore: object } {
+  const page = readFileSync(join(projectRoot, "docs/disaster-recovery.md"), "utf8");
+  const [, block = ""] = /## Database on CloudNativePG.*?```yaml\n(.*?)```/s.exec(page) ?? [];
+  const { postgres } = parse(block)["omega:database"];
+  return { ...postgres, backups: { ...postgres.backups, ...backups } };
+}
+
+function onNodes(): void {
+  const project = new ProjectCopy();
+  const paths = rehearsalPaths(project.rehearsal);
+  const cluster = join(paths.controlPlanes, realCluster);
+  const environment = { OMEGA_NODES: "real" };
+  beforeAll(() => {
+    // They inherit from the sample's file with this name.
+    for (const file of readdirSync(project.root)) if (file.startsWith("Pulumi.prod")) rmSync(join(project.root, file));
+  });
+  afterAll(() => project.remove());
+
+  /** An empty cluster with the project's image. The bucket keeps its files outside of it. */
+  async function startCluster(): Promise<void> {
+    const tools = await provideNodeTools();
+    const { django, weed } = await provideTools(["django", "weed"]);
+    await startControlPlanes([realCluster], { ...(await controlPlaneOptions(paths)), nodes: { count: 3, tools } });
+    const python = await pythonWith(django);
+    const own = {
+      ...{ name: image, user: "1000", workingFolder: "/app" },
+      files: { ...python.files, "/app": join(__dirname, "django") },
+      environment: { ...python.environment, DJANGO_SETTINGS_MODULE: "settings" },
+    };
+    importImages(cluster, [own], tools);
+    const folder = join(project.root, "bucket");
+    mkdirSync(folder, { recursive: true });
+    await startInside(cluster, {
+      name: "bucket",
+      program: [weed, "mini", `-dir=${folder}`, `-ip=${bucket.address}`, "-admin.ui=false", "-webdav=false"],
+      variables: { AWS_ACCESS_KEY_ID: bucket.keyId, AWS_SECRET_ACCESS_KEY: bucket.key },
+    });
+    await waitFor("the bucket", () => isReachable(cluster, bucket, tools), 300);
+    const [command = "", ...within] = Network.within(new Network(cluster).node(0));
+    const input = `s3.bucket.create -name ${backups.bucket}\n`;
+    execFileSync(command, [...within, weed, "shell", `-master=${bucket.address}:9333`], { input, stdio: "pipe" });
+  }
+
+  async function writeStack(stack: string, postgres: object, further: object = {}): Promise<void> {
+    const sections = {
+      database: { engine: "postgres", gibibytes: 1, postgres },
+      ...{ services: [web], jobs: [migrate], networkPolicy: { enabled: true } },
+      databaseBackupKey: { secure: "encrypted" },
+      ...further,
+    };
+    const config = Object.fromEntries(Object.entries(sections).map(([key, value]) => [`omega:${key}`, value]));
+    writeFileSync(join(project.root, `Pulumi.${stack}.yaml`), stringify({ config }));
+    const argv = ["set", "--secret", "omega:databaseBackupKey", bucket.key];
+    await succeeded(project.omega("config", { stack, argv }));
+  }
+
+  const inDatabase = (...argv: string[]) => project.kubectl("-n", "prod-database", ...argv);
+  const inInstance = (pod: string, ...argv: string[]) => inDatabase("exec", pod, "-c", "postgres", "--", ...argv);
+  const sql = async (pod: string, statement: string) => (await inInstance(pod, "psql", "-Atc", statement)).trim();
+  const status = (field: string) =>
+    inDatabase("get", "clusters.postgresql.cnpg.io/database", "-o", `jsonpath={.status.${field}}`);
+  const primary = () => status("currentPrimary");
+
+  /** By Python in the service's pod, which also works in a mesh. */
+  async function fetchInPod(namespace: string, url: string, body = ""): Promise<string> {
+    const script =
+      "import sys, urllib.request as u; print(u.urlopen(sys.argv[1], sys.argv[2].encode() or None, 20).read().decode())";
+    return project.kubectl("-n", namespace, "exec", "deployment/web", "--", "python3", "-c", script, url, body);
+  }
+  const notesUrl = "http://127.0.0.1:8000/notes";
+  const notesIn = async (namespace: string, query = ""): Promise<string[]> =>
+    JSON.parse(await fetchInPod(namespace, `${notesUrl}${query}`));
+
+  let port = 0;
+  /** Texts whose commit Django has confirmed. */
+  const committed: string[] = [];
+  async function write(text: string): Promise<boolean> {
+    const call = { method: "POST", path: "/notes", body: text, signal: AbortSignal.timeout(20_000) };
+    const isCommitted = (await send(port, call).catch(() => undefined))?.status === 201;
+    if (isCommitted) committed.push(text);
+    return isCommitted;
+  }
+  function lostOf(notes: string[], expected = committed): string[] {
+    const found = new Set(notes);
+    return expected.filter((text) => !found.has(text));
+  }
+
+  test("its migration runs, and it writes with nothing but DATABASE_URL", async () => {
+    await startCluster();
+    await writeStack("prod", { backups });
+    const output = await succeeded(project.omega("up", { stack: "prod", environment }));
+    port = Number(/web: http:\/\/127\.0\.0\.1:(\d+)/.exec(output)?.[1]);
+    for (const text of ["Zebra", "Éclair", "apple"]) expect(await write(text)).toBe(true);
+    expect(await notesIn("prod")).toEqual(["apple", "Éclair", "Zebra"]);
+    expect(await notesIn("prod", `?containing=${encodeURIComponent("éCLAIR")}`)).toEqual(["Éclair"]);
+    expect(await status("readyInstances")).toBe("3");
+  });
+
+  test("the first backup starts by itself, and the primary exports what the alerts read", async () => {
+    await inDatabase(
+      "wait",
+      "backups.postgresql.cnpg.io",
+      "--all",
+      "--for=jsonpath={.status.phase}=completed",
+      "--timeout=10m",
+    );
+    const script = "import urllib.request as u; print(u.urlopen('http://127.0.0.1:9187/metrics').read().decode())";
+    const metrics = await inDatabase(
+      "exec",
+      await primary(),
+      "-c",
+      "plugin-barman-cloud",
+      "--",
+      "python3",
+      "-c",
+      script,
+    );
+    const names = Object.keys(healthy).map((series) => series.slice(0, series.indexOf("{")));
+    expect(names.filter((name) => !new RegExp(`^${name}[{ ]`, "m").test(metrics))).toEqual([]);
+    expect(metrics).toContain('cnpg_pg_settings_setting{name="max_connections"} 100');
+  });
+
+  test("no committed row is lost when the primary is killed under load while one replica lags", async () => {
+    const old = await primary();
+    // Of two equal replicas the operator would take the first.
+    const [lagging = "", current = ""] = ["database-1", "database-2", "database-3"].filter((pod) => pod !== old);
+    const signal = (pod: string, name: string, pids: string) => inInstance(pod, "sh", "-c", `kill -${name} ${pids}`);
+    const receiver = await sql(lagging, "SELECT pid FROM pg_stat_wal_receiver");
+    await signal(lagging, "STOP", receiver);
+    // More than its socket holds, so that the following rows never reach it.
+    await sql(old, "SELECT pg_logical_emit_message(true, 'filler', repeat('x', 20000000))");
+
+    let isWriting = true;
+    const writers = [1, 2, 3, 4].map(async (writer) => {
+      for (let count = 0; isWriting; count++) if (!(await write(`row ${writer} ${count}`))) await sleep(200);
+    });
+    const moreCommits = (count: number) => {
+      const wanted = committed.length + count;
+      return waitFor(`${count} more commits`, async () => committed.length >= wanted, 600);
+    };
+    try {
+      await moreCommits(200);
+      const count = (pod: string) => inInstance(pod, "psql", "-d", "app", "-Atc", "SELECT count(*) FROM notes_note");
+      expect(Number(await count(lagging))).toBe(3);
+      // Its volume is on this node, so the instance can't come back.
+      const node = await inDatabase("get", "pod", old, "-o", "jsonpath={.spec.nodeName}");
+      await project.kubectl("cordon", node);
+      const postmaster = await sql(old, "SELECT split_part(pg_read_file('postmaster.pid'), E'\\n', 1)");
+      // Its container ends with it, and so may this command.
+      await signal(old, "KILL", postmaster).catch(() => undefined);
+      await inDatabase("delete", "pod", old, "--force", "--grace-period=0");
+      // The operator promotes nobody while a replica still receives.
+      await signal(lagging, "CONT", receiver);
+      await waitFor("another primary", async () => (await sleep(1000), (await primary()) !== old), 600);
+      expect(await primary()).toBe(current);
+      await moreCommits(200);
+      await project.kubectl("uncordon", node);
+    } finally {
+      isWriting = false;
+      await Promise.all(writers);
+    }
+    expect(lostOf(await notesIn("prod"))).toEqual([]);
+    await inDatabase(
+      "wait",
+      "clusters.postgresql.cnpg.io/database",
+      "--for=jsonpath={.status.readyInstances}=3",
+      "--timeout=10m",
+    );
+  });
+
+  let beforeMistake = "";
+
+  test("after the loss of the whole cluster, the manual's steps restore every archived row, here into a mesh", async () => {
+    const pod = await primary();
+    beforeMistake = await sql(pod, `SELECT to_char(now() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`);
+    expect(await write("a mistake")).toBe(true);
+    // Instead of waiting five minutes.
+    const segment = await sql(pod, "SELECT pg_walfile_name(pg_switch_wal() - 1)");
+    const isArchived = async () => (
+      await sleep(1000),
+      (await sql(pod, "SELECT last_archived_wal FROM pg_stat_archiver")) >= segment
+    );
+    await waitFor("the last WAL segment in the bucket", isArchived, 300);
+    await succeeded(project.omega("stop"));
+    rmSync(cluster, { recursive: true });
+
+    await startCluster();
+    const services = [{ ...web, externalHosts: ["example.com"] }];
+    await writeStack("prod", { ...restoreOfManual(), highAvailability: false }, { services });
+    await succeeded(project.omega("refresh", { stack: "prod", environment }));
+    await succeeded(project.omega("up", { stack: "prod", environment }));
+    expect(
+      await project.kubectl("-n", "prod", "get", "pods", "-l", "app.kubernetes.io/name=web", "-o", "yaml"),
+    ).toContain("istio-proxy");
+    expect(lostOf(await notesIn("prod"))).toEqual([]);
+    await fetchInPod("prod", notesUrl, "after the restore");
+    expect(await notesIn("prod")).toContain("after the restore");
+  });
+
+  test("another stack under the same operator gets the rows of a point in time, with passwords of its own", async () => {
+    const { restore } = restoreOfManual();
+    const operators = { certManager: false, cloudNativePg: false, barmanCloud: false };
+    await writeStack("rescue", { backups, restore: { ...restore, targetTime: beforeMistake } }, { operators });
+    await succeeded(project.update({ stack: "rescue", environment }));
+    expect(lostOf(await notesIn("rescue"))).toEqual(["a mistake"]);
+  });
+}
