@@ -188,13 +188,13 @@ function onNodes(): void {
       await moreCommits(200);
       const count = (pod: string) => inInstance(pod, "psql", "-d", "app", "-Atc", "SELECT count(*) FROM notes_note");
       expect(Number(await count(lagging))).toBe(3);
-      // Its volume is on this node, so the instance can't come back.
       const node = await inDatabase("get", "pod", old, "-o", "jsonpath={.spec.nodeName}");
-      await project.kubectl("cordon", node);
       const postmaster = await sql(old, "SELECT split_part(pg_read_file('postmaster.pid'), E'\\n', 1)");
       // Its container ends with it, and so may this command.
       await signal(old, "KILL", postmaster).catch(() => undefined);
       await inDatabase("delete", "pod", old, "--force", "--grace-period=0");
+      // Its volume is on this node, so the instance can't come back. Before the kill this would cause an orderly switchover.
+      await project.kubectl("cordon", node);
       // The operator promotes nobody while a replica still receives.
       await signal(lagging, "CONT", receiver);
       await waitFor("another primary", async () => (await sleep(1000), (await primary()) !== old), 600);

@@ -14,11 +14,13 @@ const services = [{ name: "web", image: "ghcr.io/stefanprodan/podinfo:6.7.1", da
 const sectionsWith = (postgres: object) => ({ services, database: { engine: "postgres", postgres } });
 
 async function plan(stack: string, postgres: object): Promise<PlannedResource[]> {
-  const config = Object.fromEntries(Object.entries(sectionsWith(postgres)).map(([key, value]) => [`omega:${key}`, value]));
+  const config = Object.fromEntries(
+    Object.entries(sectionsWith(postgres)).map(([key, value]) => [`omega:${key}`, value]),
+  );
   return (await plannedFile(stack, { config, secrets: [] }, false)).resources;
 }
 
-const ofKind = (resources: PlannedResource[], kind: string): any[] =>
+const ofKind = (resources: PlannedResource[], kind: string) =>
   resources.filter(({ type }) => type.startsWith("kubernetes:") && type.endsWith(`:${kind}`));
 const charts = (resources: PlannedResource[]) => ofKind(resources, "Release").map(({ props }) => props.name);
 const violations = (resources: PlannedResource[]) =>
@@ -53,12 +55,15 @@ test("production has three protected instances, and only they and the services r
   expect(awaitedSecrets(resources)).toEqual([
     "prod-database/backup-credentials: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY",
   ]);
-  const { ingress, egress } = resources.find(({ name }) => name === "database-network")?.props.spec as any;
+  const { ingress, egress } = resources.find(({ name }) => name === "database-network")?.props.spec as {
+    ingress: object[];
+    egress: { ports: object[] }[];
+  };
   expect(ingress).toMatchObject([
     { from: [{ podSelector: { matchExpressions: [{ values: ["web"] }] } }], ports: [{ port: 5432 }] },
     { from: [{ namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "cnpg-system" } } }] },
   ]);
-  expect(egress[0].ports).toContainEqual({ port: 9000, protocol: "TCP" });
+  expect(egress[0]?.ports).toContainEqual({ port: 9000, protocol: "TCP" });
 });
 
 const checked = (postgres: object, secrets: SecretKey[] = []) =>
