@@ -2,6 +2,7 @@ import { type ContentArgs, type DatabaseUser, type MigrationStep, postgreSqlStep
 import { Consistency } from "../capabilities";
 import { Dialect, quoted } from "../dialect";
 import { applySteps } from "../migration";
+import { databasesOf, partsOf } from "../tenancy";
 
 const name = (value: string) => quoted(Dialect.PostgreSql, value);
 
@@ -42,7 +43,7 @@ export function postgresSteps(args: ContentArgs): MigrationStep[] {
       },
       false,
     ),
-    withdrawal(args.users, isOwner),
+    withdrawal(args, isOwner),
   ];
 }
 
@@ -59,14 +60,22 @@ function loginSteps({ name: user, keyspace }: DatabaseUser, isOwner: boolean): M
 }
 
 /** Locks the logins of former services, and takes from each login the keyspaces that it had before. Data stays. */
-function withdrawal(users: readonly DatabaseUser[], isOwner: (user: DatabaseUser) => boolean): MigrationStep {
+function withdrawal(args: ContentArgs, isOwner: (user: DatabaseUser) => boolean): MigrationStep {
+  const { users, keyspaces, tenants, tenantIsolations = {} } = args;
   const list = (texts: string[]) => `ARRAY[${texts.map((text) => `'${text}'`).join(", ")}]::text[]`;
   const kept = users.filter(isOwner).map((user) => `${user.name} ${ownerOf(user.keyspace)}`);
+  const parts = keyspaces.flatMap((keyspace) => partsOf(keyspace, tenants, tenantIsolations));
+  const reached = users.flatMap((user) =>
+    parts
+      .flatMap((part) => (part.name === user.keyspace ? databasesOf(part, part.tenants) : []))
+      .map((database) => `${user.name} ${database}`),
+  );
   return {
     statement: `DO $$
 DECLARE
   login text;
   owner text;
+  db text;
 BEGIN
   FOR login IN SELECT pg_get_userbyid(member) FROM pg_auth_members
     WHERE roleid = '${services}'::regrole AND pg_get_userbyid(member) <> current_user
@@ -79,6 +88,12 @@ BEGIN
     LOOP
       IF login || ' ' || owner <> ALL (${list(kept)}) THEN
         EXECUTE format('REVOKE %I FROM %I', owner, login);
+      END IF;
+    END LOOP;
+    FOR db IN SELECT datname FROM pg_database, aclexplode(datacl) WHERE pg_get_userbyid(grantee) = login
+    LOOP
+      IF login || ' ' || db <> ALL (${list([...new Set(reached)])}) THEN
+        EXECUTE format('REVOKE ALL ON DATABASE %I FROM %I', db, login);
       END IF;
     END LOOP;
   END LOOP;

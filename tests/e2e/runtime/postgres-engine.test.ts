@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { dirname } from "node:path";
 import { Client } from "pg";
-import { Bulkhead, ColumnType, type Keyspace, TenantIsolation } from "../../../components";
+import { Bulkhead, ColumnType, type Keyspace, KeyspaceIsolation, TenantIsolation } from "../../../components";
 import { withDefaults } from "../../../components/database/database-args";
 import { caFile } from "../../../components/database/engine";
 import { PostgresEngine } from "../../../components/database/postgres/engine";
@@ -22,8 +22,10 @@ const notes = { name: "notes", columns: [{ name: "id", type: ColumnType.Identifi
 const keyspaces: Keyspace[] = [
   { name: "app", tables: [notes] },
   { name: "billing", tables: [] },
-  { name: "saas", tables: [notes], tenantIsolation: TenantIsolation.SharedDatabase },
+  { name: "saas", tables: [notes], tenantIsolation: KeyspaceIsolation.ByTenant },
 ];
+const tenantIsolations = { initech: TenantIsolation.SchemaPerTenant, hooli: TenantIsolation.DatabasePerTenant };
+const apart = { tenants: Object.keys(tenantIsolations), tenantIsolations };
 
 let port: number;
 let updates = 0;
@@ -57,7 +59,7 @@ async function update(services: Record<string, string>): Promise<Record<string, 
   const clients = Object.entries(services).map(([service, keyspace]) => ({
     ...{ service, keyspace, replicas: 1, bulkhead: Bulkhead.Standard },
   }));
-  const args = { ...withDefaults({ keyspaces, clients }), namespace: "database", clientsNamespace: "shop" };
+  const args = { ...withDefaults({ keyspaces, clients, ...apart }), namespace: "database", clientsNamespace: "shop" };
   // Plans derive passwords from names, so each update has new ones.
   updates += 1;
   const own = `database${updates}`;
@@ -101,8 +103,13 @@ test("logins own their keyspace, reach no other, and lose what the stack takes f
   await asTenant("acme", "INSERT INTO notes VALUES ('acme', 'one')");
   expect(await asTenant("globex", "SELECT id FROM notes")).toEqual([]);
   await expect(ask(first.tenants, "ALTER TABLE notes DISABLE ROW LEVEL SECURITY")).rejects.toThrow("must be owner");
+  await expect(ask(first.tenants, "SELECT id FROM initech.notes")).rejects.toThrow("permission denied");
+  await ask(first.tenants, "SET ROLE tenant_initech; INSERT INTO initech.notes VALUES ('one')");
+  await ask(first.tenants!.replace("/saas", "/saas_hooli"), "INSERT INTO notes VALUES ('one')");
 
-  const second = await update({ web: "app", "web-migrate": "billing" });
+  const second = await update({ web: "app", "web-migrate": "billing", tenants: "app" });
+  await ask(second.tenants, "ALTER TABLE posts ADD title text");
+  await expect(ask(second.tenants!.replace("/app", "/saas"), "SELECT 1")).rejects.toThrow("permission denied");
   expect(await ask(second.web, "SELECT id FROM posts")).toEqual([{ id: 1 }]);
   await ask(second["web-migrate"], "CREATE TABLE bills (id int)");
   await expect(ask(second["web-migrate"]!.replace("/billing", "/app"), "SELECT 1")).rejects.toThrow(
