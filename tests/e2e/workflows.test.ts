@@ -1,9 +1,10 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { projectRoot } from "../../plan/shared/paths";
 import { provideTools } from "../harness/tools";
+import { templates, workflowFiles } from "../workflows/of-templates";
 import { run, succeeded } from "./support";
 
 jest.setTimeout(600_000);
@@ -29,6 +30,14 @@ test("actionlint finds nothing in the workflows, and does find a planted fault",
   expect(output).toMatch(/"stak" is not defined/);
   expect(output).toMatch(/"run-on"/);
   expect(code).toBe(1);
+});
+
+test.each(templates)("actionlint finds nothing in those of the template %s", async (template) => {
+  // In a repository of its own, so that the inputs of its action are checked too.
+  const project = join(scratch, template);
+  cpSync(join(projectRoot, "templates", template, ".github"), join(project, ".github"), { recursive: true });
+  await succeeded(run("git", ["init", "--quiet", project]));
+  expect(await lint(...workflowFiles.map((file) => join(project, ".github", file)))).toEqual({ code: 0, output: "" });
 });
 
 test("the teams' workflow finds the stacks that a push or a pull request changes", async () => {

@@ -4,12 +4,13 @@ import { parse } from "yaml";
 import { readStackFile, stackNames } from "../../plan/stack-file";
 import { projectRoot } from "../../plan/shared/paths";
 import { catalog } from "../harness/tools";
+import { setupFile, templates, workflowFiles } from "./of-templates";
 
 const folder = join(projectRoot, ".github/workflows");
 const files = readdirSync(folder);
 /** Those of projects that are made by a template. */
-const ofTemplates = readdirSync(join(projectRoot, "templates")).map(
-  (name) => `../../templates/${name}/.github/workflows/preview.yml`,
+const ofTemplates = templates.flatMap((name) =>
+  [...workflowFiles, setupFile].map((file) => `../../templates/${name}/.github/${file}`),
 );
 
 interface Step {
@@ -22,12 +23,14 @@ interface Workflow {
   on: { push?: { paths: string[] } };
   permissions: Record<string, string>;
   jobs: Record<string, { strategy?: { matrix: { stack: string[] } }; steps: Step[] }>;
+  /** Of an action, in place of the rest. */
+  runs?: { steps: Step[] };
 }
 
 /** Inputs that the actions have at the pinned versions, of those that are used here. */
 const inputs: Record<string, string[]> = {
   "actions/cache": ["path", "key"],
-  "actions/checkout": ["fetch-depth"],
+  "actions/checkout": ["fetch-depth", "persist-credentials", "ref"],
   "actions/setup-go": ["go-version", "cache"],
   "actions/setup-node": ["node-version", "cache"],
   "actions/upload-artifact": ["name", "path"],
@@ -39,15 +42,15 @@ const inputs: Record<string, string[]> = {
 };
 
 function read(file: string): Workflow & { steps: Step[] } {
-  const workflow = parse(readFileSync(join(folder, file), "utf8")) as Workflow;
-  return { ...workflow, steps: Object.values(workflow.jobs).flatMap((job) => job.steps) };
+  const { runs, ...workflow } = parse(readFileSync(join(folder, file), "utf8")) as Workflow;
+  return { ...workflow, steps: runs?.steps ?? Object.values(workflow.jobs).flatMap((job) => job.steps) };
 }
 
 describe.each([...files, ...ofTemplates])("%s", (file) => {
   const { steps } = read(file);
 
   test("uses actions at a commit, with inputs that they have", () => {
-    for (const { uses, with: given = {} } of steps.filter((step) => step.uses !== undefined)) {
+    for (const { uses, with: given = {} } of steps.filter((step) => step.uses?.startsWith("./") === false)) {
       const [, action = "", commit] = /^([^@]+)@([0-9a-f]{40})$/.exec(uses ?? "") ?? [];
       expect([uses, commit]).toEqual([uses, expect.any(String)]);
       expect(inputs[action]).toEqual(expect.arrayContaining(Object.keys(given)));
@@ -59,7 +62,9 @@ describe.each([...files, ...ofTemplates])("%s", (file) => {
   });
 });
 
-test.each(["preview.yml", "drift.yml", "kind.yml", "proof.yml", "platform.yml", "team.yml", ...ofTemplates])(
+const withPulumi = ofTemplates.filter((file) => /(preview|action)\.yml$/.test(file));
+
+test.each(["preview.yml", "drift.yml", "kind.yml", "proof.yml", "platform.yml", "team.yml", ...withPulumi])(
   "%s runs the engine that the rehearsal runs",
   (file) => {
     const versions = read(file).steps.flatMap((step) => step.with?.["pulumi-version"] ?? []);
@@ -72,20 +77,12 @@ test("the manual names the same engine", () => {
   expect(page).toContain(`Pulumi ${catalog.pulumi.version}`);
 });
 
-test.each(ofTemplates)(
-  "%s has the rights and the actions of this repository's own preview, and its package's pack",
-  (file) => {
-    const [own, other] = [read("preview.yml"), read(file)];
-    expect(other.permissions).toEqual(own.permissions);
-    const actions = ({ steps }: typeof own) => steps.flatMap(({ uses }) => uses ?? []);
-    expect(actions(other)).toEqual(actions(own));
-    expect(other.steps.at(-1)?.with).toMatchObject({
-      command: "preview",
-      policyPacks: "node_modules/omega-platform/policies",
-      policyPackConfigs: "omega-policies.json",
-    });
-  },
-);
+test("the templates use no action, and no version of one, that this repository's own preview doesn't", () => {
+  const actions = (file: string) => read(file).steps.flatMap(({ uses }) => uses ?? []);
+  expect(new Set(ofTemplates.flatMap(actions))).toEqual(
+    new Set([...actions("preview.yml"), "./.github/actions/setup"]),
+  );
+});
 
 test("a merge updates what a pull request has shown, held to the pack", () => {
   const stacksOf = (file: string) => Object.values(read(file).jobs).flatMap((job) => job.strategy?.matrix.stack ?? []);

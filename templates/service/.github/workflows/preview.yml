@@ -1,38 +1,53 @@
-# Shows on a pull request what an update would change, held to the policy pack. It changes nothing. What it needs:
-# node_modules/omega-platform/docs/reuse.md, "In CI". Not run yet.
+# For each pull request: what a merge would change, held to the policy pack, and a stack of its own.
+# Settings: node_modules/omega-platform/docs/reuse.md, "Workflows of the templates". Not run on GitHub yet.
 name: preview
 
 on: pull_request
 
-permissions:
-  contents: read
-  # For AWS: the role below trusts this repository's tokens, and no key is kept here.
-  id-token: write
-  pull-requests: write
+permissions: {}
 
-concurrency:
-  group: preview-${{ github.ref }}
-  cancel-in-progress: true
+# close.yml has the same group. No run is cancelled, because that would leave its stack locked.
+concurrency: pr-${{ github.event.number }}
 
 jobs:
-  preview:
-    # Forks get neither tokens nor secrets.
-    if: github.event.pull_request.head.repo.full_name == github.repository
-    # A private endpoint of a cluster can only be reached from its network.
-    runs-on: ${{ vars.RUNNER || 'ubuntu-24.04' }}
-    timeout-minutes: 45
+  # Needs no secret, so it runs for forks too.
+  plan:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24.x
-          cache: npm
-      - run: npm ci
-      - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
+      - run: npm ci --ignore-scripts
+      - run: npx omega-platform plan --stack dev
+
+  preview:
+    # Forks get neither tokens nor secrets.
+    if: github.event.pull_request.head.repo.full_name == github.repository
+    runs-on: ${{ vars.RUNNER || 'ubuntu-24.04' }}
+    timeout-minutes: 45
+    environment: pull-requests
+    permissions:
+      contents: read
+      packages: write
+      pull-requests: write
+    env:
+      PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
+      PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
+      PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
-          # Reads, decrypts the stack's secrets, and may change nothing.
-          role-to-assume: ${{ vars.AWS_PREVIEW_ROLE }}
-          aws-region: ${{ vars.AWS_REGION }}
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+        with:
+          kubeconfig: ${{ secrets.KUBECONFIG }}
+      - run: npx omega-platform build --stack dev
       - uses: pulumi/actions@8e5e406f4007fca908480587cb9893c07090f58d # v7.0.0
         with:
           pulumi-version: 3.250.0
@@ -44,3 +59,31 @@ jobs:
           diff: true
           comment-on-pr: true
           always-include-summary: true
+
+  stack:
+    if: github.event.pull_request.head.repo.full_name == github.repository
+    runs-on: ${{ vars.RUNNER || 'ubuntu-24.04' }}
+    timeout-minutes: 45
+    environment:
+      name: pull-requests
+      url: ${{ steps.address.outputs.url }}
+    permissions:
+      contents: read
+      packages: write
+    env:
+      PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
+      PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
+      PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
+      NUMBER: ${{ github.event.number }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+        with:
+          kubeconfig: ${{ secrets.KUBECONFIG }}
+      - run: npx omega-platform build --stack "pr-$NUMBER"
+      - run: npx omega-platform pr up "$NUMBER" --yes -- --policy-pack node_modules/omega-platform/policies --policy-pack-config omega-policies.json
+      - id: address
+        # A stack has one only with a gateway.
+        run: pulumi stack output --json --stack "pr-$NUMBER" | jq --raw-output '"url=\(.url // "")"' >> "$GITHUB_OUTPUT"

@@ -1,38 +1,36 @@
-# Shows on a pull request what an update would change, held to the policy pack. It changes nothing. What it needs:
-# node_modules/omega-platform/docs/reuse.md, "In CI". Not run yet.
+# For each pull request: what a merge would change, held to the policy pack, and a stack of its own.
+# Settings: node_modules/omega-platform/docs/reuse.md, "Workflows of the templates". Not run on GitHub yet.
 name: preview
 
 on: pull_request
 
-permissions:
-  contents: read
-  # For AWS: the role below trusts this repository's tokens, and no key is kept here.
-  id-token: write
-  pull-requests: write
+permissions: {}
 
-concurrency:
-  group: preview-${{ github.ref }}
-  cancel-in-progress: true
+# close.yml has the same group. No run is cancelled, because that would leave its stack locked.
+concurrency: pr-${{ github.event.number }}
 
 jobs:
   preview:
     # Forks get neither tokens nor secrets.
     if: github.event.pull_request.head.repo.full_name == github.repository
-    # A private endpoint of a cluster can only be reached from its network.
     runs-on: ${{ vars.RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 45
+    permissions:
+      contents: read
+      id-token: write
+      packages: write
+      pull-requests: write
+    env:
+      PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24.x
-          cache: npm
-      - run: npm ci
-      - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
+          persist-credentials: false
+      - uses: ./.github/actions/setup
         with:
-          # Reads, decrypts the stack's secrets, and may change nothing.
-          role-to-assume: ${{ vars.AWS_PREVIEW_ROLE }}
-          aws-region: ${{ vars.AWS_REGION }}
+          role: ${{ vars.AWS_PREVIEW_ROLE }}
+          region: ${{ vars.AWS_REGION }}
+      - run: npx omega-platform build --stack dev
       - uses: pulumi/actions@8e5e406f4007fca908480587cb9893c07090f58d # v7.0.0
         with:
           pulumi-version: 3.250.0
@@ -44,3 +42,31 @@ jobs:
           diff: true
           comment-on-pr: true
           always-include-summary: true
+
+  stack:
+    if: github.event.pull_request.head.repo.full_name == github.repository && vars.AWS_PULL_REQUEST_ROLE != ''
+    runs-on: ${{ vars.RUNNER || 'ubuntu-24.04' }}
+    timeout-minutes: 45
+    environment:
+      name: pull-requests
+      url: ${{ steps.address.outputs.url }}
+    permissions:
+      contents: read
+      id-token: write
+      packages: write
+    env:
+      PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
+      NUMBER: ${{ github.event.number }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+        with:
+          role: ${{ vars.AWS_PULL_REQUEST_ROLE }}
+          region: ${{ vars.AWS_REGION }}
+      - run: npx omega-platform build --stack "pr-$NUMBER"
+      - run: npx omega-platform pr up "$NUMBER" --yes -- --policy-pack node_modules/omega-platform/policies --policy-pack-config omega-policies.json
+      - id: address
+        # A stack has one only with a gateway.
+        run: pulumi stack output --json --stack "pr-$NUMBER" | jq --raw-output '"url=\(.url // "")"' >> "$GITHUB_OUTPUT"
