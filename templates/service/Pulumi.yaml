@@ -3,7 +3,7 @@ description: ${DESCRIPTION}
 runtime: nodejs
 main: index.ts
 template:
-  description: Services in a Kubernetes cluster that you have, from one YAML file
+  description: An application with PostgreSQL, in a Kubernetes cluster that you have
   quickstart: |
     Install the platform before `pulumi up`. `npm pack` in its repository makes the archive. Copy it here, commit it, and run:
         npm install ./omega-platform-<version>.tgz

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { apiTypes } from "../../components/kubernetes/api-types";
 import { writeManifests } from "../../plan/manifest-folder";
@@ -86,7 +86,9 @@ async function applyTwice(source: string, stack: string, write: (project: string
   const name = `${source.replaceAll(/\W/g, "-")}-${stack}`;
   const [project, deploy] = [newFolder("projects", name), newFolder("deploy", name)];
   for (const file of readdirSync(join(projectRoot, source)).filter((each) => /^Pulumi\..*yaml$/.test(each))) {
-    cpSync(join(projectRoot, source, file), join(project, file));
+    // As if it were built.
+    const text = readFileSync(join(projectRoot, source, file), "utf8");
+    writeFileSync(join(project, file), text.replace("build: ./app", "image: registry.example.com/web:1.0.0"));
   }
   await write(project, deploy);
   apply(deploy, `${name}-first`);
@@ -127,8 +129,8 @@ describe("the manifests apply, and apply again with other images", () => {
   ];
   const stacks = sources.flatMap((source) =>
     stackNames(join(projectRoot, source))
-      // The shared stack has no cluster.
-      .filter((stack) => stack !== "prod")
+      // The shared stack has no cluster, and the file for previews is no stack's own.
+      .filter((stack) => stack !== "prod" && stack !== "preview")
       .sort()
       .map((stack) => ({ source, stack })),
   );
@@ -150,7 +152,7 @@ describe("the manifests apply, and apply again with other images", () => {
       const key = source === "templates/region" ? "region/dev" : stack;
       if (key === "region/dev") file.config["omega:teams"] = [{ name: "orders", stack: "omega/dev" }];
       // No sample has a job that keeps its name with a new image.
-      if (source === "templates/service") file.config["omega:jobs"] = [{ name: "seed", like: "podinfo", runs: "once" }];
+      if (source === "templates/service") file.config["omega:jobs"] = [{ name: "seed", like: "web", runs: "once" }];
       // A team's stack reads the outputs of the last updates of its region and of the teams that it calls.
       if (/^(town|region)/.test(key) && !outputs.has(key)) outputs.set(key, (await plan(true)).outputs);
       const { resources } = await plan(false);

@@ -105,7 +105,9 @@ describe.each([
       await succeeded(omega("init", "team", "--dir", join(folder, `${node}-team`)));
     },
     plan: async () => {
-      await says("in 2 components, 0 policy violations", "plan", "--manifests", "out");
+      await withStack("hello", "omega:services: [{ name: web, image: web:1 }]", () =>
+        says("in 2 components, 0 policy violations", "plan", "--stack", "hello", "--manifests", "out"),
+      );
       expect(readdirSync(join(project, "out"))).not.toEqual([]);
       expect(existsSync(join(project, "node_modules/.cache/omega-platform"))).toBe(manager === "npm");
       expect(await succeeded(start(globalCommand, ["plan"]))).toContain("0 policy violations");
@@ -137,24 +139,24 @@ describe.each([
     "rehearse setup": () => says("kwok", "rehearse", "setup"),
     doctor: () => says("kube-apiserver", "doctor"),
     "rehearse config": async () => {
-      await succeeded(omega("rehearse", "config", "set", "--secret", "--path", "omega:secrets.podinfo.PIN", "0123"));
-      await says("0123", "rehearse", "config", "get", "--path", "omega:secrets.podinfo.PIN");
+      await succeeded(omega("rehearse", "config", "set", "--secret", "--path", "omega:secrets.web.PIN", "0123"));
+      await says("0123", "rehearse", "config", "get", "--path", "omega:secrets.web.PIN");
     },
-    "rehearse up": () => says("Deployment podinfo-deployment", "rehearse", "up"),
+    "rehearse up": () => says("Deployment web-deployment", "rehearse", "up"),
     "rehearse preview": async () => {
-      const changed = read("Pulumi.dev.yaml").replace("port: 9898", "port: 9898\n      replicas: 3");
+      const changed = read("Pulumi.dev.yaml").replace("build: ./app", "build: ./app\n      replicas: 3");
       writeFileSync(join(project, "Pulumi.dev.yaml"), changed);
-      await says("update Deployment podinfo-deployment: spec.replicas", "rehearse", "preview");
+      await says("update Deployment web-deployment: spec.replicas", "rehearse", "preview");
     },
     "rehearse refresh": () => says("nothing changes", "rehearse", "refresh"),
-    "rehearse kubectl": () => says("podinfo", "rehearse", "kubectl", "--", "get", "deployments", "-n", "dev"),
+    "rehearse kubectl": () => says("web", "rehearse", "kubectl", "--", "get", "deployments", "-n", "dev"),
     "rehearse status": () => says(" ready", "rehearse", "status"),
-    "rehearse logs": () => refuses("did you mean podinfo?", "rehearse", "logs", "podinf"),
-    "rehearse run": () => refuses("did you mean podinfo?", "rehearse", "run", "podinf"),
+    "rehearse logs": () => refuses("did you mean worker?", "rehearse", "logs", "workr"),
+    "rehearse run": () => refuses("did you mean worker?", "rehearse", "run", "workr"),
     // Nothing is deployed for real.
     status: () => refuses("put rehearse before the command", "status"),
-    logs: () => refuses("put rehearse before the command", "logs", "podinfo"),
-    run: () => refuses("put rehearse before the command", "run", "podinfo"),
+    logs: () => refuses("put rehearse before the command", "logs", "web"),
+    run: () => refuses("put rehearse before the command", "run", "web"),
     "rehearse env": () => says("export PULUMI_BACKEND_URL=", "rehearse", "env"),
     // These three end when they have loaded their code: they need real nodes, or several regions.
     "rehearse operate": () => refuses("no kubeconfig has been provided", "rehearse", "operate", "127.0.0.1/32"),

@@ -65,7 +65,7 @@ describe("a service", () => {
   beforeAll(() => make("service", "shop"));
 
   test("is planned with the SDKs that it needs", async () => {
-    expect(await succeeded(omega("shop", "plan"))).toContain("dev: 6 resources in 2 components, 0 policy violations");
+    expect(await succeeded(omega("shop", "plan"))).toMatch(/AgenticService worker[^]*, 0 policy violations/);
   });
 
   test("that needs another SDK names it", async () => {

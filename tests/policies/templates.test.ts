@@ -32,12 +32,19 @@ test.each(["service", "region", "team"])("the template %s enforces all checks of
   expect(configOf(template)).toEqual({ pack: { enforceVersion: versions.at(-1) } });
 });
 
-test.each(["dev", "prod"])("a service's project has no finding under the name %s", async (stack) => {
-  expect(findings("service", await new Town().plan(stack, sectionsOf("service")))).toEqual([]);
+const image = `registry.example.com/shop@sha256:${"1".repeat(64)}`;
+/** After `omega-platform build`. */
+const built = { ...sectionsOf("service"), images: { web: image } };
+/** Its other sections, with services of the test. */
+const bare = { networkPolicy: sectionsOf("service").networkPolicy, services: [{ name: "web", image }] };
+
+test("a service's project has no finding, and in production none once it has backups", async () => {
+  expect(findings("service", await new Town().plan("dev", built))).toEqual([]);
+  const database = { engine: "postgres", postgres: { backups: { bucket: "backups" } } };
+  expect(findings("service", await new Town().plan("prod", { ...built, database }))).toEqual([]);
 });
 
 test("nor with jobs, a volume and files", async () => {
-  const image = `registry.example.com/shop@sha256:${"1".repeat(64)}`;
   const services = [
     { name: "web", image, port: 8080, files: [{ path: "/etc/web.conf", text: "a" }] },
     { name: "db", image, port: 5432, protocol: "tcp", replicas: 1, volumes: [{ path: "/data", gibibytes: 1 }] },
@@ -47,7 +54,7 @@ test("nor with jobs, a volume and files", async () => {
     like: "web",
     runs,
   }));
-  expect(findings("service", await new Town().plan("dev", { ...sectionsOf("service"), services, jobs }))).toEqual([]);
+  expect(findings("service", await new Town().plan("dev", { ...bare, services, jobs }))).toEqual([]);
 });
 
 test.each(["dev", "prod"])(
@@ -77,7 +84,7 @@ test("plan and rehearse read a project's omega-policies.json, and name a mistake
 
 describe("networkPolicy", () => {
   const policiesOf = async (sections: object) =>
-    (await new Town().plan("prod", { ...sectionsOf("service"), ...sections })).resources
+    (await new Town().plan("prod", { ...bare, ...sections })).resources
       .filter(({ type }) => type.endsWith(":NetworkPolicy"))
       .map(({ props }) => props);
 
@@ -96,7 +103,7 @@ describe("networkPolicy", () => {
 
   test("refuses an address without a prefix length", async () => {
     const networkPolicy = { enabled: true, allowedCidrs: ["10.0.0.1"] };
-    expect(await new Town().refusal("prod", { ...sectionsOf("service"), networkPolicy })).toEqual([
+    expect(await new Town().refusal("prod", { ...bare, networkPolicy })).toEqual([
       expect.stringContaining("networkPolicy.allowedCidrs[0]: must be a CIDR"),
     ]);
   });
