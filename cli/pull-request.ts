@@ -15,7 +15,7 @@ const mark = "# A copy that omega-platform pr removes when it ends.\n";
 /** Creates or updates a pull request's stack with `pulumi up`. @param further its number, then flags of `pulumi up` */
 export async function up([id, ...flags]: string[], yes: boolean): Promise<void> {
   await withStackFile(id, "up", async ({ stack, writeCopy, settings }) => {
-    if (!(await exists(stack))) {
+    if (!(await listStacks()).some(isStack(stack))) {
       const { secretsprovider } = settings;
       const provider = typeof secretsprovider === "string" ? ["--secrets-provider", secretsprovider] : [];
       await pulumi(["stack", "init", stack, "--no-select", ...provider]);
@@ -33,11 +33,15 @@ export async function up([id, ...flags]: string[], yes: boolean): Promise<void> 
 /** Deletes all that a pull request's stack has, and the stack. @param further its number, then flags of `pulumi destroy` */
 export async function down([id, ...flags]: string[], yes: boolean): Promise<void> {
   await withStackFile(id, "down", async ({ stack, writeCopy, settings }) => {
-    if (!(await exists(stack))) return console.log(`There is no stack ${stack}.`);
+    const stacks = await listStacks();
+    if (!stacks.some(isStack(stack))) return console.log(`There is no stack ${stack}.`);
     // A deletion needs no secret, and Pulumi Cloud couldn't decrypt those of another stack.
     if (!hasKey(settings)) writeCopy("");
     await pulumi(["destroy", "--stack", stack, ...(yes ? ["--yes"] : []), ...flags]);
     await pulumi(["stack", "rm", "--stack", stack, "--yes", "--remove-backups"]);
+    // Removing any stack ends the selection.
+    const selected = stacks.find((each) => each.current && !isStack(stack)(each));
+    if (selected !== undefined) await pulumi(["stack", "select", "--stack", selected.name]);
   });
 }
 
@@ -84,10 +88,19 @@ async function withStackFile(
   }
 }
 
-async function exists(stack: string): Promise<boolean> {
-  const stacks = JSON.parse(await pulumi(["stack", "ls", "--json"], "pipe")) as { name: string }[];
-  return stacks.some(({ name }) => name.split("/").at(-1) === stack);
+interface ListedStack {
+  /** Perhaps with its organization. */
+  name: string;
+  current: boolean;
 }
+
+const listStacks = async (): Promise<ListedStack[]> =>
+  JSON.parse(await pulumi(["stack", "ls", "--json"], "pipe")) as ListedStack[];
+
+const isStack =
+  (stack: string) =>
+  ({ name }: ListedStack): boolean =>
+    name.split("/").at(-1) === stack;
 
 /** @returns what it printed, if that goes to a pipe */
 function pulumi(argv: string[], output: "inherit" | "pipe" = "inherit"): Promise<string> {

@@ -2,6 +2,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { engineEnvironment, installCommands } from "../../rehearsal/pulumi/session";
 import { policyPack } from "../../plan/policy-pack";
+import { commandFile } from "../../plan/shared/paths";
 import { installPlugins } from "../../rehearsal/providers/install";
 import { provideTools, type ToolName } from "../harness/tools";
 import { type Outcome, run, type TestRehearsal } from "./support";
@@ -39,6 +40,11 @@ export class LiteralCli {
 
   run(project: string, ...argv: string[]): Promise<Outcome> {
     return run("pulumi", [...argv, "--non-interactive"], { cwd: project, env: this.withHosts });
+  }
+
+  /** A command of the platform that calls this `pulumi`. */
+  omega(project: string, ...argv: string[]): Promise<Outcome> {
+    return run(process.execPath, [commandFile, ...argv], { cwd: project, env: this.withHosts });
   }
 
   /** What the pack says of a stack as it is: with a language host on the PATH no pack could start. */
