@@ -22,8 +22,7 @@ export async function up([id, ...flags]: string[], yes: boolean): Promise<void> 
       // The secrets of previews are encrypted with the key that their file names.
       if (hasKey(settings)) writeCopy();
     }
-    // Pulumi Cloud has a key for each stack.
-    if (!hasKey(settings) && hasEncrypted(settings.config)) {
+    if (isEncryptedByCloud(settings)) {
       await pulumi(["config", "cp", "--stack", previewStack, "--dest", stack]);
     }
     await pulumi(["up", "--stack", stack, ...(yes ? ["--yes"] : []), ...flags]);
@@ -36,7 +35,7 @@ export async function down([id, ...flags]: string[], yes: boolean): Promise<void
     const stacks = await listStacks();
     if (!stacks.some(isStack(stack))) return console.log(`There is no stack ${stack}.`);
     // A deletion needs no secret, and Pulumi Cloud couldn't decrypt those of another stack.
-    if (!hasKey(settings)) writeCopy("");
+    if (isEncryptedByCloud(settings)) writeCopy("");
     await pulumi(["destroy", "--stack", stack, ...(yes ? ["--yes"] : []), ...flags]);
     await pulumi(["stack", "rm", "--stack", stack, "--yes", "--remove-backups"]);
     // Removing any stack ends the selection.
@@ -47,6 +46,10 @@ export async function down([id, ...flags]: string[], yes: boolean): Promise<void
 
 const hasKey = (settings: Record<string, unknown>): boolean =>
   "encryptionsalt" in settings || "encryptedkey" in settings;
+
+/** Pulumi Cloud has a key for each stack, which is in no file. */
+const isEncryptedByCloud = (settings: Record<string, unknown>): boolean =>
+  !hasKey(settings) && hasEncrypted(settings.config);
 
 interface PullRequest {
   stack: string;

@@ -94,16 +94,18 @@ export interface RegionalStack {
 
 /** Stacks of regions that inherit from this one, in the order of its regions. */
 export function regionalStacks(directory: string, stack: string): RegionalStack[] {
-  const { config } = readStackFile(directory, stack);
-  if (config["omega:scope"] !== "global") return [];
-  const order = regionsOf(config).map(({ name }) => name);
+  const configOf = (name: string) => withInherited(directory, readStackFile(directory, name).config);
+  const isShared = (name: string): boolean => configOf(name)["omega:scope"] === "global";
+  if (!isShared(stack)) return [];
+  const order = regionsOf(configOf(stack)).map(({ name }) => name);
   return stackNames(directory)
     .filter((name) => name !== stack)
     .flatMap((name) => {
       const own = readStackFile(directory, name).config;
       const { "omega:region": region } = own;
-      if (typeof region !== "string" || !inheritedStacks(directory, own).includes(stack)) return [];
-      return withInherited(directory, own)["omega:scope"] === "region" ? [{ stack: name, region }] : [];
+      if (typeof region !== "string" || configOf(name)["omega:scope"] !== "region") return [];
+      // A shared stack may inherit from another, whose regions are other ones.
+      return inheritedStacks(directory, own).find(isShared) === stack ? [{ stack: name, region }] : [];
     })
     .sort((one, other) => order.indexOf(one.region) - order.indexOf(other.region));
 }

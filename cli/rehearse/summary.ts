@@ -1,3 +1,6 @@
+import { basename } from "node:path";
+import { stackFilePath } from "../../plan/project";
+import { projectRoot } from "../../plan/shared/paths";
 import { commandLine, kubectlLine } from "../../plan/shared/command-line";
 import { ownKinds } from "../../rehearsal/cluster/definitions";
 import { assessCommand, counted } from "../../plan/report";
@@ -65,7 +68,7 @@ export function summary(
           `set replicas.min of a service to 1 and run ${commandLine("up", { stack })}: refused, with the path and the reason`,
         ]
       : [
-          `change Pulumi.${stack}.yaml, and run ${commandLine("preview", { stack })}: what an update would do`,
+          `change ${basename(stackFilePath(projectRoot, stack))}, and run ${commandLine("preview", { stack })}: what an update would do`,
           commandLine("down", { stack }),
         ];
   const list = (title: string, lines: string[]) =>

@@ -92,7 +92,7 @@ export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
     ...publicRules(routes, all),
     ...(isOpen(gateway.sources) ? [plainRule(all)] : []),
     // Each preview asks for tokens itself.
-    ...previewHosts(previews).map((host) => ({ to: [{ operation: { hosts: [host], paths: ["/*"] } }] })),
+    ...previewHosts(previews).map((host) => ({ to: [{ operation: { hosts: [host, `${host}:443`], paths: ["/*"] } }] })),
   ]);
   if (authentication === undefined) return open;
   return [

@@ -1,4 +1,4 @@
-import { CacheEngine, EventBusEngine } from "../../components";
+import { CacheEngine, Dialect, EventBusEngine } from "../../components";
 import { engineFacts } from "../../components/database/engines";
 import { isDedicated } from "./isolation";
 import { ClusterSource, type PlatformSections, Scope, type Workload } from "../schema";
@@ -87,10 +87,19 @@ function reasonFor(operator: OperatorName, sections: Sections): string | undefin
       return events?.engine === EventBusEngine.Strimzi ? "events.engine is strimzi" : undefined;
     case "dragonfly":
       return cache?.engine === CacheEngine.Dragonfly ? "cache.engine is dragonfly" : undefined;
-    case "cloudNativePg":
-      return forEngine;
+    case "cloudNativePg": {
+      // Also where the stack's own PostgreSQL is outside the cluster.
+      const isPostgres = database !== undefined && engineFacts(database, isOnAws).dialect === Dialect.PostgreSql;
+      return (
+        forEngine ?? (isPostgres && sections.gateway?.previews ? "previews need it for their databases" : undefined)
+      );
+    }
     case "barmanCloud":
-      return database?.postgres.backups && reasonFor("cloudNativePg", sections) && "database.postgres has backups";
+      return (
+        database?.postgres.backups &&
+        (isOnAws ? undefined : reasonFor("cloudNativePg", sections)) &&
+        "database.postgres has backups"
+      );
   }
 }
 

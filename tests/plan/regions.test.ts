@@ -28,6 +28,15 @@ describe("the stacks of regions", () => {
     ]);
     expect(regionalStacks(folder, "first")).toEqual([]);
   });
+
+  test("belong to the nearest shared stack of their chain", () => {
+    write("staging", "omega:inherits: shared");
+    write("staging-a", "omega:inherits: staging", "omega:scope: region", "omega:region: a");
+    write("staging-b", "omega:inherits: staging-a", "omega:region: b");
+    write("preview", "omega:inherits: staging-a", "omega:preview: true");
+    expect(regionalStacks(folder, "staging").map(({ stack }) => stack)).toEqual(["staging-b", "staging-a"]);
+    expect(regionalStacks(folder, "shared").map(({ stack }) => stack)).toEqual(["second", "first"]);
+  });
 });
 
 describe("what is asked for", () => {

@@ -96,6 +96,36 @@ describe("beside a stack with a gateway", () => {
   });
 });
 
+test("beside EKS and RDS a preview gets a small PostgreSQL in the cluster, on volumes that go with it", async () => {
+  const { plan } = project({
+    staging: {
+      ...staging,
+      scope: "single",
+      environment: "prod",
+      cluster: { source: "eks" },
+      regions: [{ name: "us-east", aws: "us-east-1", cidrBlock: "10.0.0.0/16" }],
+      database: { engine: "postgres", size: "large", gibibytes: 500, postgres: { highAvailability: true } },
+      services: [{ ...web, database: {} }],
+    },
+    preview,
+  });
+  const parent = await plan("staging", {}, false);
+  expect(JSON.stringify(parent.objects("Release"))).toContain("cloudnative-pg");
+  expect(parent.objects("StorageClass")).toContainEqual(
+    expect.objectContaining({ metadata: { name: "previews" }, reclaimPolicy: "Delete" }),
+  );
+  const { objects, resources } = await plan("pr-12", { staging: parent.outputs }, false);
+  expect(resources.filter(({ type }) => /^aws:|:Release$/.test(type))).toEqual([]);
+  expect(objects("Cluster")).toMatchObject([
+    { metadata: { namespace: "shop-pr-12-database" }, spec: { instances: 1, storage: { storageClass: "previews" } } },
+  ]);
+  expect(JSON.stringify(objects("Cluster"))).not.toContain("500Gi");
+  const provider = resources.find(({ type }) => type === "pulumi:providers:kubernetes");
+  expect(provider?.props.kubeconfig).toBe(parent.outputs.kubeconfig);
+  const { evaluate } = await loadPureRules();
+  expect(evaluate(resources, undefined)).toEqual([]);
+}, 60_000);
+
 describe("its parent's data", () => {
   const external = {
     engine: "external",
