@@ -229,7 +229,7 @@ export const program: Command = {
       options: {},
       run: async () => (await machine()).doctor(),
     }),
-    pr: { summary: "Run a pull request beside a real stack, with pulumi", options: {}, commands: pr },
     rehearse: { summary: "Run a stack on this machine, with simulated clouds", options: {}, commands: rehearse },
+    pr: { summary: "Run a pull request beside a real stack, with pulumi", options: {}, commands: pr },
   },
 };
