@@ -27,6 +27,13 @@ const keyspaces: Keyspace[] = [
 const tenantIsolations = { initech: TenantIsolation.SchemaPerTenant, hooli: TenantIsolation.DatabasePerTenant };
 const apart = { tenants: Object.keys(tenantIsolations), tenantIsolations };
 
+type Container = { command: [string, ...string[]]; env: { name: string; value?: string }[] };
+type Props = {
+  data: Record<string, string>;
+  stringData: { url: string };
+  spec: { template: { spec: { containers: [Container] } } };
+};
+
 let port: number;
 let updates = 0;
 
@@ -67,8 +74,8 @@ async function update(services: Record<string, string>): Promise<Record<string, 
     new PostgresEngine(own, { ...args, clientNamespaces: {}, image: "psql", server: { ...server, ...trust } }, {});
   };
   const { resources } = await planProgram(program, "test", { config: {}, secrets: [] }, false);
-  const propsOf = (name: string): any =>
-    resources.find((each) => each.name === `${own}-${name}` && each.type.startsWith("kubernetes:"))?.props;
+  const propsOf = (name: string) =>
+    resources.find((each) => each.name === `${own}-${name}` && each.type.startsWith("kubernetes:"))?.props as Props;
   const mounted = (name: string, files: Record<string, string>) => {
     for (const [file, text] of Object.entries(files)) place.file(`${name}-${updates}/${file}`, text);
     return place.folder(`${name}-${updates}`);
@@ -78,7 +85,7 @@ async function update(services: Record<string, string>): Promise<Record<string, 
   execFileSync(command[0], command.slice(1), {
     stdio: "pipe",
     env: {
-      ...Object.fromEntries(env.map(({ name, value }: any) => [name, value])),
+      ...Object.fromEntries(env.map(({ name, value }) => [name, value])),
       PATH: `${dirname(postgres)}:${process.env.PATH}`,
       CONTENT: mounted("content", propsOf("setup-content").data),
       LOGINS: mounted("logins", propsOf("setup-logins").stringData),

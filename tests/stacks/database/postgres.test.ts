@@ -9,6 +9,8 @@ import { assessState } from "../../assess/fixture";
 import { evaluate } from "../../policies/evaluate";
 import { plannedFile } from "../planned";
 
+type Props = { resources: string[]; spec: { egress: unknown; template: { spec: { containers: [{ env: unknown }] } } } };
+
 const image = "registry.example.com/web:1.0.0";
 const east = { name: "us-east", aws: "us-east-1", cidrBlock: "10.0.0.0/16" };
 const onEks = {
@@ -28,8 +30,8 @@ const errorsOf = (change: object) =>
 
 describe("on EKS, in production", () => {
   let resources: PlannedResource[];
-  const propsOf = (type: string, name: string): any =>
-    resources.find((each) => each.type.endsWith(`:${type}`) && each.name.startsWith(name))?.props;
+  const propsOf = (type: string, name: string) =>
+    resources.find((each) => each.type.endsWith(`:${type}`) && each.name.startsWith(name))?.props as Props;
 
   beforeAll(async () => {
     const sections = Object.entries({ ...onEks, environment: "prod", allowDataDeletion: false });
