@@ -28,7 +28,7 @@ interface Ended {
 /** Runs a program to its end. Streams that are pipes are collected. */
 export function runProgram(program: string, argv: string[], options: SpawnOptions = {}, input = ""): Promise<Ended> {
   return new Promise((resolve, reject) => {
-    const child = spawn(program, argv, options);
+    const child = spawn(program, argv, { env: process.env, ...options });
     const texts = { output: "", errors: "" };
     child.stdout?.setEncoding("utf8").on("data", (text: string) => (texts.output += text));
     child.stderr?.setEncoding("utf8").on("data", (text: string) => (texts.errors += text));

@@ -22,7 +22,7 @@ export const claimsIn = ({ spec }: Template): (string | undefined)[] =>
  * A pod of a workload's template, for one command. It keeps the labels, by which network policies and the mesh know it. It has no
  * hash of a ReplicaSet, which would adopt it. It has no ports and never gets ready, so no Service sends it traffic.
  */
-export function runPod(template: Template, workload: Workload, { podName, command, stdin, tty }: RunArgs): object {
+export function runPod(template: Template, workload: Workload, { podName, command, stdin, tty }: RunArgs): Live<Pod> {
   const { metadata: { labels = {}, annotations = {} } = {}, spec = {} } = template;
   const claims = claimsIn(template);
   const withoutClaims = <Item extends { name?: string }>(items?: Item[]) =>

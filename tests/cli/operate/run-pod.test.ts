@@ -4,6 +4,8 @@ import { planProgram } from "../../../plan/plan";
 import { valueAtPath } from "../../../plan/shared/property-path";
 import { selects } from "../../../policies/resources/kubernetes";
 
+type Selector = Parameters<typeof selects>[0];
+
 const workload = { name: "web", namespace: "shop", isJob: false, uid: "1", provider: undefined };
 const args = { podName: "web-run-1", command: ["sh", "-c", "echo $(date) $$"], stdin: false, tty: false };
 
@@ -13,28 +15,27 @@ async function objectsOf(further: object) {
     new AgenticService("web", { namespace: "shop", image, secretConfiguration: { PIN: "1" }, ...further });
   };
   const { resources } = await planProgram(program, "dev", { config: {}, secrets: [] });
-  return (name: string, path: string): any => valueAtPath(resources.find((each) => each.name === name)?.props, path);
+  const at = (name: string, path: string) => valueAtPath(resources.find((each) => each.name === name)?.props, path);
+  return { at, template: at("web-deployment", "spec.template") as Template };
 }
 
 test("the pod has its service's variables and network rules, but no traffic and no place in its budget", async () => {
-  const at = await objectsOf({});
-  const template = at("web-deployment", "spec.template");
-  const { metadata, spec }: any = runPod(template, workload, args);
-  const [{ image, envFrom, securityContext }] = template.spec.containers;
+  const { at, template } = await objectsOf({});
+  const { metadata = {}, spec = {} } = runPod(template, workload, args);
+  const [{ image, envFrom, securityContext } = {}] = template.spec?.containers ?? [];
   expect(spec.containers).toMatchObject([
     { image, envFrom, securityContext, command: ["sh", "-c", "echo $$(date) $$$$"], ports: undefined },
   ]);
-  expect(spec).toMatchObject({ securityContext: template.spec.securityContext, serviceAccountName: "web" });
+  expect(spec).toMatchObject({ securityContext: template.spec?.securityContext, serviceAccountName: "web" });
   expect(spec.readinessGates).toHaveLength(1);
-  expect(selects(at("web-network-policy", "spec.podSelector"), metadata.labels)).toBe(true);
-  const budget = at("web-disruption-budget", "spec.selector");
-  expect([selects(budget, template.metadata.labels), selects(budget, metadata.labels)]).toEqual([true, false]);
+  expect(selects(at("web-network-policy", "spec.podSelector") as Selector, metadata.labels)).toBe(true);
+  const budget = at("web-disruption-budget", "spec.selector") as Selector;
+  expect([selects(budget, template.metadata?.labels), selects(budget, metadata.labels)]).toEqual([true, false]);
   expect(metadata.annotations).not.toHaveProperty(["prometheus.io/scrape"]);
 });
 
 test("it doesn't open the service's volumes", async () => {
-  const at = await objectsOf({ replicas: { min: 1, max: 1 }, volumes: [{ path: "/data", gibibytes: 1 }] });
-  const template = at("web-deployment", "spec.template");
+  const { template } = await objectsOf({ replicas: { min: 1, max: 1 }, volumes: [{ path: "/data", gibibytes: 1 }] });
   expect(JSON.stringify(template)).toContain("volume-data");
   expect(JSON.stringify(runPod(template, workload, args))).not.toContain("volume-data");
 });
