@@ -22,7 +22,7 @@ import { withSetting } from "./edit";
 import { type Kept, lessonsOf } from "./learn";
 import { dateOf, daySeconds, requiredMetrics, Measurements, type Period } from "./measure";
 import type { Prometheus } from "./prometheus";
-import { settingsOf } from "./settings";
+import { isSharedByLike, settingsOf } from "./settings";
 
 export interface Improvement {
   stack: string;
@@ -93,7 +93,7 @@ export async function improve({
   }
 
   const lessons = await lessonsOf(settings, measurements, period);
-  const { advice, kept, changed } = await acceptable(lessons.advice, text, planOf);
+  const { advice, kept, changed } = await acceptable(lessons.advice, services, text, planOf);
   return {
     ...{ stack, file, period, advice, kept: [...lessons.kept, ...kept], text, changed },
     sharedWith: stackNames(directory).filter(
@@ -118,6 +118,7 @@ function sourceOf(directory: string, stack: string): string {
 /** Advice that can be written to the file, and that the stack's rules allow. */
 async function acceptable(
   advice: readonly Advice[],
+  services: readonly unknown[],
   text: string,
   planOf: (text: string) => Promise<Plan>,
 ): Promise<{ advice: Advice[]; kept: Kept[]; changed: string }> {
@@ -125,6 +126,10 @@ async function acceptable(
   const keep = ({ path, of, old, new: value }: Advice, why: string) =>
     kept.push({ path, of, reason: `the metrics suggest ${value} instead of ${old}, but ${why}` });
   const writable = advice.filter((each) => {
+    if (isSharedByLike(services, each.path)) {
+      keep(each, "services share it by like: change it by hand");
+      return false;
+    }
     const isWritable = withSetting(text, each.path, each.new) !== undefined;
     if (!isWritable) keep(each, "an anchor, an alias or a merge key sets it: change it by hand");
     return isWritable;

@@ -74,6 +74,14 @@ export function settingsOf(design: Design, services: readonly unknown[]): Settin
   };
 }
 
+/** Whether the service at a path takes the setting's key from another one, or another one from it. */
+export function isSharedByLike(services: readonly unknown[], path: string): boolean {
+  const [, index, key = ""] = /^services\[(\d+)\]\.(\w+)/.exec(path) ?? [];
+  const service = services[Number(index)];
+  const takers = services.filter((each) => at(each, "like") !== undefined && at(each, key) === undefined);
+  return takers.some((each) => each === service || at(each, "like") === at(service, "name"));
+}
+
 function callsOf(
   design: Design,
   caller: Place,
