@@ -1,10 +1,12 @@
+import { unbuiltImages } from "../plan/images";
 import { manifestsOf } from "../plan/manifests";
 import { writeManifests } from "../plan/manifest-folder";
 import { assertObjects } from "../plan/object-checks";
 import { planStack } from "../plan/plan";
 import { counted, isMandatory, planReport } from "../plan/report";
 import { checkStackFiles } from "../plan/stack-checks";
-import { configurationLines } from "../plan/stack-file";
+import { configurationLines, readStackFile, withInherited } from "../plan/stack-file";
+import { commandLine } from "../plan/shared/command-line";
 import { warnAbout } from "../plan/shared/errors";
 import { projectRoot } from "../plan/shared/paths";
 import { loadPureRules, readPolicyConfig } from "../plan/policy-pack";
@@ -24,6 +26,9 @@ export async function plan(stack: string, folder: string | undefined): Promise<v
   const verdicts = rules.evaluate(planned.resources, await readPolicyConfig(projectRoot, rules));
   const judgement = { verdicts, policies: rules.policies.length, unseen: rules.notChecked(planned.resources) };
   console.log(planReport(stack, planned, configurationLines(projectRoot, stack), judgement));
+  const unbuilt = unbuiltImages(withInherited(projectRoot, readStackFile(projectRoot, stack).config));
+  if (unbuilt.length > 0)
+    console.log(`\nNot built yet: ${unbuilt.join(", ")}. Before pulumi up: ${commandLine("build", { stack })}`);
   if (verdicts.some(isMandatory)) process.exitCode = 1;
   if (folder === undefined) return;
   const manifests = manifestsOf(planned.resources);
