@@ -86,7 +86,8 @@ export const postgresBuilders: Record<string, (name: string) => Promise<Built>> 
     const tools = await provideTools(["plugin-barman-cloud", "barman"]);
     const { files, environment = {} } = await pythonWith(tools.barman);
     return {
-      files: { ...files, "/manager": tools["plugin-barman-cloud"] },
+      // Barman extracts a backup with tar.
+      files: { ...files, "/usr/bin/tar": "/bin/tar", "/manager": tools["plugin-barman-cloud"] },
       environment,
       command: ["/manager"],
       user: "26:26",

@@ -231,7 +231,7 @@ function onNodes(): void {
     rmSync(cluster, { recursive: true });
 
     await startCluster();
-    const services = [{ ...web, externalHosts: ["example.com"] }];
+    const services = [{ ...web, externalHosts: [{ host: "api.example.com" }] }];
     await writeStack("prod", { ...restoreOfManual(), highAvailability: false }, { services });
     await succeeded(project.omega("refresh", { stack: "prod", environment }));
     await succeeded(project.omega("up", { stack: "prod", environment }));
