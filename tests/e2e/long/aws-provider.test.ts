@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import * as aws from "@pulumi/aws";
-import { AccessLevel, Cluster, EventArchive, RdsPostgres } from "../../../components";
+import { AccessLevel, Cluster, EventArchive, ImageRepositories, RdsPostgres } from "../../../components";
 import { type PlannedResource, planProgram } from "../../../plan/plan";
 import { projectRoot } from "../../../plan/shared/paths";
 import { mapFields, type Properties, withoutMarks } from "../../../plan/shared/properties";
@@ -33,6 +33,7 @@ async function whatNoSampleHas() {
   const privateSubnetIds = ["subnet-1", "subnet-2"];
   new Cluster("a", { ...settings, privateSubnetIds, access, apiSources: ["10.9.0.0/24"] });
   new EventArchive("b", {});
+  new ImageRepositories("e", { prefix: "e", repositories: ["web"], pullAccounts: ["210987654321"], keepImages: 5 });
   const placement = { ...settings, cidrBlock: "10.0.0.0/16", vpcId: "vpc-1", subnetIds: privateSubnetIds };
   new RdsPostgres("d", { identifier: "d-postgres", placement, alarmTopicArn: "arn:aws:sns:us-east-1:123456789012:a" });
   new aws.sqs.Queue("c", {
