@@ -19,7 +19,10 @@ export enum EvictionPolicy {
 }
 
 /** Arguments of every engine. */
-export interface CacheEngineArgs extends CacheSettings {
+export interface CacheEngineArgs {
+  settings: pulumi.Input<CacheSettings>;
+  hasSnapshots: boolean;
+  protectData: boolean;
   password: pulumi.Output<string>;
 }
 
@@ -43,5 +46,4 @@ export interface CacheSettings {
   evictionPolicy: EvictionPolicy;
   snapshots?: Snapshots & { everyMinutes: number };
   recovery: RecoveryObjectives;
-  protectData: boolean;
 }

@@ -1,14 +1,16 @@
+import type * as aws from "@pulumi/aws";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { assertNoProblems } from "../shared/arguments";
+import { checked } from "../shared/arguments";
 import type { StoreConnection } from "../shared/store-connection";
 import type { RedisAddress } from "../gateway/rate-limiter-pod";
+import { derived, text } from "../shared/inputs";
 import { tierEnvironment } from "./answers";
 import { DragonflyEngine } from "./dragonfly/engine";
 import { ElastiCacheEngine } from "./elasticache/engine";
 import { CacheEngine, type CacheServer } from "./engine";
-import { cacheProblems, type RegionalCacheArgs, withDefaults } from "./settings";
+import { cacheProblems, type RegionalCacheArgs, valuesOf, withDefaults } from "./settings";
 import { type CacheProfile, cacheTiers } from "./tiers";
 
 /** How a service uses the cache. */
@@ -38,6 +40,10 @@ export interface CacheUse {
  * });
  */
 export class RegionalCache extends pulumi.ComponentResource {
+  /** With the engine ElastiCache. */
+  readonly serverlessCache: aws.elasticache.ServerlessCache | undefined;
+  /** With the engine Dragonfly. */
+  readonly dragonfly: kubernetes.apiextensions.CustomResource | undefined;
   private readonly server: CacheServer;
   private readonly accessSecretName: pulumi.Output<string>;
 
@@ -46,27 +52,34 @@ export class RegionalCache extends pulumi.ComponentResource {
     private readonly args: RegionalCacheArgs,
     options?: pulumi.ComponentResourceOptions,
   ) {
-    super("omega:index:RegionalCache", name, {}, options);
-    assertNoProblems(`RegionalCache "${name}"`, cacheProblems(args));
+    super("omega:index:RegionalCache", name, {}, checked(`RegionalCache "${name}"`, args, cacheProblems, options));
     const password = new random.RandomPassword(
       `${name}-password`,
       // ElastiCache doesn't allow quotes, slashes and @.
       { length: 48, special: false },
       { parent: this },
     ).result;
-    const given = { ...withDefaults(args), password };
+    const given = {
+      ...args,
+      settings: derived(valuesOf(args), withDefaults),
+      hasSnapshots: args.snapshots !== undefined,
+      protectData: args.protectData ?? false,
+      password,
+    };
     const { engine, namespace, issuer, placement } = args;
-    this.server =
+    const made =
       engine === CacheEngine.ElastiCache
         ? new ElastiCacheEngine(name, { ...given, placement: required(placement, "placement") }, { parent: this })
-            .server
         : new DragonflyEngine(
             name,
             { ...given, namespace: required(namespace, "namespace"), issuer: required(issuer, "issuer") },
             { parent: this },
-          ).server;
+          );
+    this.server = made.server;
+    this.serverlessCache = made instanceof ElastiCacheEngine ? made.cache : undefined;
+    this.dragonfly = made instanceof DragonflyEngine ? made.dragonfly : undefined;
     const { userName } = this.server;
-    const accessIn = (namespace: string, suffix = "") =>
+    const accessIn = (namespace: pulumi.Input<string>, suffix = "") =>
       new kubernetes.core.v1.Secret(
         `${name}-access${suffix}`,
         {
@@ -84,20 +97,26 @@ export class RegionalCache extends pulumi.ComponentResource {
   connectionOf({ profile, connectionsPerReplica }: CacheUse): StoreConnection {
     const { endpoint, reader, userName, isClustered, authoritySecretName } = this.server;
     const { name } = this;
+    const lifetimes = derived(this.args.tiers, (tiers) => tierEnvironment(cacheTiers(profile, tiers)));
     return {
       name,
       connectionsPerReplica,
       endpoints: [endpoint, reader],
       environment: {
         CACHE_HOST: endpoint.host,
-        CACHE_PORT: String(endpoint.port),
+        CACHE_PORT: text`${endpoint.port}`,
         CACHE_READER_HOST: reader.host,
-        CACHE_READER_PORT: String(reader.port),
+        CACHE_READER_PORT: text`${reader.port}`,
         CACHE_TLS: "true",
         CACHE_USERNAME: userName,
         CACHE_CLUSTERED: String(isClustered),
         ...(authoritySecretName === undefined ? {} : { CACHE_CA_FILE: `/etc/omega/${name}/ca.crt` }),
-        ...tierEnvironment(cacheTiers(profile, this.args.tiers)),
+        ...Object.fromEntries(
+          Object.keys(tierEnvironment(cacheTiers(profile))).map((key) => [
+            key,
+            derived(lifetimes, (all) => all[key] ?? ""),
+          ]),
+        ),
       },
       secrets: [{ variable: "CACHE_PASSWORD", secretName: this.accessSecretName, key: "password" }],
       authoritySecretName,

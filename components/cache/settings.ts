@@ -1,26 +1,31 @@
+import type * as pulumi from "@pulumi/pulumi";
 import type { IssuerReference } from "../certificates/certificates";
-import { type ArgumentProblem, boundsProblems } from "../shared/arguments";
+import { type ArgumentProblem, boundsProblems, emptyProblems, ifKnown, ifUnwrapped } from "../shared/arguments";
 import { type RecoveryObjectives, recoveryProblems } from "../data/recovery";
+import { type DeepInput, picked, type Plain } from "../shared/inputs";
 import type { CacheMonitoring } from "./alerts";
 import { CacheEngine, type CacheSettings, EvictionPolicy } from "./engine";
 import { type CachePlacement, placementProblems } from "./elasticache/engine";
 import { isDaily, snapshotProblems, type Snapshots } from "./snapshots";
 import { CacheProfile, cacheTiers, tierProblems, type TierSettings } from "./tiers";
 
+/** The arguments that settings are computed from. */
+export const valuesOf = (args: RegionalCacheArgs) =>
+  picked(args, "engine", "gibibytes", "replicas", "evictionPolicy", "snapshots", "recovery", "tiers");
+type CacheValues = Plain<ReturnType<typeof valuesOf>>;
+
 export const cacheDefaults = { gibibytes: 2, replicas: 3, snapshotMinutes: 30 };
 export const cacheBounds = { gibibytes: [1, 512], replicas: [1, 10] } as const;
 
-export function withDefaults(args: RegionalCacheArgs): RegionalCacheArgs & CacheSettings {
-  const { gibibytes = cacheDefaults.gibibytes, replicas = cacheDefaults.replicas, snapshots, ...others } = args;
-  const { evictionPolicy = EvictionPolicy.LeastUsed, protectData = false } = args;
+export function withDefaults(args: CacheValues): CacheSettings {
+  const { gibibytes = cacheDefaults.gibibytes, replicas = cacheDefaults.replicas, snapshots } = args;
+  const { evictionPolicy = EvictionPolicy.LeastUsed } = args;
   const everyMinutes =
     snapshots?.everyMinutes ?? (args.engine === CacheEngine.ElastiCache ? 1440 : cacheDefaults.snapshotMinutes);
   return {
-    ...others,
     gibibytes,
     replicas,
     evictionPolicy,
-    protectData,
     recovery: args.recovery ?? defaultRecovery(args, everyMinutes),
     snapshots: snapshots && { ...snapshots, everyMinutes },
   };
@@ -28,7 +33,7 @@ export function withDefaults(args: RegionalCacheArgs): RegionalCacheArgs & Cache
 
 const daySeconds = 86_400;
 
-function defaultRecovery({ engine, snapshots, tiers }: RegionalCacheArgs, everyMinutes: number): RecoveryObjectives {
+function defaultRecovery({ engine, snapshots, tiers }: CacheValues, everyMinutes: number): RecoveryObjectives {
   const { seconds, staleSeconds } = cacheTiers(CacheProfile.Private, tiers).regional;
   const pointSeconds = snapshots === undefined ? seconds + staleSeconds : 60 * everyMinutes;
   const timeSeconds = { [CacheEngine.Dragonfly]: 600, [CacheEngine.ElastiCache]: 1800 }[engine];
@@ -40,11 +45,11 @@ export function cacheProblems(args: RegionalCacheArgs): ArgumentProblem[] {
   const { engine, snapshots, recovery, tiers = {} } = args;
   const problems = [
     ...boundsProblems("", args, cacheBounds),
-    ...snapshotProblems("snapshots", snapshots ?? {}),
+    ...ifKnown(snapshots ?? {}, (known) => snapshotProblems("snapshots", known)),
     ...(recovery === undefined ? [] : recoveryProblems("recovery", recovery)),
-    ...tierProblems("tiers", tiers),
+    ...ifKnown(tiers, (known) => tierProblems("tiers", known)),
+    ...ifKnown(args.clients, (clients) => emptyProblems("clients", clients)),
   ];
-  if (args.clients.length === 0) problems.push({ path: "clients", reason: "must have at least one entry" });
   return [...problems, ...(engine === CacheEngine.ElastiCache ? elastiCacheProblems(args) : dragonflyProblems(args))];
 }
 
@@ -54,7 +59,10 @@ function dragonflyProblems({ namespace, issuer }: RegionalCacheArgs): ArgumentPr
     .map(([path]) => ({ path, reason: "is missing: Dragonfly needs it" }));
 }
 
-function elastiCacheProblems({ evictionPolicy, snapshots, placement }: RegionalCacheArgs): ArgumentProblem[] {
+function serverlessProblems({
+  evictionPolicy,
+  snapshots,
+}: Pick<CacheValues, "evictionPolicy" | "snapshots">): ArgumentProblem[] {
   const problems: ArgumentProblem[] = [];
   if (evictionPolicy === EvictionPolicy.Never) {
     const reason = `is never, but ElastiCache Serverless always evicts: use the engine ${CacheEngine.Dragonfly}`;
@@ -64,48 +72,54 @@ function elastiCacheProblems({ evictionPolicy, snapshots, placement }: RegionalC
     const reason = `is ${snapshots.everyMinutes}, must be 1440: ElastiCache Serverless takes one a day`;
     problems.push({ path: "snapshots.everyMinutes", reason });
   }
-  if (placement === undefined)
-    problems.push({ path: "placement", reason: "is missing: ElastiCache needs a VPC and subnets" });
-  return [...problems, ...placementProblems("placement", placement)];
+  return problems;
 }
+
+const elastiCacheProblems = ({ evictionPolicy, snapshots, placement }: RegionalCacheArgs): ArgumentProblem[] => [
+  ...ifKnown({ evictionPolicy, snapshots }, serverlessProblems),
+  ...(placement === undefined
+    ? [{ path: "placement", reason: "is missing: ElastiCache needs a VPC and subnets" }]
+    : []),
+  ...ifUnwrapped(placement, (known) => placementProblems("placement", known)),
+];
 
 export interface RegionalCacheArgs {
   engine: CacheEngine;
   /** Name of the namespace for all objects of the cache in the cluster: a `DataNamespace`. Required for Dragonfly. */
-  namespace?: string;
+  namespace?: pulumi.Input<string>;
   /** Name of the namespace of its clients. */
-  clientsNamespace: string;
+  clientsNamespace: pulumi.Input<string>;
   /** Namespaces of clients that are in another one, by the client's name. Default none. */
   clientNamespaces?: Readonly<Record<string, string>>;
   /** `app.kubernetes.io/name` of the clients' pods; no others are let in. */
-  clients: string[];
+  clients: DeepInput<string[]>;
   /**
    * dragonfly: GiB of memory of each replica, three quarters of it for data. elasticache: GiB of data at most. Default 2, from 1
    * to 512.
    */
-  gibibytes?: number;
+  gibibytes?: pulumi.Input<number>;
   /** dragonfly: number of replicas, including the primary. Production needs at least 2. Default 3, from 1 to 10. */
-  replicas?: number;
+  replicas?: pulumi.Input<number>;
   /** Default: evicts the entries that are used least. */
-  evictionPolicy?: EvictionPolicy;
+  evictionPolicy?: pulumi.Input<EvictionPolicy>;
   /**
    * Copies on disk, so that a restarted cache isn't empty. Adding or removing this section recreates dragonfly without data.
    * Default: no snapshots.
    */
-  snapshots?: Snapshots;
+  snapshots?: DeepInput<Snapshots>;
   /**
    * Objectives for the loss of the whole cache. Default: writes since the last snapshot, or without snapshots all data, and ten
    * minutes until pods are there again; half an hour on ElastiCache.
    */
-  recovery?: RecoveryObjectives;
+  recovery?: DeepInput<RecoveryObjectives>;
   /** How long copies live. Services get these numbers in their environment. */
-  tiers?: TierSettings;
+  tiers?: DeepInput<TierSettings>;
   /** Default: no monitoring. ElastiCache's metrics are in CloudWatch. */
-  monitoring?: CacheMonitoring;
+  monitoring?: DeepInput<CacheMonitoring>;
   /** Issuer of the certificate. The clients' Secret `stores-trust` must contain its authority. Required for Dragonfly. */
-  issuer?: IssuerReference;
+  issuer?: pulumi.Input<IssuerReference>;
   /** Where the cache is in AWS. Required for ElastiCache. */
-  placement?: CachePlacement;
+  placement?: pulumi.Input<CachePlacement>;
   /** true: an update that would delete the cache is refused. Set it if services can't rebuild what is in it. Default false. */
   protectData?: boolean;
 }

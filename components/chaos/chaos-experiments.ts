@@ -1,6 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import { scheduleProblems } from "../kubernetes/cron";
 import { Bulkhead } from "../mesh/bulkheads";
 import { AuthorizationPolicy } from "../mesh/istio";
@@ -12,6 +12,7 @@ import { type Experiment, experiments as allExperiments, hitsRequests } from "./
 import { type ChaosLimits, limitsProblems } from "./limits";
 import { type ChaosWindow, scheduleSpec, trafficLabels, workflowMinutes } from "./workflow";
 import { images } from "../shared/images";
+import { type DeepInput, picked, type Plain } from "../shared/inputs";
 
 /** A service that has opted in. */
 export interface ChaosTarget {
@@ -35,19 +36,19 @@ export interface ChaosTarget {
 
 export interface ChaosExperimentsArgs {
   /** Name of a namespace that is created only for the experiments. Their requests are sent from there. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** Namespace of the services; Chaos Mesh injects there only if it has the annotation `chaos-mesh.org/inject: enabled`. */
   targetNamespace: pulumi.Input<string>;
   /** One at least. */
   targets: ChaosTarget[];
   /** Experiments stop as soon as a service crosses one of these thresholds. */
-  limits: ChaosLimits;
+  limits: DeepInput<ChaosLimits>;
   /** When experiments may run. Choose hours in which somebody is at work. */
-  window: ChaosWindow;
+  window: DeepInput<ChaosWindow>;
   /** Which experiments run on each target, one after the other. Default latency, failure, resource-pressure. */
   experiments?: Experiment[];
   /** Minutes of each experiment on each target. Default 5, from 1 to 60. */
-  experimentMinutes?: number;
+  experimentMinutes?: pulumi.Input<number>;
   /** Where Chaos Mesh reaches Prometheus, e.g. `Operators.prometheusUrl`. */
   prometheusUrl: pulumi.Input<string>;
   /** Image of fortio, which sends the requests. Default: the one on Docker Hub. */
@@ -72,9 +73,15 @@ export interface ChaosExperimentsArgs {
  * });
  */
 export class ChaosExperiments extends pulumi.ComponentResource {
+  readonly schedule: Schedule;
+
   constructor(name: string, args: ChaosExperimentsArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:ChaosExperiments", name, {}, options);
-    assertNoProblems(`ChaosExperiments "${name}"`, chaosProblems(args));
+    super(
+      "omega:index:ChaosExperiments",
+      name,
+      {},
+      checked(`ChaosExperiments "${name}"`, args, chaosProblems, options),
+    );
 
     const { experiments = allExperiments, image = images.fortio } = args;
     const targets = args.targets.map(({ service, entry = service, port = 8080, path = "/health/ready" }) => ({
@@ -145,24 +152,31 @@ export class ChaosExperiments extends pulumi.ComponentResource {
     }
 
     const spec = pulumi
-      .all([args.targetNamespace, args.prometheusUrl, image])
-      .apply(([targetNamespace, prometheusUrl, fortio]) =>
+      .all([args.targetNamespace, args.prometheusUrl, image, plannedBy(args)])
+      .apply(([targetNamespace, prometheusUrl, fortio, planned]) =>
         scheduleSpec({
           targetNamespace,
           targets,
           experiments,
-          experimentMinutes: args.experimentMinutes ?? defaultMinutes,
-          limits: args.limits,
-          window: args.window,
+          experimentMinutes: planned.experimentMinutes ?? defaultMinutes,
+          limits: planned.limits,
+          window: planned.window,
           prometheusUrl,
           image: fortio,
         }),
       );
-    new Schedule(`${name}-schedule`, { metadata: { name: "experiments", namespace: namespaceName }, spec }, child);
+    this.schedule = new Schedule(
+      `${name}-schedule`,
+      { metadata: { name: "experiments", namespace: namespaceName }, spec },
+      child,
+    );
 
     this.registerOutputs();
   }
 }
+
+const plannedBy = (args: Omit<ChaosExperimentsArgs, "prometheusUrl">) =>
+  picked(args, "targets", "limits", "window", "experiments", "experimentMinutes");
 
 const nameLabel = "app.kubernetes.io/name";
 /** Minutes of an experiment and of a window. */
@@ -181,7 +195,10 @@ const plainPath = /^\/[\w.~/-]*$/;
 const windowStart = /^([0-5]?\d) ([01]?\d|2[0-3]) [\d*/,-]+ [\d*/,A-Za-z-]+ [\d*/,A-Za-z-]+$/;
 
 /** Everything that is wrong with the arguments, in their order. */
-export function chaosProblems(args: ChaosExperimentsArgs): ArgumentProblem[] {
+export const chaosProblems = (args: Parameters<typeof plannedBy>[0]): ArgumentProblem[] =>
+  ifKnown(plannedBy(args), planProblems);
+
+function planProblems(args: Plain<ReturnType<typeof plannedBy>>): ArgumentProblem[] {
   const { targets, window, experiments = allExperiments, experimentMinutes = defaultMinutes } = args;
   const problems: ArgumentProblem[] = [];
   const whole = (path: string, value: number | undefined, least: number, most: number) => {

@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { deletableAnnotations, type ProtectionArgs } from "../shared/protection";
 import { inNamespace, toDns, toPodIdentityAgent } from "../service/network-policy";
+import { derived, withEntries } from "../shared/inputs";
 
 export enum PodSecurity {
   Restricted = "restricted",
@@ -11,13 +12,13 @@ export enum PodSecurity {
 
 export interface DataNamespaceArgs extends ProtectionArgs {
   /** The namespace's own name. */
-  name: string;
+  name: pulumi.Input<string>;
   /** Further labels, e.g. environment and region. */
-  labels?: Record<string, pulumi.Input<string>>;
+  labels?: pulumi.Input<Record<string, pulumi.Input<string>>>;
   /** Pod Security Standard of its pods. Default restricted. */
-  podSecurity?: PodSecurity;
+  podSecurity?: pulumi.Input<PodSecurity>;
   /** Whether its pods reach hosts outside the cluster by HTTPS: object stores for backups, a cloud's API. Default false. */
-  reachesOutside?: boolean;
+  reachesOutside?: pulumi.Input<boolean>;
   /** Whether the namespace stays when it leaves the stack. Set it if it has protected stores, which would go with it. Default false. */
   retainOnDelete?: boolean;
 }
@@ -33,6 +34,7 @@ export interface DataNamespaceArgs extends ProtectionArgs {
  */
 export class DataNamespace extends pulumi.ComponentResource {
   readonly namespaceName: pulumi.Output<string>;
+  readonly namespace: kubernetes.core.v1.Namespace;
 
   constructor(name: string, args: DataNamespaceArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:DataNamespace", name, {}, options);
@@ -42,7 +44,9 @@ export class DataNamespace extends pulumi.ComponentResource {
         metadata: {
           name: args.name,
           annotations: deletableAnnotations(args),
-          labels: { ...args.labels, "pod-security.kubernetes.io/enforce": args.podSecurity ?? PodSecurity.Restricted },
+          labels: withEntries(args.labels, {
+            "pod-security.kubernetes.io/enforce": args.podSecurity ?? PodSecurity.Restricted,
+          }),
         },
       },
       { parent: this, retainOnDelete: args.retainOnDelete },
@@ -57,16 +61,17 @@ export class DataNamespace extends pulumi.ComponentResource {
           podSelector: {},
           policyTypes: ["Ingress", "Egress"],
           ingress: [{ from: [ownPods, inNamespace("monitoring")] }],
-          egress: [
+          egress: derived(args.reachesOutside, (reachesOutside) => [
             toDns,
             { to: [ownPods] },
             { to: apiServer, ports: https },
-            ...(args.reachesOutside === true ? [{ ports: https }, toPodIdentityAgent] : []),
-          ],
+            ...(reachesOutside === true ? [{ ports: https }, toPodIdentityAgent] : []),
+          ]),
         },
       },
       { parent: this },
     );
+    this.namespace = namespace;
     this.registerOutputs({ namespaceName: this.namespaceName });
   }
 }

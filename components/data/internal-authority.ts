@@ -7,10 +7,11 @@ import {
   IssuerKind,
   type IssuerReference,
 } from "../certificates/certificates";
+import { formerName } from "../shared/aliases";
 
 export interface InternalAuthorityArgs {
   /** Namespace of cert-manager, where it keeps Secrets of cluster-wide issuers. Default `cert-manager`. */
-  namespace?: string;
+  namespace?: pulumi.Input<string>;
 }
 
 /** The Secret that `trustIn` creates. */
@@ -29,10 +30,15 @@ export const trustSecretName = "stores-trust";
 export class InternalAuthority extends pulumi.ComponentResource {
   /** Name of its ClusterIssuer. */
   readonly issuerName: pulumi.Output<string>;
+  readonly issuer: ClusterIssuer;
+  /** The CA's own. */
+  readonly certificate: Certificate;
+  private readonly name: string;
 
   constructor(name: string, args: InternalAuthorityArgs = {}, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:InternalAuthority", name, {}, options);
     const { namespace = "cert-manager" } = args;
+    this.name = name;
     const secretName = `${name}-authority`;
     const child = { parent: this };
     const selfSigned = new ClusterIssuer(
@@ -51,11 +57,13 @@ export class InternalAuthority extends pulumi.ComponentResource {
       },
       child,
     );
-    this.issuerName = new ClusterIssuer(
+    this.issuer = new ClusterIssuer(
       `${name}-issuer`,
       { metadata: { name }, spec: { ca: { secretName } } },
       { ...child, dependsOn: [authority] },
-    ).metadata.name;
+    );
+    this.issuerName = this.issuer.metadata.name;
+    this.certificate = authority;
     this.registerOutputs({ issuerName: this.issuerName });
   }
 
@@ -70,13 +78,14 @@ export class InternalAuthority extends pulumi.ComponentResource {
    */
   trustIn(namespaceName: string, namespace: pulumi.Input<string>): string {
     const secretName = trustSecretName;
+    const child = `${namespaceName}-${this.name}-trust`;
     new Certificate(
-      `${namespaceName}-stores-trust`,
+      child,
       {
         metadata: { name: secretName, namespace },
         spec: clientCertificateSpec(secretName, `${namespaceName}-clients`, this.reference),
       },
-      { parent: this },
+      { parent: this, aliases: formerName("InternalAuthority$Certificate", child, `${namespaceName}-${secretName}`) },
     );
     return secretName;
   }

@@ -1,4 +1,5 @@
-import { type ArgumentProblem, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, ifKnown, wholeNumberProblems } from "../shared/arguments";
+import type { DeepInput } from "../shared/inputs";
 
 /** Recovery objectives for the loss of a store. */
 export interface RecoveryObjectives {
@@ -15,9 +16,9 @@ export function recoveryAnnotations({ pointSeconds, timeSeconds }: RecoveryObjec
   return { [annotations.point]: String(pointSeconds), [annotations.time]: String(timeSeconds) };
 }
 
-export function recoveryProblems(path: string, { pointSeconds, timeSeconds }: RecoveryObjectives): ArgumentProblem[] {
-  return [
+export function recoveryProblems(path: string, recovery: DeepInput<RecoveryObjectives>): ArgumentProblem[] {
+  return ifKnown(recovery, ({ pointSeconds, timeSeconds }) => [
     ...wholeNumberProblems(`${path}.pointSeconds`, pointSeconds, 0, 86_400),
     ...wholeNumberProblems(`${path}.timeSeconds`, timeSeconds, 1, 86_400),
-  ];
+  ]);
 }

@@ -1,5 +1,6 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import { text } from "../shared/inputs";
 import { Dialect } from "./dialect";
 
 /** How a job in the database's namespace connects as administrator. */
@@ -8,7 +9,7 @@ export interface DatabaseAdministration {
   /** Name of the database's namespace. */
   namespace: pulumi.Input<string>;
   /** TCP port of the writer. */
-  port: number;
+  port: pulumi.Input<number>;
   /** Image with the dialect's client. */
   image: pulumi.Input<string>;
   /** Body of a shell function that runs the SQL of file `$1` in database `$2`, and prints the result. */
@@ -49,7 +50,7 @@ export function administrationBy(login: AdministratorLogin): DatabaseAdministrat
     run: isMySql ? runByMySql : runByPsql,
     env: [
       { name: "DATABASE_HOST", value: host },
-      { name: "DATABASE_PORT", value: String(port) },
+      { name: "DATABASE_PORT", value: text`${port}` },
       { name: "ADMIN_DATABASE", value: isMySql ? "" : database },
       {
         name: "AUTHORITY",

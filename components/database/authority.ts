@@ -5,7 +5,7 @@ import type { EngineArgs } from "./engine";
 /** Puts certificates into a ConfigMap in each namespace of clients. Returns its name. */
 export function publishAuthorities(
   name: string,
-  certificates: string,
+  certificates: pulumi.Input<string>,
   { clientsNamespace, clientNamespaces }: Pick<EngineArgs, "clientsNamespace" | "clientNamespaces">,
   options: pulumi.CustomResourceOptions,
 ): string {

@@ -2,13 +2,13 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, wholeNumberProblems } from "../shared/arguments";
 
 export interface SecretKeyReference {
-  name: string;
+  name: pulumi.Input<string>;
   key: string;
 }
 
 /** Backups outside the cluster, in a bucket that must exist. */
 export interface BackupArgs {
-  bucket: string;
+  bucket: pulumi.Input<string>;
   /** Region of the bucket; `auto` for R2. */
   region: string;
   /** URL of an object store that speaks S3, e.g. R2's. Default: AWS. */

@@ -7,7 +7,7 @@ import type { TierLimit } from "../gateway/rate-limits";
 import { Size } from "../service/size";
 import type { AuroraConnection } from "./aurora/aurora-cluster";
 import { Consistency, type DatabaseEngine, ReadPreference } from "./capabilities";
-import type { DatabaseClient, EngineArgs, Keyspace } from "./engine";
+import type { DatabaseClient, EngineArgs, Keyspace, WithInputs } from "./engine";
 import type { ExternalSettings } from "./external/engine";
 import { usualConnections } from "./pools";
 import type { RdsConnection } from "./postgres/rds/rds-postgres";
@@ -18,7 +18,7 @@ import type { VitessSettings } from "./vitess/settings";
 export interface ShardedDatabaseArgs extends ProtectionArgs {
   engine: DatabaseEngine;
   /** Name of the database's namespace: a `DataNamespace`. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** Name of the namespace of the services that use it. */
   clientsNamespace: pulumi.Input<string>;
   /** Namespaces of services that are in another one, by the service's name. Default none. */
@@ -36,23 +36,23 @@ export interface ShardedDatabaseArgs extends ProtectionArgs {
   /** Services that use it. No others may connect. */
   clients: DatabaseClient[];
   /** Size of each instance. What it means depends on the engine. Default small. */
-  size?: Size;
+  size?: pulumi.Input<Size>;
   /** vitess, postgres: size of each replica's volume in GiB. Default 50, from 1 to 65,536. */
-  gibibytes?: number;
+  gibibytes?: pulumi.Input<number>;
   /** vitess, CloudNativePG: StorageClass of these volumes. It must keep volumes whose claims are deleted. Default: the cluster's default. */
   storageClassName?: pulumi.Input<string>;
   /** Days after which an alert reports that no test restore has succeeded. Default 14, from 7 to 365. */
-  drillDays?: number;
+  drillDays?: pulumi.Input<number>;
   /** Requests a minute of each tier's tenants. Connections are shared in this proportion. Default: free, pro and enterprise. */
   tiers?: TierLimit[];
   /**
    * Issuer of the gateways' certificate. The clients' Secret `stores-trust` must contain its authority. Required for Vitess.
    */
-  issuer?: IssuerReference;
+  issuer?: pulumi.Input<IssuerReference>;
   /** Objectives for the loss of the whole database. Default: what the engine's backups or other regions allow. */
-  recovery?: RecoveryObjectives;
+  recovery?: pulumi.Input<RecoveryObjectives>;
   /** Address at which docs/runbooks.md is served. */
-  runbooksUrl?: string;
+  runbooksUrl?: pulumi.Input<string>;
   /** Image of the engine's jobs, and on Vitess of Vitess itself. Default: by engine. */
   image?: pulumi.Input<string>;
   /** Whether the cluster has Prometheus' operator, for the alerts of CloudNativePG. Default false. */
@@ -76,7 +76,7 @@ export const databaseClientDefaults = { consistency: Consistency.Strong, reads: 
 export const connectionBounds = [1, 500] as const;
 
 type Filled = Pick<
-  EngineArgs,
+  WithInputs<EngineArgs>,
   | "keyspaces"
   | "tenants"
   | "tenantIsolations"

@@ -1,18 +1,19 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
 import { portBounds } from "../service/ports";
-import { type ArgumentProblem, boundsProblems, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, boundsProblems, checked, wholeNumberProblems } from "../shared/arguments";
+import { derived } from "../shared/inputs";
 import { Dialect, dialectPort } from "./dialect";
 
 export interface DatabaseEdgeArgs {
   /** Cloudflare account of the Workers. */
   accountId: pulumi.Input<string>;
   /** SQL dialect of the database. */
-  dialect: Dialect;
+  dialect: pulumi.Input<Dialect>;
   /** Host of its read replicas. It must be reachable from the internet with TLS. */
   host: pulumi.Input<string>;
   /** TCP port. Default: 3306 for MySQL, 5432 for PostgreSQL. From 1 to 65,535. */
-  port?: number;
+  port?: pulumi.Input<number>;
   /** Name of the database. */
   database: pulumi.Input<string>;
   /** User who may read only what Workers may see. */
@@ -20,9 +21,9 @@ export interface DatabaseEdgeArgs {
   /** The state always encrypts it. */
   password: pulumi.Input<string>;
   /** Seconds that results of queries are kept. 0 sends every query to the database. Default 0, from 0 to 3600. */
-  cacheSeconds?: number;
+  cacheSeconds?: pulumi.Input<number>;
   /** Most connections to the database from all data centres together. Default 20, from 5 to 100. */
-  connections?: number;
+  connections?: pulumi.Input<number>;
 }
 
 export const databaseEdgeDefaults = { cacheSeconds: 0, connections: 20 } as const;
@@ -47,13 +48,13 @@ export const databaseEdgeBounds = { cacheSeconds: [0, 3600], connections: [5, 10
 export class DatabaseEdge extends pulumi.ComponentResource {
   /** Id for a Worker's binding. */
   readonly configurationId: pulumi.Output<string>;
+  readonly hyperdrive: cloudflare.HyperdriveConfig;
 
   constructor(name: string, args: DatabaseEdgeArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:DatabaseEdge", name, {}, options);
+    super("omega:index:DatabaseEdge", name, {}, checked(`DatabaseEdge "${name}"`, args, databaseEdgeProblems, options));
     const { dialect, cacheSeconds = databaseEdgeDefaults.cacheSeconds } = args;
     const { connections = databaseEdgeDefaults.connections } = args;
-    assertNoProblems(`DatabaseEdge "${name}"`, databaseEdgeProblems(args));
-    this.configurationId = new cloudflare.HyperdriveConfig(
+    this.hyperdrive = new cloudflare.HyperdriveConfig(
       `${name}-hyperdrive`,
       {
         accountId: args.accountId,
@@ -61,16 +62,17 @@ export class DatabaseEdge extends pulumi.ComponentResource {
         origin: {
           scheme: dialect,
           host: args.host,
-          port: args.port ?? dialectPort[dialect],
+          port: args.port ?? derived(dialect, (known) => dialectPort[known]),
           database: args.database,
           user: args.username,
           password: pulumi.secret(args.password),
         },
-        caching: cacheSeconds === 0 ? { disabled: true } : { disabled: false, maxAge: cacheSeconds },
+        caching: derived(cacheSeconds, (maxAge) => (maxAge === 0 ? { disabled: true } : { disabled: false, maxAge })),
         originConnectionLimit: connections,
       },
       { parent: this },
-    ).id;
+    );
+    this.configurationId = this.hyperdrive.id;
     this.registerOutputs({ configurationId: this.configurationId });
   }
 }

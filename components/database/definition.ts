@@ -3,7 +3,7 @@ import type { RecoveryObjectives } from "../data/recovery";
 import type { Size } from "../service/size";
 import type { ArgumentProblem } from "../shared/arguments";
 import type { Dialect } from "./dialect";
-import type { DatabaseEngineAccess, EngineArgs } from "./engine";
+import type { DatabaseEngineAccess, EngineArgs, WithInputs } from "./engine";
 import { usualConnections } from "./pools";
 
 /** What the rest of the platform must know about an engine, before anything is created. `Capabilities` has its features. */
@@ -44,7 +44,7 @@ export interface EngineChoice {
   size: Size;
   /** Whether the platform creates the cluster on AWS. */
   isOnAws: boolean;
-  external?: { dialect?: Dialect; connectionBudget?: number; adminSecretName?: string };
+  external?: { dialect?: Dialect; connectionBudget?: number; adminSecretName?: pulumi.Input<string> };
 }
 
 /** Arguments from which an engine is created, apart from its own. */
@@ -62,15 +62,13 @@ export interface CreationArgs extends EngineArgs {
 export interface EngineDefinition<Own> {
   facts: (choice: EngineChoice) => Partial<EngineFacts>;
   /** Problems of what a stack file decides. */
-  problems: (
-    args: Own & Pick<EngineArgs, "keyspaces" | "clients" | "gibibytes"> & { regions: string[] },
-  ) => ArgumentProblem[];
+  problems: (args: Own & Pick<EngineArgs, "keyspaces" | "clients"> & { regions: string[] }) => ArgumentProblem[];
   /** Arguments that it needs from other components. */
   requires: (args: Own) => readonly ("aurora" | "issuer")[];
   /** Undefined if arguments are missing. */
   create: (
     name: string,
-    args: Own & CreationArgs,
+    args: Own & WithInputs<CreationArgs>,
     options: pulumi.CustomResourceOptions,
   ) => DatabaseEngineAccess | undefined;
 }

@@ -4,6 +4,7 @@ import type { AwsStatement, SecretVariable, StoreEndpoint } from "../shared/stor
 import type { ProtectionArgs } from "../shared/protection";
 import type { Bulkhead } from "../mesh/bulkheads";
 import type { Size } from "../service/size";
+import { picked, unwrappedFields } from "../shared/inputs";
 import type { Consistency, ReadPreference } from "./capabilities";
 import type { DatabaseUser } from "./content/steps";
 import type { KeyspaceContent } from "./tables";
@@ -62,7 +63,7 @@ export interface EngineArgs extends Required<ProtectionArgs> {
 
 /** What one service needs to connect. */
 export interface ClientAccess {
-  username: string;
+  username: pulumi.Input<string>;
   /** Database for writes, and for reads from the primary. */
   database: string;
   /** Pattern for the names of tenants' own databases, where some tenants have one. */
@@ -84,6 +85,8 @@ export const caFile = "/etc/omega/database/ca.crt";
 /** Interface of an engine. */
 export interface DatabaseEngineAccess {
   readonly dialect: Dialect;
+  /** Its object in Kubernetes, if it runs there. */
+  readonly cluster?: pulumi.CustomResource;
   readonly writer: StoreEndpoint;
   readonly reader: StoreEndpoint;
   accessOf(client: Required<DatabaseClient>): ClientAccess;
@@ -110,4 +113,34 @@ export function databaseNames(
     readerDatabase: database,
     tenantDatabase: isolation === KeyspaceIsolation.ByTenant ? ofTenant : undefined,
   };
+}
+
+const inputKeys = [
+  "namespace",
+  "size",
+  "capacity",
+  "gibibytes",
+  "drillDays",
+  "runbooksUrl",
+  "issuer",
+  "recovery",
+] as const;
+type InputKey = (typeof inputKeys)[number];
+
+/** An engine's arguments as it gets them. Its pure functions take them with values, by `withKnown`. */
+export type WithInputs<Args> = {
+  [Key in keyof Args]: Key extends InputKey ? pulumi.Input<NonNullable<Args[Key]>> : Args[Key];
+};
+type WithValues<Args> = {
+  [Key in keyof Args]: Key extends InputKey
+    ? Exclude<Args[Key], Promise<unknown> | pulumi.OutputInstance<unknown>>
+    : Args[Key];
+};
+
+export function withKnown<Args extends object, Result>(
+  args: Args,
+  derive: (known: WithValues<Args>) => pulumi.Input<Result>,
+): pulumi.Input<Result>;
+export function withKnown(args: Partial<Record<InputKey, unknown>>, derive: (known: object) => unknown): unknown {
+  return unwrappedFields(picked(args, ...inputKeys), (known) => derive({ ...args, ...known }));
 }

@@ -6,6 +6,7 @@ import { ignoringDisruptions, jobOptions } from "../shared/jobs";
 import type { StoreEndpoint } from "../shared/store-connection";
 import { restricted, restrictedPod, undisturbed } from "../service/pod";
 import { type ContainerResources, resourceRequirements } from "../service/size";
+import { derived, text } from "../shared/inputs";
 
 type Container = types.input.core.v1.Container;
 type Volume = types.input.core.v1.Volume;
@@ -113,11 +114,13 @@ export function runJob(
   { namespace, job, content, deadlineSeconds }: JobRun,
   options: pulumi.CustomResourceOptions,
 ): kubernetes.batch.v1.Job {
-  const digest = createHash("sha256").update(JSON.stringify(content)).digest("hex").slice(0, 10);
+  const digest = derived(content, (known) =>
+    createHash("sha256").update(JSON.stringify(known)).digest("hex").slice(0, 10),
+  );
   return new kubernetes.batch.v1.Job(
     `${name}-job`,
     {
-      metadata: { name: `${name}-${digest}`, namespace },
+      metadata: { name: text`${name}-${digest}`, namespace },
       spec: {
         ...ignoringDisruptions,
         backoffLimit: 4,

@@ -8,7 +8,7 @@ export interface DatabaseMigrationArgs {
   namespace: pulumi.Input<string>;
   job: Omit<DatabaseJob, "name" | "configMapName">;
   /** Files that it applies, by name. */
-  files: Record<string, string>;
+  files: pulumi.Input<Record<string, string>>;
 }
 
 const deadlineSeconds = 3600;

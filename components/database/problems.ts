@@ -1,4 +1,4 @@
-import { type ArgumentProblem, boundsProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, boundsProblems, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import { type Capabilities, capabilitiesOf, DatabaseEngine, unsupported, type Requirements } from "./capabilities";
 import { connectionBounds, databaseBounds, type ShardedDatabaseArgs, withDefaults } from "./database-args";
 import { engineDefinitions, engineFacts, isEngine } from "./engines";
@@ -24,7 +24,6 @@ export function databaseProblems(args: DatabaseShape): ArgumentProblem[] {
   if (!isEngine(args.engine)) return [{ path: "engine", reason: `must be one of ${engines.join(", ")}` }];
   const capabilities = capabilitiesOf(args.engine, args.external?.product);
   const filled = withDefaults(args);
-  const { connectionBudget } = engineFacts(args);
   const demands = filled.clients.map(({ service, replicas, connectionsPerReplica }) => ({
     service,
     replicas,
@@ -32,11 +31,16 @@ export function databaseProblems(args: DatabaseShape): ArgumentProblem[] {
   }));
   return [
     ...keyspaceProblems(args, capabilities),
-    ...tenantProblems(args),
+    ...((args.tenants ?? []).length === 0
+      ? tenantProblems(args)
+      : ifKnown(args.external?.username, (username) => tenantProblems(args, username))),
     ...databaseNameProblems(args),
     ...clientProblems(args, capabilities),
     ...boundsProblems("", args, databaseBounds),
-    ...(connectionBudget === undefined ? [] : budgetProblems("budget", demands, connectionBudget)),
+    ...ifKnown(args.size, (size) => {
+      const { connectionBudget } = engineFacts({ ...args, size });
+      return connectionBudget === undefined ? [] : budgetProblems("budget", demands, connectionBudget);
+    }),
     ...engineDefinitions[args.engine].problems({ ...args, ...filled }),
   ];
 }
@@ -50,7 +54,7 @@ const keyspaceFields: Partial<Record<keyof Requirements, string>> = {
 
 function keyspaceProblems(args: DatabaseShape, capabilities: Capabilities): ArgumentProblem[] {
   const { keyspaces } = withDefaults(args);
-  const { needsShardingColumns } = engineFacts(args);
+  const { needsShardingColumns } = engineFacts({ engine: args.engine });
   const names = keyspaces.map(({ name }) => name);
   const none = keyspaces.length === 0 ? [{ path: "keyspaces", reason: "must have at least one entry" }] : [];
   return [
@@ -93,7 +97,7 @@ function reshardProblems(path: string, shards: number, reshardTo: number): Argum
 /** Schemas that every database has. One of them contains the shared tables. */
 const ownSchema = /^(public|information_schema|crdb_internal|pg_.*)$/;
 
-function tenantProblems({ keyspaces, tenants = [], external }: DatabaseShape): ArgumentProblem[] {
+function tenantProblems({ keyspaces, tenants = [] }: DatabaseShape, username?: string): ArgumentProblem[] {
   const apart = keyspaces.findIndex(isDividedByTenant);
   const missing =
     apart !== -1 && tenants.length === 0
@@ -104,7 +108,7 @@ function tenantProblems({ keyspaces, tenants = [], external }: DatabaseShape): A
       tenantIsolation === TenantIsolation.SchemaPerTenant || tenantIsolation === KeyspaceIsolation.ByTenant,
   );
   // PostgreSQL first looks for tables in the schema with the account's name.
-  const isTaken = (schema: string) => haveSchemas && (ownSchema.test(schema) || schema === external?.username);
+  const isTaken = (schema: string) => haveSchemas && (ownSchema.test(schema) || schema === username);
   return [
     ...missing,
     ...tenants.flatMap((tenant, index) => [

@@ -1,13 +1,14 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked } from "../shared/arguments";
 import type { StoreConnection, StoreEndpoint } from "../shared/store-connection";
 import { recoveryProblems } from "../data/recovery";
 import { tierLimits } from "../gateway/rate-limits";
+import { text } from "../shared/inputs";
 import { capabilitiesOf, ReadPreference } from "./capabilities";
 import { type ShardedDatabaseArgs, withDefaults } from "./database-args";
 import { missingFor } from "./definition";
 import type { DatabaseAdministration } from "./administration";
-import { caFile, type DatabaseEngineAccess, type EngineArgs } from "./engine";
+import { caFile, type DatabaseEngineAccess, type EngineArgs, type WithInputs } from "./engine";
 import { engineDefinitions, isEngine } from "./engines";
 import { poolVariables } from "./pools";
 import { databaseProblems } from "./problems";
@@ -45,16 +46,22 @@ export class ShardedDatabase extends pulumi.ComponentResource {
   readonly readerEndpoint: StoreEndpoint;
   /** Connection for jobs that change the database. Undefined where there is none. */
   readonly administration: DatabaseAdministration | undefined;
+  /** The VitessCluster, or CloudNativePG's Cluster. Undefined for a database outside Kubernetes. */
+  readonly cluster: pulumi.CustomResource | undefined;
   private readonly access: DatabaseEngineAccess;
-  private readonly filled: EngineArgs;
+  private readonly filled: WithInputs<EngineArgs>;
 
   constructor(
     name: string,
     private readonly args: ShardedDatabaseArgs,
     options?: pulumi.ComponentResourceOptions,
   ) {
-    super("omega:index:ShardedDatabase", name, {}, options);
-    assertNoProblems(`ShardedDatabase "${name}"`, argumentProblems(args));
+    super(
+      "omega:index:ShardedDatabase",
+      name,
+      {},
+      checked(`ShardedDatabase "${name}"`, args, argumentProblems, options),
+    );
     const { namespace, clientsNamespace, storageClassName, issuer } = args;
     this.filled = {
       ...withDefaults(args),
@@ -67,6 +74,7 @@ export class ShardedDatabase extends pulumi.ComponentResource {
     const access = engineDefinitions[args.engine].create(name, { ...args, ...this.filled }, { parent: this });
     if (access === undefined) throw new pulumi.RunError(`${args.engine} lacks its own arguments`);
     this.access = access;
+    this.cluster = access.cluster;
     this.writerEndpoint = this.access.writer;
     this.readerEndpoint = this.access.reader;
     this.administration = this.access.administration;
@@ -93,9 +101,9 @@ export class ShardedDatabase extends pulumi.ComponentResource {
       environment: {
         DATABASE_DIALECT: dialect,
         DATABASE_WRITER_HOST: writer.host,
-        DATABASE_WRITER_PORT: String(writer.port),
+        DATABASE_WRITER_PORT: text`${writer.port}`,
         DATABASE_READER_HOST: readsFrom.host,
-        DATABASE_READER_PORT: String(readsFrom.port),
+        DATABASE_READER_PORT: text`${readsFrom.port}`,
         DATABASE_NAME: access.database,
         DATABASE_READER_NAME: access.readerDatabase,
         DATABASE_USERNAME: access.username,

@@ -1,7 +1,8 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
 import { dataOptions, type ProtectionArgs } from "../shared/protection";
-import type { PlatformZone } from "../shared/platform-zone";
+import type { ZoneArgs } from "../shared/platform-zone";
+import { field } from "../shared/inputs";
 
 export interface AssetStoreArgs extends ProtectionArgs {
   /** Cloudflare account that owns the bucket. */
@@ -11,13 +12,13 @@ export interface AssetStoreArgs extends ProtectionArgs {
   /** Region with the most readers. It only counts when the bucket is created. */
   location?: pulumi.Input<string>;
   /** A host at which everybody may read. Default: only the Worker reads it. */
-  publicHost?: PublicHost;
+  publicHost?: pulumi.Input<PublicHost>;
 }
 
 export interface PublicHost {
-  zone: PlatformZone;
+  zone: pulumi.Input<ZoneArgs>;
   /** In the zone, e.g. `assets.shop.example`. */
-  host: string;
+  host: pulumi.Input<string>;
 }
 
 /** Days after which an unfinished upload is deleted. */
@@ -34,6 +35,7 @@ const daySeconds = 86_400;
  */
 export class AssetStore extends pulumi.ComponentResource {
   readonly bucketName: pulumi.Output<string>;
+  readonly bucket: cloudflare.R2Bucket;
 
   constructor(name: string, args: AssetStoreArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:AssetStore", name, {}, options);
@@ -66,15 +68,16 @@ export class AssetStore extends pulumi.ComponentResource {
       child,
     );
     if (publicHost !== undefined) {
-      const { zone, host } = publicHost;
+      const [zone, host] = [field(publicHost, "zone"), field(publicHost, "host")];
       new cloudflare.R2CustomDomain(
         `${name}-domain`,
-        { accountId, bucketName: bucket.name, domain: host, zoneId: zone.id, enabled: true, minTls: "1.2" },
+        { accountId, bucketName: bucket.name, domain: host, zoneId: field(zone, "id"), enabled: true, minTls: "1.2" },
         // Cloudflare connects a domain to one bucket only.
         { ...child, deleteBeforeReplace: true },
       );
     }
     this.bucketName = bucket.name;
+    this.bucket = bucket;
     this.registerOutputs({ bucketName: this.bucketName });
   }
 }

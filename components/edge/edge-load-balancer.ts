@@ -1,9 +1,10 @@
 import { isIP } from "node:net";
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown, ifUnwrapped, wholeNumberProblems } from "../shared/arguments";
 import { healthPath as gatewayHealthPath } from "../gateway/requests";
-import type { PlatformZone } from "../shared/platform-zone";
+import type { ZoneArgs } from "../shared/platform-zone";
+import { derived, field } from "../shared/inputs";
 import { nearestCloudflareRegion } from "./cloudflare-region";
 import { type CloudflarePlan, defaultPlan, planLimits } from "./plan";
 import { type EdgeRegionSettings, originHost, regionProblems } from "./region";
@@ -14,22 +15,22 @@ export interface BalancedRegion extends EdgeRegionSettings {
   /** Whether it gets no requests. Health checks go on, and it takes over only if every other region seems down. Default false. */
   isDrained?: boolean;
   /** Percentage of its visitors that go to the next region. Default 0, from 0 to 50. */
-  shedPercent?: number;
+  shedPercent?: pulumi.Input<number>;
 }
 
 export interface EdgeLoadBalancerArgs {
   accountId: pulumi.Input<string>;
-  zone: PlatformZone;
+  zone: pulumi.Input<ZoneArgs>;
   /** The plan sets the time between two health checks. Default pro. */
-  plan?: CloudflarePlan;
+  plan?: pulumi.Input<CloudflarePlan>;
   /** The platform's own hosts. */
   hosts: string[];
   /** In the order in which they are tried where none is nearest. */
   regions: BalancedRegion[];
   /** Path at which a working gateway answers 2xx. Default `/healthz`, which a `Gateway` answers itself. */
-  healthPath?: string;
+  healthPath?: pulumi.Input<string>;
   /** Gets a mail when a region is down. Default: nobody, as the regions have alerts of their own. */
-  notificationEmail?: string;
+  notificationEmail?: pulumi.Input<string>;
 }
 
 /** Seconds after which a health check fails. */
@@ -53,19 +54,26 @@ export const shedBounds = [0, 50] as const;
  * });
  */
 export class EdgeLoadBalancer extends pulumi.ComponentResource {
+  /** By host. */
+  readonly loadBalancers: Record<string, cloudflare.LoadBalancer> = {};
+
   constructor(name: string, args: EdgeLoadBalancerArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EdgeLoadBalancer", name, {}, options);
-    assertNoProblems(`EdgeLoadBalancer "${name}"`, balancerProblems(args));
+    super(
+      "omega:index:EdgeLoadBalancer",
+      name,
+      {},
+      checked(`EdgeLoadBalancer "${name}"`, args, balancerProblems, options),
+    );
     const { accountId, zone, hosts, regions, notificationEmail } = args;
     const pools = regions.map((region) => ({ region, id: this.makeRegion(name, region, args) }));
     const serving = pools.filter(({ region }) => region.isDrained !== true);
     const [first] = serving.length > 0 ? serving : pools;
     if (first === undefined) throw new Error("regions were checked to be there");
     for (const host of hosts) {
-      new cloudflare.LoadBalancer(
+      this.loadBalancers[host] = new cloudflare.LoadBalancer(
         `${name}-${host}`,
         {
-          zoneId: zone.id,
+          zoneId: field(zone, "id"),
           name: host,
           description: regions.length === 1 ? "omega-policies/one-pool: the platform has one region" : undefined,
           proxied: true,
@@ -105,12 +113,12 @@ export class EdgeLoadBalancer extends pulumi.ComponentResource {
     { accountId, zone, plan = defaultPlan, healthPath = gatewayHealthPath }: EdgeLoadBalancerArgs,
   ): pulumi.Output<string> {
     const child = { parent: this };
-    const host = originHost(region.name, zone);
+    const host = derived(field(zone, "name"), (zoneName) => originHost(region.name, { name: zoneName }));
     const address = pulumi.output(region.address);
     new cloudflare.DnsRecord(
       `${name}-${region.name}-origin`,
       {
-        zoneId: zone.id,
+        zoneId: field(zone, "id"),
         name: host,
         type: address.apply(recordType),
         content: address,
@@ -132,10 +140,10 @@ export class EdgeLoadBalancer extends pulumi.ComponentResource {
         expectedCodes: "2xx",
         header: { Host: [host] },
         // Checks come from the zone, with the client certificate that the gateway requires.
-        probeZone: zone.name,
+        probeZone: field(zone, "name"),
         followRedirects: false,
         allowInsecure: false,
-        interval: planLimits[plan].monitorSeconds,
+        interval: derived(plan, (known) => planLimits[known].monitorSeconds),
         timeout: checkSeconds,
         retries: 2,
         description: `Gateway of ${region.name}`,
@@ -182,7 +190,7 @@ export function balancerProblems({
   zone,
 }: Pick<EdgeLoadBalancerArgs, "hosts" | "healthPath"> & {
   regions: Omit<BalancedRegion, "address">[];
-  zone: Pick<PlatformZone, "name">;
+  zone: pulumi.Input<Pick<ZoneArgs, "name">>;
 }): ArgumentProblem[] {
   const isServing = regions.some(({ isDrained }) => isDrained !== true);
   return [
@@ -194,11 +202,17 @@ export function balancerProblems({
       ? [{ path: "regions", reason: "are all drained, so no region would answer: remove one from drained" }]
       : []),
     ...(hosts.length > 0 ? [] : [{ path: "hosts", reason: "must have at least one entry" }]),
-    ...hosts.flatMap((host, index) =>
-      host === zone.name || host.endsWith(`.${zone.name}`)
-        ? []
-        : [{ path: `hosts[${index}]`, reason: `${host} must be in the zone ${zone.name}` }],
+    ...ifUnwrapped(zone, ({ name }) =>
+      ifKnown(name, (known) =>
+        hosts.flatMap((host, index) =>
+          host === known || host.endsWith(`.${known}`)
+            ? []
+            : [{ path: `hosts[${index}]`, reason: `${host} must be in the zone ${known}` }],
+        ),
+      ),
     ),
-    ...(healthPath.startsWith("/") ? [] : [{ path: "healthPath", reason: `"${healthPath}" must begin with /` }]),
+    ...ifKnown(healthPath, (known) =>
+      known.startsWith("/") ? [] : [{ path: "healthPath", reason: `"${known}" must begin with /` }],
+    ),
   ];
 }

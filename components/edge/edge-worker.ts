@@ -1,20 +1,24 @@
 import { createHash } from "node:crypto";
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import type { PlatformZone } from "../shared/platform-zone";
 import { type EdgeBehaviour, edgeProblems, edgeSettings } from "./edge-settings";
 import { originlessRecord } from "../shared/originless-record";
+import { type DeepInput, derived, type FieldInputs, picked, unwrapped } from "../shared/inputs";
 import { originHost } from "./region";
 import type { RetryQueue } from "./retry-queue";
 import type { Bindings, LiveSettings } from "./worker/bindings";
 import { bundleWorker, workerModules } from "./worker/bundle";
 
-export interface EdgeWorkerArgs extends EdgeBehaviour {
+/** The settings that name routes and records. */
+type Routed = "zone" | "hosts" | "regions" | "flagsHost";
+
+export interface EdgeWorkerArgs extends Pick<EdgeBehaviour, Routed>, FieldInputs<Omit<EdgeBehaviour, Routed>> {
   accountId: pulumi.Input<string>;
   zone: PlatformZone;
   /** Unique in the account, e.g. `prod-edge`. */
-  scriptName: string;
+  scriptName: pulumi.Input<string>;
   /** Key-value store of a `TenantDirectory`. */
   tenantsNamespaceId: pulumi.Input<string>;
   /** Key-value store of a `FlagStore`. */
@@ -29,9 +33,9 @@ export interface EdgeWorkerArgs extends EdgeBehaviour {
   /** Domain in which each tenant has the host `<tenant>.<domain>`. Default none. */
   tenantDomain?: string;
   /** The version that keeps most requests, and the percentage for the new one. Default: the new one gets all. */
-  canary?: EdgeCanary;
+  canary?: DeepInput<EdgeCanary>;
   /** Where logs are sent. Default: Cloudflare keeps them for some days. */
-  logs?: LogDestination;
+  logs?: pulumi.Input<LogDestination>;
   /** Other hosts of the zone that the Worker's wildcards must leave out, such as a status page. Default none. */
   bypassedHosts?: string[];
   /** Whether the Worker gets the hosts' requests, before the load balancer. Default true. */
@@ -93,11 +97,12 @@ const retryDelay = 900;
 export class EdgeWorker extends pulumi.ComponentResource {
   /** Id of the new version, for the next update's canary. */
   readonly versionId: pulumi.Output<string>;
+  readonly worker: cloudflare.Worker;
+  readonly deployment: cloudflare.WorkersDeployment;
 
   constructor(name: string, args: EdgeWorkerArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EdgeWorker", name, {}, options);
-    assertNoProblems(`EdgeWorker "${name}"`, [...edgeProblems(args), ...canaryProblems(args.canary)]);
-    const { accountId, scriptName, canary, retries } = args;
+    super("omega:index:EdgeWorker", name, {}, checked(`EdgeWorker "${name}"`, args, workerProblems, options));
+    const { accountId, scriptName, retries } = args;
     const child = { parent: this };
     const worker = new cloudflare.Worker(
       `${name}-worker`,
@@ -114,14 +119,14 @@ export class EdgeWorker extends pulumi.ComponentResource {
       },
       child,
     );
-    const modules = modulesOf(args);
+    const modules = derived(behaviourOf(args), modulesOf);
     const version = new cloudflare.WorkerVersion(
       `${name}-version`,
       {
         accountId,
         workerId: worker.id,
         compatibilityDate,
-        mainModule: modules[0]?.name ?? "",
+        mainModule: derived(modules, ([main]) => main?.name ?? ""),
         modules,
         bindings: bindings(args),
         exports: { TenantLimiter: { type: "durable-object", storage: "sqlite" } },
@@ -131,13 +136,14 @@ export class EdgeWorker extends pulumi.ComponentResource {
       // A canary, or a return to the old version, needs the version before.
       { ...child, retainOnDelete: true },
     );
-    const shares =
+    const shares = derived(args.canary, (canary) =>
       canary === undefined
         ? [{ versionId: version.id, percentage: 100 }]
         : [
             { versionId: version.id, percentage: canary.percent },
             { versionId: canary.stableVersion, percentage: 100 - canary.percent },
-          ].filter(({ percentage }) => percentage > 0);
+          ].filter(({ percentage }) => percentage > 0),
+    );
     const live = this.storeLiveSettings(name, args);
     const deployment = new cloudflare.WorkersDeployment(
       `${name}-deployment`,
@@ -172,31 +178,35 @@ export class EdgeWorker extends pulumi.ComponentResource {
     }
     if (args.logs !== undefined) this.pushLogs(name, args, args.logs);
     this.versionId = version.id;
+    this.worker = worker;
+    this.deployment = deployment;
     this.registerOutputs({ versionId: this.versionId });
   }
 
   /** A version can't be changed, and a canary's stable one is older than the update. All versions read this entry. */
   private storeLiveSettings(name: string, args: EdgeWorkerArgs): cloudflare.WorkersKv {
-    const { accountId, tenantsNamespaceId: namespaceId, canary, drained = [], flagTokens = [] } = args;
-    if (canary !== undefined && drained.length > 0) {
-      void pulumi.log.warn(
-        `The canary's stable version ignores drained if it was deployed before the stack had the resource ${name}-live-settings. ` +
-          `In that case remove canary, or ${drained.join(" and ")} will still get requests.`,
-        this,
-      );
-    }
-    const value = JSON.stringify({ drained, flagTokens } satisfies LiveSettings);
-    const entry = { accountId, namespaceId, keyName: liveKeyOf(args), value };
+    const { accountId, tenantsNamespaceId: namespaceId, canary } = args;
+    const value = derived(picked(args, "drained", "flagTokens"), ({ drained = [], flagTokens = [] }) => {
+      if (canary !== undefined && drained.length > 0) {
+        void pulumi.log.warn(
+          `The canary's stable version ignores drained if it was deployed before the stack had the resource ${name}-live-settings. ` +
+            `In that case remove canary, or ${drained.join(" and ")} will still get requests.`,
+          this,
+        );
+      }
+      return JSON.stringify({ drained, flagTokens } satisfies LiveSettings);
+    });
+    const entry = { accountId, namespaceId, keyName: derived(args.scriptName, liveKeyOf), value };
     return new cloudflare.WorkersKv(`${name}-live-settings`, entry, { parent: this });
   }
 
   /** https://developers.cloudflare.com/logs/logpush/logpush-job/enable-destinations/r2/ */
-  private pushLogs(
-    name: string,
-    { accountId, scriptName }: EdgeWorkerArgs,
-    { bucket, accessKeyId, secretAccessKey }: LogDestination,
-  ): void {
-    const destination = pulumi.interpolate`r2://${bucket}/workers/{DATE}?account-id=${accountId}&access-key-id=${accessKeyId}&secret-access-key=${secretAccessKey}`;
+  private pushLogs(name: string, { accountId, scriptName }: EdgeWorkerArgs, logs: pulumi.Input<LogDestination>): void {
+    const destination = unwrapped(
+      logs,
+      ({ bucket, accessKeyId, secretAccessKey }) =>
+        pulumi.interpolate`r2://${bucket}/workers/{DATE}?account-id=${accountId}&access-key-id=${accessKeyId}&secret-access-key=${secretAccessKey}`,
+    );
     new cloudflare.LogpushJob(
       `${name}-logs`,
       {
@@ -204,7 +214,7 @@ export class EdgeWorker extends pulumi.ComponentResource {
         name: `${name}-workers`,
         dataset: "workers_trace_events",
         // Only this Worker's logs, not those of the whole account.
-        filter: JSON.stringify({ where: { key: "ScriptName", operator: "eq", value: scriptName } }),
+        filter: derived(scriptName, (value) => JSON.stringify({ where: { key: "ScriptName", operator: "eq", value } })),
         destinationConf: pulumi.secret(destination),
         enabled: true,
         maxUploadIntervalSeconds: 60,
@@ -234,14 +244,14 @@ function routedHosts(args: EdgeWorkerArgs): { taken: string[]; left: string[] } 
   return { taken: own, left: left.filter((host) => tenantDomain !== undefined && host.endsWith(`.${tenantDomain}`)) };
 }
 
-const liveKeyOf = ({ scriptName }: EdgeWorkerArgs): string => `worker:${scriptName}`;
+const liveKeyOf = (scriptName: string): string => `worker:${scriptName}`;
 
-function modulesOf(args: EdgeWorkerArgs) {
+function modulesOf(args: EdgeBehaviour & { scriptName: string }) {
   const { drained, flagTokens, ...settings } = edgeSettings(args);
   const bundle = bundleWorker();
   // Cached answers stay valid if neither code nor settings change. Live settings don't count: a drain needs the copies most.
   const version = createHash("sha256").update(bundle).update(JSON.stringify(settings)).digest("hex").slice(0, 16);
-  return workerModules(bundle, { version, liveKey: liveKeyOf(args), drained, flagTokens, ...settings }).map(
+  return workerModules(bundle, { version, liveKey: liveKeyOf(args.scriptName), drained, flagTokens, ...settings }).map(
     ([name, source]) => ({
       name,
       contentType: "application/javascript+module",
@@ -249,6 +259,27 @@ function modulesOf(args: EdgeWorkerArgs) {
     }),
   );
 }
+
+/** The arguments without the ids of other resources, which a preview doesn't know. */
+function behaviourOf(args: EdgeWorkerArgs) {
+  const {
+    accountId,
+    tenantsNamespaceId,
+    flagsNamespaceId,
+    assetsBucket,
+    retries,
+    databaseConfigurationId,
+    logs,
+    canary,
+    ...others
+  } = args;
+  return { ...others, zone: { name: args.zone.name } };
+}
+
+const workerProblems = (args: EdgeWorkerArgs): ArgumentProblem[] => [
+  ...ifKnown(behaviourOf(args), edgeProblems),
+  ...ifKnown(args.canary, canaryProblems),
+];
 
 type Binding = cloudflare.types.input.WorkerVersionBinding;
 

@@ -1,8 +1,9 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, boundsProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, boundsProblems, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import { CacheProfile, cacheTiers } from "../cache/tiers";
-import type { PlatformZone } from "../shared/platform-zone";
+import type { ZoneArgs } from "../shared/platform-zone";
+import { type DeepInput, derived, field, picked, type Plain } from "../shared/inputs";
 import { CloudflarePlan, defaultPlan, planLimits } from "./plan";
 import {
   answerRules,
@@ -16,37 +17,37 @@ import {
 } from "./zone-rules";
 
 export interface EdgeZoneArgs {
-  zone: PlatformZone;
+  zone: pulumi.Input<ZoneArgs>;
   /** The plan decides which features the zone has. Default pro. */
   plan?: CloudflarePlan;
   /** Hosts at which the Worker reaches the regions. */
-  originHosts: string[];
+  originHosts: DeepInput<string[]>;
   /** Host of the static assets' bucket. Default: it has none. */
-  assetsHost?: string;
+  assetsHost?: pulumi.Input<string>;
   /** Hosts for machines, such as the flags' host: neither challenged nor limited by address. Default none. */
-  machineHosts?: string[];
+  machineHosts?: DeepInput<string[]>;
   /**
    * Paths that machines call without a token, e.g. webhooks. robots, Browser Integrity Check and the block of other people's
    * Workers don't apply to them, or to paths below. Your services must check who calls, e.g. by a signature. Default none.
    */
-  machinePaths?: string[];
+  machinePaths?: DeepInput<string[]>;
   /** Zones of other people's Workers that may call every path without a token, e.g. `partner.workers.dev`. Default none. */
-  allowedWorkerZones?: string[];
+  allowedWorkerZones?: DeepInput<string[]>;
   /** Settings of the firewall's OWASP Core Ruleset. */
-  owasp?: OwaspSettings;
+  owasp?: DeepInput<OwaspSettings>;
   /** `<account>.workers.dev`, from which queued writes are sent again. Default: nothing is queued. */
-  workersDomain?: string;
+  workersDomain?: pulumi.Input<string>;
   /** Whether tenants have domains of their own. Their subdomains get no HSTS. Default false. */
-  takesCustomDomains?: boolean;
+  takesCustomDomains?: pulumi.Input<boolean>;
   /**
    * Requests in ten seconds that one IP address may send to each of Cloudflare's data centres. Default 500, from 1 to 1,000,000.
    */
-  requestsPerTenSeconds?: number;
+  requestsPerTenSeconds?: pulumi.Input<number>;
   /**
    * What to do with requests without a token that surely come from bots, except verified ones such as search engines.
    * managed_challenge lets people pass who were taken for bots. Default block.
    */
-  robots?: RobotAction;
+  robots?: pulumi.Input<RobotAction>;
 }
 
 export interface OwaspSettings {
@@ -85,16 +86,18 @@ export const zoneDefaults = {
  * });
  */
 export class EdgeZone extends pulumi.ComponentResource {
+  /** By phase. */
+  readonly rulesets: Record<string, cloudflare.Ruleset> = {};
+
   constructor(name: string, args: EdgeZoneArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EdgeZone", name, {}, options);
+    super("omega:index:EdgeZone", name, {}, checked(`EdgeZone "${name}"`, args, zoneProblems, options));
     const { zone, plan = defaultPlan, originHosts: origins, assetsHost } = args;
     const { machineHosts: machines = [], workersDomain, takesCustomDomains = false } = args;
     const { requestsPerTenSeconds = zoneDefaults.requestsPerTenSeconds, robots = zoneDefaults.robots } = args;
-    const { paranoiaLevel = zoneDefaults.paranoiaLevel, exemptPaths = [] } = args.owasp ?? {};
-    assertNoProblems(`EdgeZone "${name}"`, zoneProblems(args));
     const child = { parent: this };
-    const zoneId = zone.id;
-    for (const [settingId, value] of Object.entries(settings(!takesCustomDomains))) {
+    const zoneId = field(zone, "id");
+    for (const settingId of Object.keys(settings(false))) {
+      const value = derived(takesCustomDomains, (takes) => settings(!takes)[settingId]);
       new cloudflare.ZoneSetting(`${name}-${settingId.replaceAll("_", "-")}`, { zoneId, settingId, value }, child);
     }
     const { hasCustomCacheKeys } = planLimits[plan];
@@ -112,26 +115,34 @@ export class EdgeZone extends pulumi.ComponentResource {
       );
     }
     const versioned = cacheTiers(CacheProfile.Versioned);
-    const hosts: ZoneHosts = {
-      zone: zone.name,
+    const hosts: DeepInput<ZoneHosts> = {
+      zone: field(zone, "name"),
       origins,
       machines,
       assets: assetsHost,
       workers: workersDomain,
     };
     const rules = {
-      http_request_cache_settings: cacheRules(hosts, versioned, hasCustomCacheKeys),
-      http_ratelimit: rateLimitRules(hosts, requestsPerTenSeconds),
-      http_request_firewall_custom: firewallRules(hosts, args.machinePaths, args.allowedWorkerZones),
-      http_request_firewall_managed: managedRules(hosts, paranoiaLevel, exemptPaths),
-      http_request_late_transform: headerRules(hosts),
-      http_response_headers_transform: answerRules(hosts, versioned),
+      http_request_cache_settings: derived(hosts, (known) => cacheRules(known, versioned, hasCustomCacheKeys)),
+      http_ratelimit: derived([hosts, requestsPerTenSeconds], (known) => rateLimitRules(...known)),
+      http_request_firewall_custom: derived([hosts, args.machinePaths, args.allowedWorkerZones], (known) =>
+        firewallRules(...known),
+      ),
+      http_request_firewall_managed: derived([hosts, args.owasp], ([known, owasp]) =>
+        managedRules(known, owasp?.paranoiaLevel ?? zoneDefaults.paranoiaLevel, owasp?.exemptPaths ?? []),
+      ),
+      http_request_late_transform: derived(hosts, headerRules),
+      http_response_headers_transform:
+        assetsHost === undefined ? undefined : derived(hosts, (known) => answerRules(known, versioned)),
     };
     for (const [phase, of] of Object.entries(rules)) {
-      if (of.length === 0) continue;
+      if (of === undefined) continue;
       const ruleset = { zoneId, kind: "zone", phase, name: `${name} ${phase}`, rules: of };
       // An imported ruleset keeps its name. Another name would replace it, and a zone can't have two for one phase.
-      new cloudflare.Ruleset(`${name}-${phase.replaceAll("_", "-")}`, ruleset, { ...child, ignoreChanges: ["name"] });
+      this.rulesets[phase] = new cloudflare.Ruleset(`${name}-${phase.replaceAll("_", "-")}`, ruleset, {
+        ...child,
+        ignoreChanges: ["name"],
+      });
     }
     new cloudflare.BotManagement(
       `${name}-robots`,
@@ -153,9 +164,12 @@ export class EdgeZone extends pulumi.ComponentResource {
 export function zoneProblems(
   args: Pick<EdgeZoneArgs, "requestsPerTenSeconds" | "machinePaths" | "owasp">,
 ): ArgumentProblem[] {
+  return [...boundsProblems("", args, zoneBounds), ...ifKnown(picked(args, "machinePaths", "owasp"), pathProblems)];
+}
+
+function pathProblems(args: Plain<Pick<EdgeZoneArgs, "machinePaths" | "owasp">>): ArgumentProblem[] {
   const { machinePaths = [], owasp: { paranoiaLevel, exemptPaths = [] } = {} } = args;
   return [
-    ...boundsProblems("", args, zoneBounds),
     ...wholeNumberProblems("owasp.paranoiaLevel", paranoiaLevel, ...paranoiaLevels),
     ...Object.entries({ machinePaths, "owasp.exemptPaths": exemptPaths }).flatMap(([key, paths]) =>
       paths.flatMap((path, index) =>

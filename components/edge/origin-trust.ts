@@ -1,23 +1,24 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import type { PlatformZone } from "../shared/platform-zone";
+import type { ZoneArgs } from "../shared/platform-zone";
+import { field } from "../shared/inputs";
 
 export interface OriginTrustArgs {
-  zone: PlatformZone;
+  zone: pulumi.Input<ZoneArgs>;
   /**
    * The zone's own client certificate. Its authority, which issues nothing else, is the gateways' `clientAuthority`. Default: the
    * certificate that Cloudflare uses for all of its customers. It proves that a request came through Cloudflare, but not from
    * this zone.
    */
-  client?: ClientCertificate;
+  client?: pulumi.Input<ClientCertificate>;
   /** Gets a mail before the zone's own certificate expires. Default: nobody. */
-  expiryNotification?: ExpiryNotification;
+  expiryNotification?: pulumi.Input<ExpiryNotification>;
 }
 
 export interface ExpiryNotification {
   /** Cloudflare account of the zone. */
   accountId: pulumi.Input<string>;
-  email: string;
+  email: pulumi.Input<string>;
 }
 
 export interface ClientCertificate {
@@ -37,6 +38,8 @@ export interface ClientCertificate {
  * new OriginTrust("trust", { zone: { id: "0123456789abcdef0123456789abcdef", name: "shop.example" } });
  */
 export class OriginTrust extends pulumi.ComponentResource {
+  readonly settings: cloudflare.AuthenticatedOriginPullsSettings;
+
   constructor(name: string, args: OriginTrustArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:OriginTrust", name, {}, options);
     const { zone, client, expiryNotification } = args;
@@ -47,25 +50,29 @@ export class OriginTrust extends pulumi.ComponentResource {
         : [
             new cloudflare.AuthenticatedOriginPullsCertificate(
               `${name}-certificate`,
-              { zoneId: zone.id, certificate: client.certificate, privateKey: pulumi.secret(client.privateKey) },
+              {
+                zoneId: field(zone, "id"),
+                certificate: field(client, "certificate"),
+                privateKey: pulumi.secret(field(client, "privateKey")),
+              },
               // A new certificate takes minutes to become active. Until then Cloudflare uses the old one.
               { ...child, retainOnDelete: true },
             ),
           ];
-    new cloudflare.AuthenticatedOriginPullsSettings(
+    this.settings = new cloudflare.AuthenticatedOriginPullsSettings(
       `${name}-settings`,
-      { zoneId: zone.id, enabled: true },
+      { zoneId: field(zone, "id"), enabled: true },
       { ...child, dependsOn: certificates },
     );
     if (client !== undefined && expiryNotification !== undefined) {
       new cloudflare.NotificationPolicy(
         `${name}-certificate-expiry`,
         {
-          accountId: expiryNotification.accountId,
+          accountId: field(expiryNotification, "accountId"),
           name: `${name}: the client certificate expires`,
           alertType: "zone_aop_custom_certificate_expiration_type",
           enabled: true,
-          mechanisms: { emails: [{ id: expiryNotification.email }] },
+          mechanisms: { emails: [{ id: field(expiryNotification, "email") }] },
         },
         child,
       );

@@ -1,11 +1,12 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
 import { dataOptions, type ProtectionArgs } from "../shared/protection";
+import { text } from "../shared/inputs";
 
 export interface RetryQueueArgs extends ProtectionArgs {
   accountId: pulumi.Input<string>;
   /** Unique in the account. The dead letters' queue is `<queueName>-dead-letters`. */
-  queueName: string;
+  queueName: pulumi.Input<string>;
 }
 
 /** Two weeks, the most that Cloudflare keeps a message: https://developers.cloudflare.com/queues/platform/limits/ */
@@ -24,12 +25,14 @@ export class RetryQueue extends pulumi.ComponentResource {
   readonly queueName: pulumi.Output<string>;
   readonly queueId: pulumi.Output<string>;
   readonly deadLetterQueueName: pulumi.Output<string>;
+  readonly queue: cloudflare.Queue;
+  readonly deadLetterQueue: cloudflare.Queue;
 
   constructor(name: string, args: RetryQueueArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:RetryQueue", name, {}, options);
     const { accountId, queueName } = args;
     const settings = { messageRetentionPeriod: retentionSeconds };
-    const make = (suffix: string, of: string) =>
+    const make = (suffix: string, of: pulumi.Input<string>) =>
       new cloudflare.Queue(
         `${name}-${suffix}`,
         { accountId, queueName: of, settings },
@@ -38,7 +41,9 @@ export class RetryQueue extends pulumi.ComponentResource {
     const queue = make("queue", queueName);
     this.queueName = queue.queueName;
     this.queueId = queue.queueId;
-    this.deadLetterQueueName = make("dead-letters", `${queueName}-dead-letters`).queueName;
+    this.deadLetterQueue = make("dead-letters", text`${queueName}-dead-letters`);
+    this.deadLetterQueueName = this.deadLetterQueue.queueName;
+    this.queue = queue;
     this.registerOutputs({ queueName: this.queueName, deadLetterQueueName: this.deadLetterQueueName });
   }
 }

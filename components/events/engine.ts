@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { AwsStatement, SecretVariable, StoreEndpoint } from "../shared/store-connection";
+import type { DeepInput } from "../shared/inputs";
 import type { EventArchive } from "./event-archive";
 import type { EventClientPlan } from "./event-plan";
 import type { TopicKind, TopicSettings } from "./topics";
@@ -35,7 +36,7 @@ export interface LagSource {
   bootstrapServers: pulumi.Input<string>;
   /** Name of the TriggerAuthentication. */
   authentication: string;
-  awsRegion?: string;
+  awsRegion?: pulumi.Input<string>;
 }
 
 export interface ClientRequest {
@@ -49,7 +50,7 @@ export interface MskSource {
   /** ARN of the cluster. */
   clusterArn: pulumi.Output<string>;
   /** Its subnets. */
-  subnetIds: pulumi.Input<string>[];
+  subnetIds: pulumi.Input<pulumi.Input<string>[]>;
   /** Its security groups. */
   securityGroupIds: pulumi.Output<string>[];
 }
@@ -57,7 +58,7 @@ export interface MskSource {
 /** Interface of an engine. */
 export interface EventEngine {
   readonly source?: MskSource;
-  createTopic(name: string, topic: TopicSettings, options: pulumi.CustomResourceOptions): void;
+  createTopic(name: string, topic: TopicArgs, options: pulumi.CustomResourceOptions): pulumi.CustomResource;
   createClient(name: string, request: ClientRequest, options: pulumi.ComponentResourceOptions): void;
   /** Creates the metrics that the alerts need, in the bus's namespace. */
   createMonitor(name: string, options: pulumi.ComponentResourceOptions): void;
@@ -73,24 +74,24 @@ export interface RegionalBus {
   /** Name of the region. On Strimzi copies of its topics are `<region>.<topic>` here; MSK has aliases of its own. */
   region: string;
   /** Strimzi: `regions.domain` of that bus. */
-  domain?: string;
+  domain?: pulumi.Input<string>;
   /** Strimzi: IPv4 block of its brokers. Default: anywhere. */
-  cidrBlock?: string;
+  cidrBlock?: pulumi.Input<string>;
   /** MSK: ARN of its cluster, which must be shared with other regions. */
   clusterArn?: pulumi.Input<string>;
   /** MSK: subnets of its cluster. */
-  subnetIds?: pulumi.Input<string>[];
+  subnetIds?: pulumi.Input<pulumi.Input<string>[]>;
   /** MSK: security groups of its cluster. */
-  securityGroupIds?: pulumi.Input<string>[];
+  securityGroupIds?: pulumi.Input<pulumi.Input<string>[]>;
 }
 
 export interface MirrorRequest {
   region: string;
   sources: RegionalBus[];
-  topics: string[];
-  groups: string[];
+  topics: DeepInput<string[]>;
+  groups: DeepInput<string[]>;
   /** Number of services that publish to these topics, in each region. */
-  publishers: number;
+  publishers: pulumi.Input<number>;
 }
 
 /** Throughput of each service at each broker. More is delayed. */
@@ -112,4 +113,8 @@ export interface ArchivedTopic {
 export interface DeliveryRequest {
   archive: EventArchive;
   topics: ArchivedTopic[];
+}
+
+export interface TopicArgs extends Omit<TopicSettings, "configuration"> {
+  configuration: pulumi.Input<TopicSettings["configuration"]>;
 }

@@ -1,13 +1,14 @@
 import * as pulumi from "@pulumi/pulumi";
 import { defaultRunbooksUrl } from "../observability/alerts";
 import { PrometheusRule } from "../observability/prometheus-operator";
+import { derived, type FieldInputs } from "../shared/inputs";
 import { type EventAlertRulesArgs, eventAlertGroups } from "./alert-rules";
 import type { EventBus } from "./event-bus";
 
-export interface EventAlertsArgs extends Pick<EventAlertRulesArgs, "groups" | "mirroredRegions"> {
+export interface EventAlertsArgs extends FieldInputs<Pick<EventAlertRulesArgs, "groups" | "mirroredRegions">> {
   bus: EventBus;
   /** Address at which docs/runbooks.md is served. Default: its path in the repository. */
-  runbooksUrl?: string;
+  runbooksUrl?: pulumi.Input<string>;
 }
 
 /**
@@ -19,15 +20,17 @@ export interface EventAlertsArgs extends Pick<EventAlertRulesArgs, "groups" | "m
  * new EventAlerts("alerts", { bus, groups: ["payment"], mirroredRegions: [] });
  */
 export class EventAlerts extends pulumi.ComponentResource {
+  readonly rules: PrometheusRule;
+
   constructor(name: string, args: EventAlertsArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:EventAlerts", name, {}, options);
     const { bus, runbooksUrl = defaultRunbooksUrl, ...watched } = args;
     bus.createMonitor(name, { parent: this });
-    new PrometheusRule(
+    this.rules = new PrometheusRule(
       `${name}-rules`,
       {
         metadata: { name: "omega-events", namespace: bus.monitored.namespace },
-        spec: { groups: eventAlertGroups({ ...bus.monitored, ...watched, runbooksUrl }) },
+        spec: { groups: derived({ ...bus.monitored, ...watched, runbooksUrl }, eventAlertGroups) },
       },
       // Some alerts would fire while the brokers are being created.
       { parent: this, dependsOn: [bus] },

@@ -1,10 +1,11 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, wholeNumberProblems } from "../shared/arguments";
 import type { AwsStatement } from "../shared/store-connection";
 import { dataOptions, deletableAnnotations, forceDestroy, type ProtectionArgs } from "../shared/protection";
 import { recoveryAnnotations, type RecoveryObjectives, recoveryProblems } from "../data/recovery";
 import { closeBucket } from "../foundation/private-bucket";
+import { type DeepInput, derived, withEntries } from "../shared/inputs";
 import { segmentSeconds } from "./event-store";
 
 export interface EventArchiveArgs extends ProtectionArgs {
@@ -22,9 +23,9 @@ export interface EventArchiveArgs extends ProtectionArgs {
    * Days after which objects in the folder `expiring` are deleted. Default 35, from 1 to 3650. Aurora can be restored to any
    * moment of the last 35 days, and events since then must be handled again.
    */
-  expiryDays?: number;
+  expiryDays?: pulumi.Input<number>;
   /** Objectives for its loss. Default: an hour of events, and four hours until they can be read again. */
-  recovery?: RecoveryObjectives;
+  recovery?: DeepInput<RecoveryObjectives>;
 }
 
 const daysOfOldVersions = 90;
@@ -52,10 +53,11 @@ export class EventArchive extends pulumi.ComponentResource {
   readonly bucketName: pulumi.Output<string>;
   readonly bucketArn: pulumi.Output<string>;
   readonly keyArn: pulumi.Output<string>;
+  readonly bucket: aws.s3.Bucket;
+  readonly key: aws.kms.Key;
 
   constructor(name: string, args: EventArchiveArgs = {}, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EventArchive", name, {}, options);
-    assertNoProblems(`EventArchive "${name}"`, archiveProblems(args));
+    super("omega:index:EventArchive", name, {}, checked(`EventArchive "${name}"`, args, archiveProblems, options));
     const { lockDays = defaultLockDays, isLockedByPolicy = false, expiryDays = defaultExpiryDays } = args;
     const hasLock = lockDays > 0 && !isLockedByPolicy;
     const { recovery = { pointSeconds: segmentSeconds, timeSeconds: 14_400 } } = args;
@@ -66,15 +68,16 @@ export class EventArchive extends pulumi.ComponentResource {
       { description: `Events of ${name}`, enableKeyRotation: true, deletionWindowInDays: 30 },
       data,
     );
-    const { bucket, arn } = new aws.s3.Bucket(
+    this.bucket = new aws.s3.Bucket(
       `${name}-bucket`,
       {
         objectLockEnabled: hasLock ? true : undefined,
         forceDestroy: forceDestroy(args),
-        tags: { ...recoveryAnnotations(recovery), ...deletableAnnotations(args) },
+        tags: withEntries(derived(recovery, recoveryAnnotations), deletableAnnotations(args)),
       },
       data,
     );
+    const { bucket, arn } = this.bucket;
     const statements = lockDays > 0 && isLockedByPolicy ? [keepsVersions(arn)] : [];
     const { versioning } = closeBucket(name, { bucket, arn, keyArn: key.arn, statements }, child);
     if (hasLock) {
@@ -114,6 +117,7 @@ export class EventArchive extends pulumi.ComponentResource {
     this.bucketName = bucket;
     this.bucketArn = arn;
     this.keyArn = key.arn;
+    this.key = key;
     this.registerOutputs({ bucketName: this.bucketName, bucketArn: this.bucketArn, keyArn: this.keyArn });
   }
 

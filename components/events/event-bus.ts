@@ -1,5 +1,7 @@
+import type * as aws from "@pulumi/aws";
+import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, boundsProblems, placed, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, boundsProblems, checked, ifKnown, placed } from "../shared/arguments";
 import type { IssuerReference } from "../certificates/certificates";
 import type { StoreConnection } from "../shared/store-connection";
 import type { AwsPlacement } from "../data/placement";
@@ -7,6 +9,7 @@ import type { LogKeeping } from "../foundation/log-retention";
 import type { ProtectionArgs } from "../shared/protection";
 import { type RecoveryObjectives, recoveryProblems } from "../data/recovery";
 import type { ConsumerLag } from "../service/autoscaling";
+import type { DeepInput } from "../shared/inputs";
 import type { EventAlertRulesArgs } from "./alert-rules";
 import { brokerProblems, type Brokers, brokerSettings } from "./brokers";
 import type {
@@ -17,13 +20,13 @@ import type {
   MirrorRequest,
   MskSource,
   RegionalAccess,
+  TopicArgs,
 } from "./engine";
 import { MskEngine, mskProblems } from "./msk/engine";
 import { StrimziEngine } from "./strimzi/engine";
 import { type EventClientPlan, eventsVariable } from "./event-plan";
 import { quotasBounds } from "./strimzi/client";
 import type { RemoteStorage } from "./strimzi/remote-storage";
-import type { TopicSettings } from "./topics";
 
 export enum EventBusEngine {
   /** Kafka in the cluster, run by Strimzi. */
@@ -36,30 +39,30 @@ export interface EventBusArgs extends ProtectionArgs {
   /** strimzi: Kafka in the cluster. msk: Amazon MSK with Express brokers. */
   engine: EventBusEngine;
   /** Namespace for all objects of the bus in the cluster: a `DataNamespace`. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** Name of the namespace of the services that use it. */
-  clientsNamespace: string;
+  clientsNamespace: pulumi.Input<string>;
   /** Namespaces of services that have one of their own, by the service's name. Default none. */
   clientNamespaces?: Readonly<Record<string, string>>;
   /** Names of the services that use it. No others may connect. */
-  clients: string[];
+  clients: DeepInput<string[]>;
   /** Kafka's brokers. */
   brokers?: Brokers;
   /** Version of Kafka. Default: 4.3.1 with strimzi, 3.8.x with msk. */
-  kafkaVersion?: string;
+  kafkaVersion?: pulumi.Input<string>;
   /** strimzi: throughput of each service at each broker. More is delayed. */
-  quotas?: ClientQuotas;
+  quotas?: DeepInput<ClientQuotas>;
   /** Issuer of the brokers' certificates. The clients' Secret `stores-trust` must contain its authority. Required for Strimzi. */
-  issuer?: IssuerReference;
+  issuer?: pulumi.Input<IssuerReference>;
   /** Strimzi only: access for other regions. Default none. */
-  regions?: RegionalAccess;
+  regions?: DeepInput<RegionalAccess>;
   /**
    * Strimzi only: object store for events that are older than a week, in event stores. Default: brokers keep them all. The
    * storage of MSK's Express brokers grows by itself.
    */
-  remoteStorage?: RemoteStorage;
+  remoteStorage?: pulumi.Input<RemoteStorage>;
   /** Where the bus is in AWS. Required for MSK. */
-  placement?: AwsPlacement;
+  placement?: pulumi.Input<AwsPlacement>;
   /** MSK only: whether other regions' buses copy its topics. Default false. */
   isShared?: boolean;
   /** MSK only: whether `ArchiveDelivery` reads its topics. Default false. */
@@ -69,15 +72,15 @@ export interface EventBusArgs extends ProtectionArgs {
    */
   alarmTopicArn?: pulumi.Input<string>;
   /** MSK only: retention of the brokers' logs, and of Firehose's errors. */
-  logs?: LogKeeping;
+  logs?: pulumi.Input<LogKeeping>;
   /** MSK only: whether any topic is an event store. A tag says so to policies. Default false. */
-  hasEventStores?: boolean;
+  hasEventStores?: pulumi.Input<boolean>;
   /**
    * Objectives for the loss of the whole bus. Default: a day of messages and four hours. On Strimzi the brokers' volumes outlive
    * the bus, but not their region. Copies in other regions allow less. MSK has no backups, so there is no default if `isArchived`
    * and `isShared` are both false, and policies refuse that.
    */
-  recovery?: RecoveryObjectives;
+  recovery?: DeepInput<RecoveryObjectives>;
 }
 
 /**
@@ -97,17 +100,22 @@ export interface EventBusArgs extends ProtectionArgs {
  */
 export class EventBus extends pulumi.ComponentResource {
   /** Data for the alerts. */
-  readonly monitored: Omit<EventAlertRulesArgs, "runbooksUrl" | "groups" | "mirroredRegions">;
+  readonly monitored: Pick<EventAlertRulesArgs, "minInSyncReplicas" | "hasOwnBrokers"> & {
+    namespace: pulumi.Input<string>;
+  };
   /** Whether old events of event stores move to an object store. */
   readonly isTiered: boolean;
   /** MSK only: data with which other regions' buses copy from it. */
   readonly source: MskSource | undefined;
+  /** With the engine Strimzi. */
+  readonly kafka: kubernetes.apiextensions.CustomResource | undefined;
+  /** With the engine MSK. */
+  readonly mskCluster: aws.msk.Cluster | undefined;
   private readonly engine: EventEngine;
   private readonly brokerCount: number;
 
   constructor(name: string, args: EventBusArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EventBus", name, {}, options);
-    assertNoProblems(`EventBus "${name}"`, eventBusProblems(args));
+    super("omega:index:EventBus", name, {}, checked(`EventBus "${name}"`, args, eventBusProblems, options));
     const { brokers = {}, recovery = usualRecovery } = args;
     const settings = {
       ...args,
@@ -127,6 +135,8 @@ export class EventBus extends pulumi.ComponentResource {
           )
         : new StrimziEngine(name, { ...settings, recovery, issuer: required(args.issuer, "issuer") }, { parent: this });
     this.source = this.engine.source;
+    this.kafka = this.engine instanceof StrimziEngine ? this.engine.kafka : undefined;
+    this.mskCluster = this.engine instanceof MskEngine ? this.engine.cluster : undefined;
     this.monitored = {
       namespace: args.namespace,
       minInSyncReplicas: settings.brokers.minInSyncReplicas,
@@ -136,8 +146,8 @@ export class EventBus extends pulumi.ComponentResource {
   }
 
   /** Creates a topic. `EventTopic` also creates what its consumers need. */
-  createTopic(name: string, topic: TopicSettings, options: pulumi.CustomResourceOptions): void {
-    this.engine.createTopic(name, topic, options);
+  createTopic(name: string, topic: TopicArgs, options: pulumi.CustomResourceOptions): pulumi.CustomResource {
+    return this.engine.createTopic(name, topic, options);
   }
 
   /** Used by `EventClient`. */
@@ -186,7 +196,7 @@ export class EventBus extends pulumi.ComponentResource {
 
 const usualRecovery = { pointSeconds: 86_400, timeSeconds: 14_400 };
 
-const mskRecovery = ({ recovery, isArchived, isShared }: EventBusArgs): RecoveryObjectives | undefined =>
+const mskRecovery = ({ recovery, isArchived, isShared }: EventBusArgs): DeepInput<RecoveryObjectives> | undefined =>
   recovery ?? (isArchived === true || isShared === true ? usualRecovery : undefined);
 
 function required<Value>(value: Value | undefined, path: string): Value {
@@ -211,13 +221,11 @@ export function eventBusProblems(args: EventBusArgs): ArgumentProblem[] {
   };
   if (engine === EventBusEngine.Strimzi) {
     isMissing("issuer", issuer, "brokers on Strimzi have certificates that clients can check");
-    if (regions?.sources.length === 0) {
-      problems.push({
-        path: "regions.sources",
-        reason: "must have at least one CIDR: an empty list would admit everybody",
-      });
-    }
-    return problems;
+    const reason = "must have at least one CIDR: an empty list would admit everybody";
+    return [
+      ...problems,
+      ...ifKnown(regions, (known) => (known?.sources.length === 0 ? [{ path: "regions.sources", reason }] : [])),
+    ];
   }
   isMissing("placement", placement, "MSK is in a VPC");
   if (remoteStorage !== undefined) {

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifUnwrapped } from "../shared/arguments";
+import { unwrapped } from "../shared/inputs";
 import type { RegionalBus } from "./engine";
 import type { EventBus } from "./event-bus";
 import type { EventPlan } from "./event-plan";
@@ -15,7 +16,7 @@ export interface EventMirrorArgs {
    */
   sources: RegionalBus[];
   /** Topics to copy. Retries and dead letters aren't copied. */
-  plan: EventPlan;
+  plan: pulumi.Input<EventPlan>;
 }
 
 /**
@@ -34,12 +35,14 @@ export interface EventMirrorArgs {
  */
 export class EventMirror extends pulumi.ComponentResource {
   constructor(name: string, args: EventMirrorArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EventMirror", name, {}, options);
-    assertNoProblems(`EventMirror "${name}"`, mirrorProblems(args));
+    super("omega:index:EventMirror", name, {}, checked(`EventMirror "${name}"`, args, mirrorProblems, options));
     const { bus, region, sources, plan } = args;
-    const topics = plan.topics.map((topic) => topic.name);
-    const groups = plan.clients.flatMap((client) => client.groups);
-    const publishers = plan.clients.filter((client) => Object.keys(client.publishes).length > 0).length;
+    const topics = unwrapped(plan, (known) => known.topics.map((topic) => topic.name));
+    const groups = unwrapped(plan, ({ clients }) => clients.flatMap((client) => client.groups));
+    const publishers = unwrapped(
+      plan,
+      ({ clients }) => clients.filter((client) => Object.keys(client.publishes).length > 0).length,
+    );
     bus.createMirror(name, { region, sources, topics, groups, publishers }, { parent: this });
     this.registerOutputs({});
   }
@@ -48,7 +51,11 @@ export class EventMirror extends pulumi.ComponentResource {
 function mirrorProblems({ region, sources, plan }: EventMirrorArgs): ArgumentProblem[] {
   const problems: ArgumentProblem[] = [];
   if (sources.length === 0) problems.push({ path: "sources", reason: "must have at least one event bus" });
-  if (plan.topics.length === 0) problems.push({ path: "plan.topics", reason: "must have at least one topic" });
+  problems.push(
+    ...ifUnwrapped(plan, ({ topics }) =>
+      topics.length === 0 ? [{ path: "plan.topics", reason: "must have at least one topic" }] : [],
+    ),
+  );
   sources.forEach((source, index) => {
     const first = sources.findIndex((other) => other.region === source.region);
     if (source.region !== region && first === index) return;

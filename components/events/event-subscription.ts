@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { derived, picked } from "../shared/inputs";
 import type { EventBus } from "./event-bus";
 import { type Subscription, subscriptionTopics } from "./subscriptions";
 
@@ -6,7 +7,7 @@ export interface EventSubscriptionArgs {
   bus: EventBus;
   subscription: Subscription;
   /** Largest message of the topic that it reads. Default 1,048,576 bytes. */
-  maxMessageBytes?: number;
+  maxMessageBytes?: pulumi.Input<number>;
 }
 
 /**
@@ -20,12 +21,21 @@ export interface EventSubscriptionArgs {
  * }
  */
 export class EventSubscription extends pulumi.ComponentResource {
+  /** Its topics for retries and dead letters. */
+  readonly topics: pulumi.CustomResource[];
+
   constructor(name: string, args: EventSubscriptionArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:EventSubscription", name, {}, options);
     const { bus, subscription } = args;
-    for (const topic of subscriptionTopics(subscription, args)) {
-      bus.createTopic(`${name}-${topic.name.split(".").at(-1) ?? ""}`, topic, { parent: this });
-    }
+    const sized = derived(picked(args, "maxMessageBytes"), (size) => subscriptionTopics(subscription, size));
+    this.topics = subscriptionTopics(subscription, {}).map((topic, index) => {
+      const configuration = derived(sized, (all) => (all[index] ?? topic).configuration);
+      return bus.createTopic(
+        `${name}-${topic.name.split(".").at(-1) ?? ""}`,
+        { ...topic, configuration },
+        { parent: this },
+      );
+    });
     this.registerOutputs({});
   }
 }

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { placed, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, placed } from "../shared/arguments";
 import { dataOptions, type ProtectionArgs } from "../shared/protection";
 import type { EventBus } from "./event-bus";
 import { EventSubscription } from "./event-subscription";
@@ -24,22 +24,15 @@ export interface EventTopicArgs extends ProtectionArgs {
 export class EventTopic extends pulumi.ComponentResource {
   /** Number of partitions in Kafka, which can't remove any. */
   readonly partitions: number;
+  /** A KafkaTopic, or an `aws.msk.Topic`. */
+  readonly topic: pulumi.CustomResource;
 
   constructor(name: string, args: EventTopicArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EventTopic", name, {}, options);
+    super("omega:index:EventTopic", name, {}, checked(`EventTopic "${name}"`, args, argumentProblems, options));
     const { bus, topic, subscriptions = [] } = args;
-    const problems = placed("topic", topicProblems(topic));
-    subscriptions.forEach((subscription, index) => {
-      if (subscription.topic === topic.name) return;
-      problems.push({
-        path: `subscriptions[${index}].topic`,
-        reason: `is "${subscription.topic}", must be "${topic.name}"`,
-      });
-    });
-    assertNoProblems(`EventTopic "${name}"`, problems);
 
     const settings = topicSettings(topic, bus.isTiered);
-    bus.createTopic(`${name}-topic`, settings, { parent: this, ...dataOptions(args) });
+    this.topic = bus.createTopic(`${name}-topic`, settings, { parent: this, ...dataOptions(args) });
     for (const subscription of subscriptions) {
       const { maxMessageBytes } = topic;
       new EventSubscription(
@@ -51,4 +44,16 @@ export class EventTopic extends pulumi.ComponentResource {
     this.partitions = settings.partitions;
     this.registerOutputs({ partitions: this.partitions });
   }
+}
+
+function argumentProblems({ topic, subscriptions = [] }: EventTopicArgs): ArgumentProblem[] {
+  const problems = placed("topic", topicProblems(topic));
+  subscriptions.forEach((subscription, index) => {
+    if (subscription.topic === topic.name) return;
+    problems.push({
+      path: `subscriptions[${index}].topic`,
+      reason: `is "${subscription.topic}", must be "${topic.name}"`,
+    });
+  });
+  return problems;
 }

@@ -1,8 +1,9 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { placed, assertNoProblems } from "../shared/arguments";
+import { checked, ifUnwrapped, placed } from "../shared/arguments";
 import { defaultRunbooksUrl } from "../observability/alerts";
 import { PrometheusRule } from "../observability/prometheus-operator";
+import { unwrappedFields } from "../shared/inputs";
 import type { SagaDefinition } from "./saga-definition";
 import { sagaAlertGroup } from "./saga-alerts";
 import { sagaDiagram } from "./saga-diagram";
@@ -14,11 +15,11 @@ export interface SagaArgs {
   namespace: pulumi.Input<string>;
   saga: SagaDefinition;
   /** Declarations that the saga refers to: its topics, its services' contracts and its events' schemas. */
-  neighbours: SagaNeighbours & { topics: readonly Pick<TopicDeclaration, "name" | "events">[] };
+  neighbours: pulumi.Input<SagaNeighbours & { topics: readonly Pick<TopicDeclaration, "name" | "events">[] }>;
   /** Whether Prometheus' operator is installed, for the alerts. Default true. */
   isWatched?: boolean;
   /** Address at which docs/runbooks.md is served. Default: its path in the repository. */
-  runbooksUrl?: string;
+  runbooksUrl?: pulumi.Input<string>;
 }
 
 /**
@@ -58,14 +59,17 @@ export interface SagaArgs {
 export class Saga extends pulumi.ComponentResource {
   /** A Mermaid flowchart. */
   readonly diagram: string;
+  /** Its definition and diagram. */
+  readonly configMap: kubernetes.core.v1.ConfigMap;
 
   constructor(name: string, args: SagaArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:Saga", name, {}, options);
+    const argumentProblems = (given: SagaArgs) =>
+      ifUnwrapped(given.neighbours, (known) => placed("saga", problemsOf(given.saga, known)));
+    super("omega:index:Saga", name, {}, checked(`Saga "${name}"`, args, argumentProblems, options));
     const { namespace, saga, neighbours, isWatched = true, runbooksUrl = defaultRunbooksUrl } = args;
-    assertNoProblems(`Saga "${name}"`, placed("saga", problemsOf(saga, neighbours)));
     this.diagram = sagaDiagram(saga);
     const metadata = { name: `saga-${saga.name}`, namespace };
-    new kubernetes.core.v1.ConfigMap(
+    this.configMap = new kubernetes.core.v1.ConfigMap(
       `${name}-definition`,
       {
         metadata: { ...metadata, labels: { "omega-platform/registry": "sagas" } },
@@ -76,7 +80,16 @@ export class Saga extends pulumi.ComponentResource {
     if (isWatched) {
       new PrometheusRule(
         `${name}-alerts`,
-        { metadata, spec: { groups: [sagaAlertGroup(saga, neighbours.topics, runbooksUrl)] } },
+        {
+          metadata,
+          spec: {
+            groups: [
+              unwrappedFields({ neighbours, runbooksUrl }, (known) =>
+                sagaAlertGroup(saga, known.neighbours.topics, known.runbooksUrl),
+              ),
+            ],
+          },
+        },
         { parent: this },
       );
     }

@@ -1,9 +1,10 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import { assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import { dataOptions, type ProtectionArgs } from "../shared/protection";
 import { keyValueTitle } from "../shared/key-value-title";
 import { tiers as tenantTiers } from "../shared/tenant-tier";
+import { type DeepInput, derived, field, unwrapped } from "../shared/inputs";
 import type { Flag } from "./flag";
 import { flagProblems } from "./flag-problems";
 import { canonicalText, flagSet, flagsKey } from "./flag-set";
@@ -14,11 +15,11 @@ export interface FlagStoreArgs extends ProtectionArgs {
   /** Name of the key-value store, unique in the account. Default: `<project>-<stack>-<component's name>`. */
   title?: pulumi.Input<string>;
   /** Flags by their keys. Tenants and tiers that they name must exist. */
-  flags: Record<string, Flag>;
+  flags: DeepInput<Record<string, Flag>>;
   /** Ids of the tenants that flags may name. Default none. */
-  tenants?: string[];
+  tenants?: DeepInput<string[]>;
   /** Names of the tiers that flags may name. Default free, pro and enterprise. */
-  tiers?: string[];
+  tiers?: DeepInput<string[]>;
 }
 
 /**
@@ -38,24 +39,30 @@ export class FlagStore extends pulumi.ComponentResource {
   readonly namespaceId: pulumi.Output<string>;
   /** Version of the flags. Each answer has it. */
   readonly version: pulumi.Output<string>;
+  readonly namespace: cloudflare.WorkersKvNamespace;
 
   constructor(name: string, args: FlagStoreArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:FlagStore", name, {}, options);
-    const { accountId, title = keyValueTitle(name), flags, tenants = [], tiers = tenantTiers } = args;
-    assertNoProblems(`FlagStore "${name}"`, flagProblems(flags, { tenants, tiers }));
+    super("omega:index:FlagStore", name, {}, checked(`FlagStore "${name}"`, args, storeProblems, options));
+    const { accountId, title = keyValueTitle(name), flags } = args;
     const namespace = new cloudflare.WorkersKvNamespace(
       `${name}-namespace`,
       { accountId, title },
       { parent: this, ...dataOptions(args) },
     );
-    const set = flagSet(flags);
+    const set = derived(flags, flagSet);
     new cloudflare.WorkersKv(
       `${name}-flags`,
-      { accountId, namespaceId: namespace.id, keyName: flagsKey, value: canonicalText(set) },
+      { accountId, namespaceId: namespace.id, keyName: flagsKey, value: unwrapped(set, canonicalText) },
       { parent: this },
     );
     this.namespaceId = namespace.id;
-    this.version = pulumi.output(set.version);
+    this.version = pulumi.output(field(set, "version"));
+    this.namespace = namespace;
     this.registerOutputs({ namespaceId: this.namespaceId, version: this.version });
   }
 }
+
+const storeProblems = ({ flags, tenants = [], tiers = [...tenantTiers] }: FlagStoreArgs): ArgumentProblem[] =>
+  ifKnown({ flags, tenants, tiers }, (known) =>
+    flagProblems(known.flags, { tenants: known.tenants, tiers: known.tiers }),
+  );

@@ -1,16 +1,16 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import type { ProtectionArgs } from "../shared/protection";
 import { privateBucket } from "./private-bucket";
 
 export interface TrailArgs {
   /** Name of the trail, unique in its account and region: 3 to 128 letters, digits and `._-`. */
-  trailName: string;
+  trailName: pulumi.Input<string>;
   /** KMS key that CloudTrail may use, as `DataKeys` allows for `KeyUser.Trail`. */
   keyArn: pulumi.Input<string>;
   /** Days for which the records are kept. Default 400, from 90 to 3650. */
-  retentionDays?: number;
+  retentionDays?: pulumi.Input<number>;
 }
 
 export interface AccountGuardsArgs extends ProtectionArgs {
@@ -39,11 +39,14 @@ const features = ["EKS_AUDIT_LOGS", "S3_DATA_EVENTS", "RDS_LOGIN_EVENTS"];
  */
 export class AccountGuards extends pulumi.ComponentResource {
   readonly trailArn: pulumi.Output<string> | undefined;
+  /** Undefined without `guardDuty`. */
+  readonly detector: aws.guardduty.Detector | undefined;
+  /** Undefined without `trail`. */
+  readonly trail: aws.cloudtrail.Trail | undefined;
 
   constructor(name: string, args: AccountGuardsArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:AccountGuards", name, {}, options);
+    super("omega:index:AccountGuards", name, {}, checked(`AccountGuards "${name}"`, args, guardProblems, options));
     const { guardDuty = false, trail } = args;
-    assertNoProblems(`AccountGuards "${name}"`, trail === undefined ? [] : trailProblems(trail));
     const child = { parent: this };
     if (guardDuty) {
       const detector = new aws.guardduty.Detector(
@@ -51,6 +54,7 @@ export class AccountGuards extends pulumi.ComponentResource {
         { enable: true, findingPublishingFrequency: "FIFTEEN_MINUTES" },
         child,
       );
+      this.detector = detector;
       for (const feature of features) {
         new aws.guardduty.DetectorFeature(
           `${name}-${feature}`,
@@ -59,7 +63,8 @@ export class AccountGuards extends pulumi.ComponentResource {
         );
       }
     }
-    this.trailArn = trail && this.createTrail(name, trail, args);
+    this.trail = trail && this.createTrail(name, trail, args);
+    this.trailArn = this.trail?.arn;
     this.registerOutputs({ trailArn: this.trailArn });
   }
 
@@ -67,12 +72,12 @@ export class AccountGuards extends pulumi.ComponentResource {
     name: string,
     { trailName, keyArn, retentionDays = defaultTrailDays }: TrailArgs,
     { protectData }: ProtectionArgs,
-  ): pulumi.Output<string> {
+  ): aws.cloudtrail.Trail {
     const child = { parent: this };
     const place = pulumi.all([aws.getCallerIdentityOutput({}, child), aws.getRegionOutput({}, child)]);
     // Made from names, because the bucket's policy must exist before the trail.
     const sourceArn = place.apply(
-      ([{ accountId }, { region }]) => `arn:aws:cloudtrail:${region}:${accountId}:trail/${trailName}`,
+      ([{ accountId }, { region }]) => pulumi.interpolate`arn:aws:cloudtrail:${region}:${accountId}:trail/${trailName}`,
     );
     const accountId = place.apply(([identity]) => identity.accountId);
     // https://docs.aws.amazon.com/awscloudtrail/latest/userguide/create-s3-bucket-policy-for-cloudtrail.html
@@ -111,15 +116,18 @@ export class AccountGuards extends pulumi.ComponentResource {
         enableLogFileValidation: true,
       },
       { ...child, dependsOn: ready },
-    ).arn;
+    );
   }
 }
 
-function trailProblems({ trailName, retentionDays }: TrailArgs): ArgumentProblem[] {
+function guardProblems({ trail }: AccountGuardsArgs): ArgumentProblem[] {
+  if (trail === undefined) return [];
   return [
-    ...(/^[0-9A-Za-z][\w.-]{1,126}[0-9A-Za-z]$/.test(trailName)
-      ? []
-      : [{ path: "trail.trailName", reason: `is "${trailName}", must be 3 to 128 letters, digits and ._-` }]),
-    ...wholeNumberProblems("trail.retentionDays", retentionDays, ...trailBounds),
+    ...ifKnown(trail.trailName, (trailName) =>
+      /^[0-9A-Za-z][\w.-]{1,126}[0-9A-Za-z]$/.test(trailName)
+        ? []
+        : [{ path: "trail.trailName", reason: `is "${trailName}", must be 3 to 128 letters, digits and ._-` }],
+    ),
+    ...wholeNumberProblems("trail.retentionDays", trail.retentionDays, ...trailBounds),
   ];
 }

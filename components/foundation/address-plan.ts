@@ -32,16 +32,18 @@ export const vpcPrefixes = { largest: 16, smallest: 20 };
  * Divides a VPC for three zones. Each zone gets a quarter for pods and nodes (private). Of the last quarter, each zone gets a
  * sixteenth of the VPC: half for load balancers (public), half for data stores (data).
  */
-export function divide(cidr: string): ZoneSubnets[] {
+export function blocksOf(cidr: string, zone: number): ZoneSubnets {
   const block = parseBlock(cidr);
   if (block === undefined) throw new RangeError(`"${cidr}" is no IPv4 block`);
   const size = 2 ** (32 - block.prefix);
-  return [0, 1, 2].map((zone) => {
-    const small = block.base + size * 0.75 + (size / 16) * zone;
-    return {
-      private: formatBlock({ base: block.base + (size / 4) * zone, prefix: block.prefix + 2 }),
-      public: formatBlock({ base: small, prefix: block.prefix + 5 }),
-      data: formatBlock({ base: small + size / 32, prefix: block.prefix + 5 }),
-    };
-  });
+  const small = block.base + size * 0.75 + (size / 16) * zone;
+  return {
+    private: formatBlock({ base: block.base + (size / 4) * zone, prefix: block.prefix + 2 }),
+    public: formatBlock({ base: small, prefix: block.prefix + 5 }),
+    data: formatBlock({ base: small + size / 32, prefix: block.prefix + 5 }),
+  };
 }
+
+export const zoneNumbers = [0, 1, 2];
+
+export const divide = (cidr: string): ZoneSubnets[] => zoneNumbers.map((zone) => blocksOf(cidr, zone));

@@ -1,11 +1,12 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
+import { text } from "../shared/inputs";
 import { alarmStatements, keyPolicy, KeyUser } from "./key-policy";
 
 export interface AlarmTopicArgs {
   /** Name of the topic, unique in its account and region: 1 to 256 letters, digits, `_` and `-`. */
-  topicName: string;
+  topicName: pulumi.Input<string>;
   /** Addresses that get the alarms, once their owners have confirmed the first mail. At least one. */
   emails: string[];
 }
@@ -38,15 +39,15 @@ const events = {
 export class AlarmTopic extends pulumi.ComponentResource {
   /** Known once the services may publish to it. */
   readonly topicArn: pulumi.Output<string>;
+  readonly topic: aws.sns.Topic;
 
   constructor(name: string, args: AlarmTopicArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:AlarmTopic", name, {}, options);
-    assertNoProblems(`AlarmTopic "${name}"`, topicProblems(args));
+    super("omega:index:AlarmTopic", name, {}, checked(`AlarmTopic "${name}"`, args, topicProblems, options));
     const child = { parent: this };
     const key = new aws.kms.Key(
       `${name}-key`,
       {
-        description: `Alarms, ${args.topicName}`,
+        description: text`Alarms, ${args.topicName}`,
         enableKeyRotation: true,
         deletionWindowInDays: 30,
         policy: keyPolicy([KeyUser.Alarms], child),
@@ -74,15 +75,18 @@ export class AlarmTopic extends pulumi.ComponentResource {
       new aws.cloudwatch.EventTarget(`${name}-${event}`, { rule: rule.name, arn: topic.arn }, child);
     }
     this.topicArn = policy.arn;
+    this.topic = topic;
     this.registerOutputs({ topicArn: this.topicArn });
   }
 }
 
 function topicProblems({ topicName, emails }: AlarmTopicArgs): ArgumentProblem[] {
   return [
-    ...(/^[\w-]{1,256}$/.test(topicName)
-      ? []
-      : [{ path: "topicName", reason: `is "${topicName}", must be 1 to 256 letters, digits, _ and -` }]),
+    ...ifKnown(topicName, (known) =>
+      /^[\w-]{1,256}$/.test(known)
+        ? []
+        : [{ path: "topicName", reason: `is "${known}", must be 1 to 256 letters, digits, _ and -` }],
+    ),
     ...(emails.length === 0 ? [{ path: "emails", reason: "must have at least one entry" }] : []),
     ...emailProblems(emails),
   ];

@@ -9,7 +9,7 @@ interface RulesArgs {
   sources: string[];
   /** Security group that EKS puts before the private endpoint. By default it admits only the nodes. */
   securityGroupId: pulumi.Output<string>;
-  tags: aws.Tags;
+  tags: pulumi.Input<aws.Tags>;
 }
 
 /** One rule for each source, named after it, so that a new order changes nothing. */

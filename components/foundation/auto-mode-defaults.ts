@@ -1,9 +1,10 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import { type DeepInput, derived } from "../shared/inputs";
 
 export interface AutoModeDefaultsArgs {
   /** Tags of each volume that a claim creates, by which backups and bills find it. Default none. */
-  volumeTags?: Record<string, string>;
+  volumeTags?: DeepInput<Record<string, string>>;
 }
 
 /**
@@ -17,6 +18,7 @@ export interface AutoModeDefaultsArgs {
  */
 export class AutoModeDefaults extends pulumi.ComponentResource {
   readonly storageClassName: pulumi.Output<string>;
+  readonly storageClass: kubernetes.storage.v1.StorageClass;
 
   constructor(name: string, { volumeTags = {} }: AutoModeDefaultsArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:AutoModeDefaults", name, {}, options);
@@ -40,14 +42,15 @@ export class AutoModeDefaults extends pulumi.ComponentResource {
       { parent: this },
     );
     this.storageClassName = storageClass.metadata.name;
+    this.storageClass = storageClass;
     this.registerOutputs({ storageClassName: this.storageClassName });
   }
 }
 
 /** Settings of a StorageClass for encrypted EBS volumes, each in the zone of its pod. */
-export const autoModeVolumes = (tags: Record<string, string> = {}) => ({
+export const autoModeVolumes = (tags: DeepInput<Record<string, string>> = {}) => ({
   provisioner: "ebs.csi.eks.amazonaws.com",
-  parameters: { type: "gp3", encrypted: "true", ...tagParameters(tags) },
+  parameters: derived(tags, (known) => ({ type: "gp3", encrypted: "true", ...tagParameters(known) })),
   volumeBindingMode: "WaitForFirstConsumer",
   allowVolumeExpansion: true,
 });

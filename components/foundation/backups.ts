@@ -4,33 +4,42 @@ import {
   applyDefaults,
   type ArgumentProblem,
   boundsProblems,
-  assertNoProblems,
+  checked,
+  emptyProblems,
+  ifKnown,
+  ifUnwrapped,
   wholeNumberProblems,
 } from "../shared/arguments";
 import { dataOptions, forceDestroy, type ProtectionArgs } from "../shared/protection";
+import { type DeepInput, derived, text, unwrapped } from "../shared/inputs";
 import { createAlarm } from "./alarm";
 import { iamRole } from "./iam-role";
 
+interface BackupCopy {
+  vaultArn: pulumi.Input<string>;
+  retentionDays?: pulumi.Input<number>;
+}
+
 export interface BackupsArgs extends ProtectionArgs {
   /** Name of the vault, unique in its account and region: 2 to 50 letters, digits, `_` and `-`. */
-  vaultName: string;
+  vaultName: pulumi.Input<string>;
   /** KMS key of the vault. */
   keyArn: pulumi.Input<string>;
   /** Tags of the resources to back up. A resource must have all of them. At least one. */
-  tags: Record<string, string>;
+  tags: DeepInput<Record<string, string>>;
   /** ARNs of the resources that may be backed up, with `*` as a wildcard. Default: RDS clusters and EBS volumes. */
-  resources?: string[];
+  resources?: DeepInput<string[]>;
   /** Days after which a backup is deleted. Default 35, from 7 to 3650. */
-  retentionDays?: number;
+  retentionDays?: pulumi.Input<number>;
   /**
    * Shortest retention in days that the locked vault accepts. Only someone who may remove the lock can delete a backup before its
    * retention ends. Default 7, from 1 to 3650.
    */
-  lockDays?: number;
+  lockDays?: pulumi.Input<number>;
   /** Hour of the day in UTC at which backups start. Default 3, from 0 to 23. */
-  hour?: number;
+  hour?: pulumi.Input<number>;
   /** Vault in another region that gets a copy of each backup, and days for which copies are kept. Default: as many as here. */
-  copy?: { vaultArn: pulumi.Input<string>; retentionDays?: number };
+  copy?: pulumi.Input<BackupCopy>;
   /** ARN of the SNS topic that gets an alarm when no backup has ended for 36 hours. Default: only CloudWatch shows it. */
   alarmTopicArn?: pulumi.Input<string>;
 }
@@ -61,12 +70,13 @@ const windows = { startWindow: 60, completionWindow: 240 };
  */
 export class Backups extends pulumi.ComponentResource {
   readonly vaultArn: pulumi.Output<string>;
+  readonly vault: aws.backup.Vault;
+  readonly plan: aws.backup.Plan;
 
   constructor(name: string, args: BackupsArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:Backups", name, {}, options);
+    super("omega:index:Backups", name, {}, checked(`Backups "${name}"`, args, backupProblems, options));
     const { retentionDays, lockDays, hour } = applyDefaults(backupDefaults, args);
     const { resources = defaultBackupResources, copy } = args;
-    assertNoProblems(`Backups "${name}"`, backupProblems({ ...args, retentionDays, lockDays, hour, resources }));
     const child = { parent: this };
     const vault = new aws.backup.Vault(
       `${name}-vault`,
@@ -106,10 +116,10 @@ export class Backups extends pulumi.ComponentResource {
           {
             ruleName: "daily",
             targetVaultName: vault.name,
-            schedule: `cron(0 ${hour} * * ? *)`,
+            schedule: text`cron(0 ${hour} * * ? *)`,
             ...windows,
             lifecycle: { deleteAfter: retentionDays },
-            copyActions: copy && [copyAction(copy, retentionDays)],
+            copyActions: copy && [unwrapped(copy, (known) => copyAction(known, retentionDays))],
           },
         ],
       },
@@ -124,7 +134,9 @@ export class Backups extends pulumi.ComponentResource {
         resources,
         conditions: [
           {
-            stringEquals: Object.entries(args.tags).map(([key, value]) => ({ key: `aws:ResourceTag/${key}`, value })),
+            stringEquals: derived(args.tags, (tags) =>
+              Object.entries(tags).map(([key, value]) => ({ key: `aws:ResourceTag/${key}`, value })),
+            ),
           },
         ],
       },
@@ -138,7 +150,7 @@ export class Backups extends pulumi.ComponentResource {
         namespace: "AWS/Backup",
         metric: "NumberOfBackupJobsCompleted",
         statistic: "Sum",
-        description: `No backup has ended in the vault ${args.vaultName} for a day and a half`,
+        description: text`No backup has ended in the vault ${args.vaultName} for a day and a half`,
         dimensions: { BackupVaultName: vault.name },
         limit: { least: 1 },
         duration: { periodSeconds: 3600, periods: 36 },
@@ -147,24 +159,38 @@ export class Backups extends pulumi.ComponentResource {
       child,
     );
     this.vaultArn = vault.arn;
+    this.vault = vault;
+    this.plan = plan;
     this.registerOutputs({ vaultArn: this.vaultArn });
   }
 }
 
-const copyAction = ({ vaultArn, retentionDays }: NonNullable<BackupsArgs["copy"]>, otherwise: number) => ({
+const copyAction = ({ vaultArn, retentionDays }: BackupCopy, otherwise: pulumi.Input<number>) => ({
   destinationVaultArn: vaultArn,
   lifecycle: { deleteAfter: retentionDays ?? otherwise },
 });
 
-function backupProblems(args: BackupsArgs & { retentionDays: number; lockDays: number }): ArgumentProblem[] {
-  const { vaultName, tags, resources = [], retentionDays, copy } = args;
+function backupProblems(args: BackupsArgs): ArgumentProblem[] {
+  const {
+    vaultName,
+    tags,
+    resources = defaultBackupResources,
+    retentionDays = backupDefaults.retentionDays,
+    copy,
+  } = args;
   return [
-    ...(/^[\w-]{2,50}$/.test(vaultName)
-      ? []
-      : [{ path: "vaultName", reason: `is "${vaultName}", must be 2 to 50 letters, digits, _ and -` }]),
-    ...(Object.keys(tags).length === 0 ? [{ path: "tags", reason: "must have at least one entry" }] : []),
-    ...(resources.length === 0 ? [{ path: "resources", reason: "must have at least one entry" }] : []),
-    ...boundsProblems("", args, { ...backupBounds, lockDays: [1, Math.max(1, retentionDays)] }),
-    ...wholeNumberProblems("copy.retentionDays", copy?.retentionDays, ...retentionBounds),
+    ...ifKnown(vaultName, (known) =>
+      /^[\w-]{2,50}$/.test(known)
+        ? []
+        : [{ path: "vaultName", reason: `is "${known}", must be 2 to 50 letters, digits, _ and -` }],
+    ),
+    ...ifKnown(tags, (known) => emptyProblems("tags", Object.keys(known))),
+    ...ifKnown(resources, (known) => emptyProblems("resources", known)),
+    ...ifKnown(retentionDays, (days) =>
+      boundsProblems("", applyDefaults(backupDefaults, args), { ...backupBounds, lockDays: [1, Math.max(1, days)] }),
+    ),
+    ...ifUnwrapped(copy, (known) =>
+      wholeNumberProblems("copy.retentionDays", known?.retentionDays, ...retentionBounds),
+    ),
   ];
 }

@@ -1,22 +1,23 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown, ifUnwrapped, wholeNumberProblems } from "../shared/arguments";
+import { type DeepInput, type Plain, text, unwrapped } from "../shared/inputs";
 import { emailProblems } from "./alarm-topic";
 
 export interface BudgetArgs {
   /** Name of the budget, unique in its account: 1 to 100 characters except `:` and `\`. */
-  budgetName: string;
+  budgetName: pulumi.Input<string>;
   /** US dollars a month; a whole number from 1 to 100,000,000. */
-  monthlyUsd: number;
+  monthlyUsd: pulumi.Input<number>;
   /**
    * Cost-allocation tags. Costs of resources with any of them are counted. At least one. Keys have the form `user:<key>` for your
    * own tags and `aws:<key>` for those of AWS. Each must be activated in the payer's account.
    */
-  tags: Record<string, pulumi.Input<string>>;
+  tags: pulumi.Input<Record<string, pulumi.Input<string>>>;
   /** Addresses that get a mail. At least one address or one topic. */
-  emails?: string[];
+  emails?: DeepInput<string[]>;
   /** ARNs of SNS topics to which `budgets.amazonaws.com` may publish. */
-  topicArns?: pulumi.Input<string>[];
+  topicArns?: pulumi.Input<pulumi.Input<string>[]>;
 }
 
 /** Percentages of the budget. Forecasts warn early, and real costs are certain. */
@@ -40,19 +41,22 @@ export const budgetAlerts = [
  * });
  */
 export class Budget extends pulumi.ComponentResource {
+  readonly budget: aws.budgets.Budget;
+
   constructor(name: string, args: BudgetArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:Budget", name, {}, options);
-    assertNoProblems(`Budget "${name}"`, budgetProblems(args));
+    super("omega:index:Budget", name, {}, checked(`Budget "${name}"`, args, budgetProblems, options));
     const { emails = [], topicArns = [] } = args;
-    new aws.budgets.Budget(
+    this.budget = new aws.budgets.Budget(
       `${name}-budget`,
       {
         name: args.budgetName,
         budgetType: "COST",
         timeUnit: "MONTHLY",
-        limitAmount: String(args.monthlyUsd),
+        limitAmount: text`${args.monthlyUsd}`,
         limitUnit: "USD",
-        filterExpression: any(Object.entries(args.tags).map(([key, value]) => ({ tags: { key, values: [value] } }))),
+        filterExpression: unwrapped(args.tags, (tags) =>
+          any(Object.entries(tags).map(([key, value]) => ({ tags: { key, values: [value] } }))),
+        ),
         metrics: "UnblendedCost",
         notifications: budgetAlerts.map((alert) => ({
           ...alert,
@@ -71,9 +75,18 @@ export class Budget extends pulumi.ComponentResource {
 
 export const budgetBounds = [1, 100_000_000] as const;
 
-const any = <Filter>(filters: Filter[]) => (filters.length === 1 ? filters[0] : { ors: filters });
+const any = <Filter>(filters: Filter[]) => (filters.length === 1 ? filters[0] : undefined) ?? { ors: filters };
 
-function budgetProblems({ budgetName, monthlyUsd, tags, emails = [], topicArns = [] }: BudgetArgs): ArgumentProblem[] {
+const budgetProblems = ({ tags, topicArns = [], ...args }: BudgetArgs): ArgumentProblem[] =>
+  ifKnown(args, (known) =>
+    ifUnwrapped(tags, (all) => ifUnwrapped(topicArns, (arns) => valueProblems(known, all, arns))),
+  );
+
+function valueProblems(
+  { budgetName, monthlyUsd, emails = [] }: Plain<Omit<BudgetArgs, "tags">>,
+  tags: object,
+  topicArns: unknown[],
+): ArgumentProblem[] {
   return [
     ...(/^[^:\\]{1,100}$/.test(budgetName)
       ? []

@@ -33,7 +33,7 @@ const policies: Record<AccessLevel, string> = {
 interface EntriesArgs {
   access: ClusterAccess[];
   clusterName: pulumi.Output<string>;
-  tags: aws.Tags;
+  tags: pulumi.Input<aws.Tags>;
 }
 
 /** The end of its ARN, e.g. `role-platform-oncall`. Resources are named after it, so that a new order changes nothing. */

@@ -1,14 +1,15 @@
-import type { ArgumentProblem } from "../shared/arguments";
+import type * as pulumi from "@pulumi/pulumi";
+import { type ArgumentProblem, ifKnown } from "../shared/arguments";
 import { apiSourceProblems } from "./api-sources";
 import { AccessLevel, type ClusterAccess, principalName } from "./cluster-access";
-import { retentionProblems } from "./log-retention";
+import { type LogKeeping, retentionProblems } from "./log-retention";
 
 interface Checked {
-  clusterName: string;
-  access: ClusterAccess[];
-  apiSources: string[];
-  logs: { retentionDays?: number };
-  kubernetesVersion: string | undefined;
+  clusterName: pulumi.Input<string>;
+  access?: ClusterAccess[];
+  apiSources?: string[];
+  logs?: pulumi.Input<LogKeeping>;
+  kubernetesVersion?: pulumi.Input<string>;
 }
 
 /** Of an access entry. It doesn't match the ARN of a session, which EKS would accept without any effect. */
@@ -37,20 +38,24 @@ export function accessProblems(path: string, access: ClusterAccess[]): ArgumentP
 
 export function clusterProblems({
   clusterName,
-  access,
-  apiSources,
+  access = [],
+  apiSources = [],
   logs,
   kubernetesVersion,
 }: Checked): ArgumentProblem[] {
   return [
-    ...(clusterNames.test(clusterName)
-      ? []
-      : [{ path: "clusterName", reason: `is "${clusterName}", must be 1 to 100 letters, digits, _ and -` }]),
-    ...(kubernetesVersion === undefined || /^1\.\d+$/.test(kubernetesVersion)
-      ? []
-      : [{ path: "kubernetesVersion", reason: `is "${kubernetesVersion}", must be a minor version such as 1.35` }]),
+    ...ifKnown(clusterName, (known) =>
+      clusterNames.test(known)
+        ? []
+        : [{ path: "clusterName", reason: `is "${known}", must be 1 to 100 letters, digits, _ and -` }],
+    ),
+    ...ifKnown(kubernetesVersion, (version) =>
+      version === undefined || /^1\.\d+$/.test(version)
+        ? []
+        : [{ path: "kubernetesVersion", reason: `is "${version}", must be a minor version such as 1.35` }],
+    ),
     ...accessProblems("access", access),
     ...apiSourceProblems("apiSources", apiSources),
-    ...retentionProblems("logs.retentionDays", logs.retentionDays),
+    ...retentionProblems("logs.retentionDays", logs),
   ];
 }

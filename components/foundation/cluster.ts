@@ -1,6 +1,7 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { assertNoProblems } from "../shared/arguments";
+import { checked } from "../shared/arguments";
+import { derived, text } from "../shared/inputs";
 import { openApi } from "./api-sources";
 import { accessEntries, type ClusterAccess } from "./cluster-access";
 import { clusterProblems } from "./cluster-problems";
@@ -20,7 +21,7 @@ export interface DedicatedGroups {
 export interface NodeSettings {
   /** Name of their IAM role. */
   roleName: pulumi.Input<string>;
-  subnetIds: pulumi.Input<string>[];
+  subnetIds: pulumi.Input<pulumi.Input<string>[]>;
   /** Security group of the cluster, through which its nodes reach each other. */
   clusterGroupId: pulumi.Input<string>;
   /** The service's own security group, which stores admit. */
@@ -32,17 +33,17 @@ export interface ClusterArgs {
    * Name of the EKS cluster, unique in its account and region. A new name creates a new cluster. Default: the component's own
    * name.
    */
-  clusterName?: string;
+  clusterName?: pulumi.Input<string>;
   /** AWS region, for `aws eks get-token`. */
-  region: string;
+  region: pulumi.Input<string>;
   /** Kubernetes minor version, e.g. `1.35`. Default: EKS's own. */
-  kubernetesVersion?: string;
+  kubernetesVersion?: pulumi.Input<string>;
   /**
    * Whether the cluster keeps its version after the 14 months of standard support, for another year and at six times EKS' price.
    * With false, EKS upgrades it instead. Default: as AWS has it, which is true for new clusters.
    */
-  extendedSupport?: boolean;
-  privateSubnetIds: pulumi.Input<string>[];
+  extendedSupport?: pulumi.Input<boolean>;
+  privateSubnetIds: pulumi.Input<pulumi.Input<string>[]>;
   /**
    * Principals with access to the cluster, each once. Default: nobody. The creator is always an administrator, because the same
    * update must write to the cluster, so don't name it here.
@@ -54,12 +55,12 @@ export interface ClusterArgs {
    */
   apiSources?: string[];
   /** Whether EKS refuses to delete the cluster. Default true. */
-  deletionProtection?: boolean;
+  deletionProtection?: pulumi.Input<boolean>;
   /** Services with their own nodes. Default none. */
   dedicated?: DedicatedGroups;
   /** Retention of the control plane's logs. */
-  logs?: LogKeeping;
-  tags?: Record<string, pulumi.Input<string>>;
+  logs?: pulumi.Input<LogKeeping>;
+  tags?: pulumi.Input<Record<string, pulumi.Input<string>>>;
 }
 
 const managedPolicy = (policy: string) => `arn:aws:iam::aws:policy/${policy}`;
@@ -109,14 +110,12 @@ export class Cluster extends pulumi.ComponentResource {
   readonly cluster: aws.eks.Cluster;
   /** By the name of the dedicated service. */
   readonly dedicatedNodes: Readonly<Record<string, NodeSettings>>;
+  readonly nodeRole: aws.iam.Role;
 
   constructor(name: string, args: ClusterArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:Cluster", name, {}, options);
+    const problemsOf = (given: ClusterArgs) => clusterProblems({ ...given, clusterName: given.clusterName ?? name });
+    super("omega:index:Cluster", name, {}, checked(`Cluster "${name}"`, args, problemsOf, options));
     const { clusterName = name, access = [], apiSources = [], deletionProtection = true, logs = {} } = args;
-    assertNoProblems(
-      `Cluster "${name}"`,
-      clusterProblems({ clusterName, access, apiSources, logs, kubernetesVersion: args.kubernetesVersion }),
-    );
     const child = { parent: this };
     const tags = args.tags ?? {};
 
@@ -155,7 +154,7 @@ export class Cluster extends pulumi.ComponentResource {
     const logGroup = new aws.cloudwatch.LogGroup(
       `${name}-logs`,
       {
-        name: `/aws/eks/${clusterName}/cluster`,
+        name: text`/aws/eks/${clusterName}/cluster`,
         ...keptLogs(logs, 90),
         tags,
       },
@@ -169,7 +168,7 @@ export class Cluster extends pulumi.ComponentResource {
         upgradePolicy:
           args.extendedSupport === undefined
             ? undefined
-            : { supportType: args.extendedSupport ? "EXTENDED" : "STANDARD" },
+            : { supportType: derived(args.extendedSupport, (isExtended) => (isExtended ? "EXTENDED" : "STANDARD")) },
         roleArn: clusterRole.arn,
         vpcConfig: { subnetIds: args.privateSubnetIds, endpointPrivateAccess: true, endpointPublicAccess: false },
         accessConfig: { authenticationMode: "API", bootstrapClusterCreatorAdminPermissions: true },
@@ -205,14 +204,15 @@ export class Cluster extends pulumi.ComponentResource {
     );
     this.clusterName = this.cluster.name;
     this.kubeconfig = pulumi
-      .all([this.cluster.name, this.cluster.endpoint, this.cluster.certificateAuthority.data])
-      .apply(([clusterName, endpoint, certificateAuthority]) =>
-        kubeconfig({ clusterName, endpoint, certificateAuthority, region: args.region }),
+      .all([this.cluster.name, this.cluster.endpoint, this.cluster.certificateAuthority.data, args.region])
+      .apply(([clusterName, endpoint, certificateAuthority, region]) =>
+        kubeconfig({ clusterName, endpoint, certificateAuthority, region }),
       );
+    this.nodeRole = nodeRole;
     this.registerOutputs({ clusterName: this.clusterName, kubeconfig: this.kubeconfig });
   }
 
-  private role(name: string, service: string, actions: string[], tags: aws.Tags): aws.iam.Role {
+  private role(name: string, service: string, actions: string[], tags: pulumi.Input<aws.Tags>): aws.iam.Role {
     const assumeRolePolicy = JSON.stringify({
       Version: "2012-10-17",
       Statement: [{ Effect: "Allow", Principal: { Service: service }, Action: actions }],

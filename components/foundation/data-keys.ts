@@ -1,7 +1,8 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import { dataOptions, type ProtectionArgs } from "../shared/protection";
+import { type DeepInput, derived, text, withEntries } from "../shared/inputs";
 import { keyPolicy, KeyUser } from "./key-policy";
 
 /** Sorted by the harm of a disclosure: from none to a breach that must be reported to card schemes. */
@@ -16,12 +17,12 @@ export interface DataKeysArgs extends ProtectionArgs {
   /** Classes with a key: at least one, each once. Default internal, confidential and payment. */
   classes?: DataClass[];
   /** Aliases have the form `alias/<prefix>/<class>`. Letters, digits, `_` and `-`. */
-  aliasPrefix: string;
+  aliasPrefix: pulumi.Input<string>;
   /** AWS services that use a class's key without an IAM principal. Default: logs are internal. */
-  users?: Partial<Record<DataClass, KeyUser[]>>;
+  users?: DeepInput<Partial<Record<DataClass, KeyUser[]>>>;
   /** Days after which AWS rotates the key. Default 365, from 90 to 2560 (KMS' own limits). */
-  rotationDays?: number;
-  tags?: Record<string, pulumi.Input<string>>;
+  rotationDays?: pulumi.Input<number>;
+  tags?: pulumi.Input<Record<string, pulumi.Input<string>>>;
 }
 
 export const defaultDataClasses = [DataClass.Internal, DataClass.Confidential, DataClass.Payment];
@@ -41,31 +42,34 @@ const deletionWindowInDays = 30;
 export class DataKeys extends pulumi.ComponentResource {
   /** By class. Classes that `classes` doesn't name are missing. */
   readonly keyArns: Partial<Record<DataClass, pulumi.Output<string>>> = {};
+  readonly keys: Partial<Record<DataClass, aws.kms.Key>> = {};
 
   constructor(name: string, args: DataKeysArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:DataKeys", name, {}, options);
+    super("omega:index:DataKeys", name, {}, checked(`DataKeys "${name}"`, args, keyProblems, options));
     const { classes = defaultDataClasses, rotationDays = 365 } = args;
     const { users = classes.includes(DataClass.Internal) ? { [DataClass.Internal]: [KeyUser.Logs] } : {} } = args;
-    assertNoProblems(`DataKeys "${name}"`, keyProblems({ ...args, classes, users, rotationDays }));
     const child = { parent: this };
     for (const dataClass of classes) {
       const key = new aws.kms.Key(
         `${name}-${dataClass}`,
         {
-          description: `Data of class ${dataClass}, ${args.aliasPrefix}`,
+          description: text`Data of class ${dataClass}, ${args.aliasPrefix}`,
           enableKeyRotation: true,
           rotationPeriodInDays: rotationDays,
           deletionWindowInDays,
-          policy: keyPolicy(users[dataClass] ?? [], child),
-          tags: { ...args.tags, "omega-platform:data-class": dataClass },
+          policy: derived(users, (known: Partial<Record<DataClass, KeyUser[]>>) =>
+            keyPolicy(known[dataClass] ?? [], child),
+          ),
+          tags: withEntries(args.tags, { "omega-platform:data-class": dataClass }),
         },
         { ...child, ...dataOptions(args) },
       );
       new aws.kms.Alias(
         `${name}-${dataClass}-alias`,
-        { name: `alias/${args.aliasPrefix}/${dataClass}`, targetKeyId: key.keyId },
+        { name: text`alias/${args.aliasPrefix}/${dataClass}`, targetKeyId: key.keyId },
         child,
       );
+      this.keys[dataClass] = key;
       this.keyArns[dataClass] = key.arn;
     }
     this.registerOutputs({ keyArns: this.keyArns });
@@ -80,23 +84,27 @@ export class DataKeys extends pulumi.ComponentResource {
 }
 
 function keyProblems({
-  classes = [],
+  classes = defaultDataClasses,
   users = {},
   aliasPrefix,
   rotationDays,
-}: Pick<DataKeysArgs, "classes" | "users" | "aliasPrefix" | "rotationDays">): ArgumentProblem[] {
+}: DataKeysArgs): ArgumentProblem[] {
   const known: string[] = classes;
   return [
     ...(classes.length === 0 ? [{ path: "classes", reason: "must have at least one entry" }] : []),
     ...classes
       .filter((each, index) => classes.indexOf(each) !== index)
       .map((each) => ({ path: "classes", reason: `must name ${each} once` })),
-    ...Object.keys(users)
-      .filter((each) => !known.includes(each))
-      .map((each) => ({ path: `users.${each}`, reason: "must be one of the classes" })),
-    ...(/^(?!aws$)[\w-]{1,200}$/.test(aliasPrefix)
-      ? []
-      : [{ path: "aliasPrefix", reason: `is "${aliasPrefix}", must be letters, digits, _ and -, and not "aws"` }]),
+    ...ifKnown(users, (given) =>
+      Object.keys(given)
+        .filter((each) => !known.includes(each))
+        .map((each) => ({ path: `users.${each}`, reason: "must be one of the classes" })),
+    ),
+    ...ifKnown(aliasPrefix, (prefix) =>
+      /^(?!aws$)[\w-]{1,200}$/.test(prefix)
+        ? []
+        : [{ path: "aliasPrefix", reason: `is "${prefix}", must be letters, digits, _ and -, and not "aws"` }],
+    ),
     ...wholeNumberProblems("rotationDays", rotationDays, 90, 2560),
   ];
 }

@@ -1,14 +1,15 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import { dedicatedNodesKey } from "../service/isolation";
+import { text, unwrapped } from "../shared/inputs";
 import type { NodeSettings } from "./cluster";
 
 export interface DedicatedNodesArgs extends NodeSettings {
   /** Name of the service. The nodes take no other pods. NodePool and NodeClass have the same name. */
-  service: string;
+  service: pulumi.Input<string>;
   /** Most vCPU of all its nodes together, which limits their cost. Default 64, from 2 to 10,000. */
-  cpuLimit?: number;
+  cpuLimit?: pulumi.Input<number>;
 }
 
 /**
@@ -32,9 +33,11 @@ export interface DedicatedNodesArgs extends NodeSettings {
  * );
  */
 export class DedicatedNodes extends pulumi.ComponentResource {
+  readonly nodeClass: kubernetes.apiextensions.CustomResource;
+  readonly nodePool: kubernetes.apiextensions.CustomResource;
+
   constructor(name: string, args: DedicatedNodesArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:DedicatedNodes", name, {}, options);
-    assertNoProblems(`DedicatedNodes "${name}"`, nodesProblems(args));
+    super("omega:index:DedicatedNodes", name, {}, checked(`DedicatedNodes "${name}"`, args, nodesProblems, options));
     const { service, cpuLimit = 64 } = args;
     const byId = (ids: pulumi.Input<string>[]) => ids.map((id) => ({ id }));
     const nodeClass = new kubernetes.apiextensions.CustomResource(
@@ -45,13 +48,13 @@ export class DedicatedNodes extends pulumi.ComponentResource {
         metadata: { name: service },
         spec: {
           role: args.roleName,
-          subnetSelectorTerms: byId(args.subnetIds),
+          subnetSelectorTerms: unwrapped(args.subnetIds, byId),
           securityGroupSelectorTerms: byId([args.clusterGroupId, args.ownGroupId]),
         },
       },
       { parent: this },
     );
-    new kubernetes.apiextensions.CustomResource(
+    this.nodePool = new kubernetes.apiextensions.CustomResource(
       `${name}-node-pool`,
       {
         apiVersion: "karpenter.sh/v1",
@@ -79,18 +82,21 @@ export class DedicatedNodes extends pulumi.ComponentResource {
             consolidateAfter: "30s",
             budgets: [{ nodes: "10%" }],
           },
-          limits: { cpu: String(cpuLimit) },
+          limits: { cpu: text`${cpuLimit}` },
         },
       },
       { parent: this },
     );
+    this.nodeClass = nodeClass;
     this.registerOutputs({});
   }
 }
 
-function nodesProblems({ service, cpuLimit }: DedicatedNodesArgs): ArgumentProblem[] {
-  const builtIn = ["general-purpose", "system"].includes(service)
-    ? [{ path: "service", reason: `"${service}" names a node pool of EKS Auto Mode's own` }]
-    : [];
-  return [...builtIn, ...wholeNumberProblems("cpuLimit", cpuLimit, 2, 10_000)];
+function nodesProblems(args: DedicatedNodesArgs): ArgumentProblem[] {
+  const builtIn = ifKnown(args.service, (service) =>
+    ["general-purpose", "system"].includes(service)
+      ? [{ path: "service", reason: `"${service}" names a node pool of EKS Auto Mode's own` }]
+      : [],
+  );
+  return [...builtIn, ...wholeNumberProblems("cpuLimit", args.cpuLimit, 2, 10_000)];
 }

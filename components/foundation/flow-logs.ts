@@ -1,12 +1,12 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { assertNoProblems } from "../shared/arguments";
+import { checked } from "../shared/arguments";
 import { keptLogs, type LogKeeping, retentionProblems } from "./log-retention";
 import { iamRole } from "./iam-role";
 
 export interface FlowLogsArgs extends LogKeeping {
   vpcId: pulumi.Input<string>;
-  tags?: Record<string, pulumi.Input<string>>;
+  tags?: pulumi.Input<Record<string, pulumi.Input<string>>>;
 }
 
 /**
@@ -19,11 +19,13 @@ export interface FlowLogsArgs extends LogKeeping {
  */
 export class FlowLogs extends pulumi.ComponentResource {
   readonly logGroupName: pulumi.Output<string>;
+  readonly logGroup: aws.cloudwatch.LogGroup;
+  readonly flowLog: aws.ec2.FlowLog;
 
   constructor(name: string, args: FlowLogsArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:FlowLogs", name, {}, options);
+    const problemsOf = (given: FlowLogsArgs) => retentionProblems("retentionDays", given);
+    super("omega:index:FlowLogs", name, {}, checked(`FlowLogs "${name}"`, args, problemsOf, options));
     const { vpcId, tags = {} } = args;
-    assertNoProblems(`FlowLogs "${name}"`, retentionProblems("retentionDays", args.retentionDays));
     const child = { parent: this };
     const group = new aws.cloudwatch.LogGroup(`${name}-group`, { ...keptLogs(args), tags }, child);
     const accountId = aws.getCallerIdentityOutput({}, child).accountId;
@@ -64,7 +66,7 @@ export class FlowLogs extends pulumi.ComponentResource {
       },
       child,
     );
-    new aws.ec2.FlowLog(
+    this.flowLog = new aws.ec2.FlowLog(
       `${name}-log`,
       {
         vpcId,
@@ -78,6 +80,7 @@ export class FlowLogs extends pulumi.ComponentResource {
       { ...child, dependsOn: [policy] },
     );
     this.logGroupName = group.name;
+    this.logGroup = group;
     this.registerOutputs({ logGroupName: this.logGroupName });
   }
 }

@@ -1,13 +1,13 @@
-import type * as aws from "@pulumi/aws";
 import type * as pulumi from "@pulumi/pulumi";
-import type { ArgumentProblem } from "../shared/arguments";
+import { type ArgumentProblem, ifKnown, ifUnwrapped } from "../shared/arguments";
+import { field, unwrapped } from "../shared/inputs";
 
 /** Retention and encryption of logs in CloudWatch Logs. */
 export interface LogKeeping {
   /** Days; CloudWatch Logs allows only some numbers. Default 90 for a control plane, 30 for everything else. */
-  retentionDays?: number;
+  retentionDays?: pulumi.Input<number>;
   /** KMS key that CloudWatch Logs may use. Default: CloudWatch's own. */
-  keyArn?: pulumi.Input<string>;
+  keyArn?: pulumi.Input<string | undefined>;
 }
 
 /**
@@ -19,16 +19,20 @@ export const retentionChoices: readonly number[] = [
   ...[1096, 1827, 2192, 2557, 2922, 3288, 3653],
 ];
 
-export function retentionProblems(path: string, days: number | undefined): ArgumentProblem[] {
-  if (days === undefined || retentionChoices.includes(days)) return [];
-  return [{ path, reason: `is ${days}, must be one of ${retentionChoices.join(", ")} days` }];
+export function retentionProblems(path: string, logs: pulumi.Input<LogKeeping> = {}): ArgumentProblem[] {
+  const reasonFor = (days: number) => `is ${days}, must be one of ${retentionChoices.join(", ")} days`;
+  return ifUnwrapped(logs, ({ retentionDays }) =>
+    ifKnown(retentionDays, (days) =>
+      days === undefined || retentionChoices.includes(days) ? [] : [{ path, reason: reasonFor(days) }],
+    ),
+  );
 }
 
 /** The arguments of a log group. */
 export const keptLogs = (
-  { retentionDays, keyArn }: LogKeeping,
+  logs: pulumi.Input<LogKeeping>,
   otherwise = 30,
-): Pick<aws.cloudwatch.LogGroupArgs, "retentionInDays" | "kmsKeyId"> => ({
-  retentionInDays: retentionDays ?? otherwise,
-  kmsKeyId: keyArn,
+): { retentionInDays: pulumi.Input<number>; kmsKeyId: pulumi.Input<string | undefined> } => ({
+  retentionInDays: unwrapped(logs, ({ retentionDays = otherwise }) => retentionDays),
+  kmsKeyId: field(logs, "keyArn"),
 });

@@ -1,19 +1,20 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
-import { divide, parseBlock, vpcPrefixes, type ZoneSubnets } from "./address-plan";
+import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
+import { derived, withEntries } from "../shared/inputs";
+import { blocksOf, parseBlock, vpcPrefixes, zoneNumbers, type ZoneSubnets } from "./address-plan";
 import { FlowLogs } from "./flow-logs";
-import { type LogKeeping, retentionProblems } from "./log-retention";
+import { keptLogs, type LogKeeping, retentionProblems } from "./log-retention";
 import { VpcEndpoints } from "./vpc-endpoints";
 
 export interface NetworkArgs {
   /** IPv4 block of the VPC, from /16 to /20. Blocks of regions that may be peered must not overlap. */
-  cidrBlock: string;
+  cidrBlock: pulumi.Input<string>;
   /** Retention and encryption of flow logs. Default 30 days, with CloudWatch's own key. */
-  flowLogs?: LogKeeping;
+  flowLogs?: pulumi.Input<LogKeeping>;
   /** AWS services with an interface endpoint. Default: those of `VpcEndpoints`. An empty list means none. */
   interfaceEndpoints?: string[];
-  tags?: Record<string, pulumi.Input<string>>;
+  tags?: pulumi.Input<Record<string, pulumi.Input<string>>>;
 }
 
 /**
@@ -31,19 +32,16 @@ export class Network extends pulumi.ComponentResource {
   readonly privateSubnetIds: pulumi.Output<string>[];
   /** Without a route to the internet. */
   readonly dataSubnetIds: pulumi.Output<string>[];
+  readonly vpc: aws.ec2.Vpc;
 
   constructor(name: string, args: NetworkArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:Network", name, {}, options);
-    assertNoProblems(`Network "${name}"`, [
-      ...blockProblems(args.cidrBlock),
-      ...retentionProblems("flowLogs.retentionDays", args.flowLogs?.retentionDays),
-    ]);
+    super("omega:index:Network", name, {}, checked(`Network "${name}"`, args, networkProblems, options));
     const child = { parent: this };
-    const tags = (suffix: string, further: Record<string, string> = {}) => ({
-      ...args.tags,
-      ...further,
-      Name: `${name}-${suffix}`,
-    });
+    const tags = (suffix: string, further: Record<string, string> = {}) =>
+      withEntries(args.tags, {
+        ...further,
+        Name: `${name}-${suffix}`,
+      });
 
     const vpc = new aws.ec2.Vpc(
       `${name}-vpc`,
@@ -75,19 +73,13 @@ export class Network extends pulumi.ComponentResource {
       }
       return table;
     };
-    const subnet = (
-      kind: keyof ZoneSubnets,
-      zone: number,
-      cidrBlock: string,
-      routes: aws.ec2.RouteTable,
-      role = {},
-    ) => {
+    const subnet = (kind: keyof ZoneSubnets, zone: number, routes: aws.ec2.RouteTable, role = {}) => {
       const suffix = `${kind}-${zone}`;
       const created = new aws.ec2.Subnet(
         `${name}-${suffix}`,
         {
           vpcId: vpc.id,
-          cidrBlock,
+          cidrBlock: derived(args.cidrBlock, (block) => blocksOf(block, zone)[kind]),
           availabilityZone: zones.apply((names) => zoneName(names, zone)),
           tags: tags(suffix, role),
         },
@@ -101,8 +93,8 @@ export class Network extends pulumi.ComponentResource {
 
     const publicRoutes = routeTable("public", { gatewayId: internetGateway.id });
     const dataRoutes = routeTable("data");
-    const subnets = divide(args.cidrBlock).map((blocks, zone) => {
-      const publicSubnet = subnet("public", zone, blocks.public, publicRoutes, { "kubernetes.io/role/elb": "1" });
+    const subnets = zoneNumbers.map((zone) => {
+      const publicSubnet = subnet("public", zone, publicRoutes, { "kubernetes.io/role/elb": "1" });
       const address = new aws.ec2.Eip(`${name}-nat-${zone}`, { domain: "vpc", tags: tags(`nat-${zone}`) }, child);
       const nat = new aws.ec2.NatGateway(
         `${name}-nat-${zone}`,
@@ -112,8 +104,8 @@ export class Network extends pulumi.ComponentResource {
       const privateRoutes = routeTable(`private-${zone}`, { natGatewayId: nat.id });
       return {
         public: publicSubnet.id,
-        private: subnet("private", zone, blocks.private, privateRoutes, { "kubernetes.io/role/internal-elb": "1" }).id,
-        data: subnet("data", zone, blocks.data, dataRoutes).id,
+        private: subnet("private", zone, privateRoutes, { "kubernetes.io/role/internal-elb": "1" }).id,
+        data: subnet("data", zone, dataRoutes).id,
         privateRoutes: privateRoutes.id,
       };
     });
@@ -123,7 +115,12 @@ export class Network extends pulumi.ComponentResource {
       { vpcId: vpc.id, ingress: [], egress: [], tags: tags("default") },
       child,
     );
-    new FlowLogs(`${name}-flow-logs`, { vpcId: vpc.id, ...args.flowLogs, tags: tags("flow-logs") }, child);
+    const { retentionInDays, kmsKeyId } = keptLogs(args.flowLogs ?? {});
+    new FlowLogs(
+      `${name}-flow-logs`,
+      { vpcId: vpc.id, retentionDays: retentionInDays, keyArn: kmsKeyId, tags: tags("flow-logs") },
+      child,
+    );
     new VpcEndpoints(
       `${name}-endpoints`,
       {
@@ -141,6 +138,7 @@ export class Network extends pulumi.ComponentResource {
     this.publicSubnetIds = subnets.map((zone) => zone.public);
     this.privateSubnetIds = subnets.map((zone) => zone.private);
     this.dataSubnetIds = subnets.map((zone) => zone.data);
+    this.vpc = vpc;
     this.registerOutputs({
       vpcId: this.vpcId,
       publicSubnetIds: this.publicSubnetIds,
@@ -149,6 +147,11 @@ export class Network extends pulumi.ComponentResource {
     });
   }
 }
+
+const networkProblems = ({ cidrBlock, flowLogs }: NetworkArgs): ArgumentProblem[] => [
+  ...ifKnown(cidrBlock, blockProblems),
+  ...retentionProblems("flowLogs.retentionDays", flowLogs),
+];
 
 function blockProblems(cidrBlock: string): ArgumentProblem[] {
   const block = parseBlock(cidrBlock);

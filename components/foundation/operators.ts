@@ -1,8 +1,9 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { assertNoProblems } from "../shared/arguments";
+import { checked, ifUnwrapped } from "../shared/arguments";
 import { releaseArgs } from "../shared/helm";
-import { type Chart, charts, referenceOf } from "./operators/charts";
+import { derived, unwrapped } from "../shared/inputs";
+import { type Chart, charts, referenceOf, type ValuesArgs } from "./operators/charts";
 import { metricsProblems, type MetricsStorage, prometheusUrl, prometheusValues } from "./operators/monitoring";
 import {
   argoRolloutsValues,
@@ -19,13 +20,13 @@ import {
 
 export interface OperatorsArgs {
   /** Two replicas or more, over zones, of each controller whose chart allows it. Default true. */
-  highlyAvailable?: boolean;
+  highlyAvailable?: pulumi.Input<boolean>;
   /** CRDs of the Gateway API. Default true; false, here and below: the cluster has its own, or does without. */
   gatewayApi?: boolean;
   /** Prometheus with its operator, Alertmanager and Grafana. Default true. */
   prometheus?: boolean;
   /** Lets Prometheus watch the other controllers. Default: as `prometheus`; true also fits one that the cluster has already. */
-  isMonitored?: boolean;
+  isMonitored?: pulumi.Input<boolean>;
   /** Default true. */
   certManager?: boolean;
   /** Use of CPU and memory, which autoscalers read. Default true. */
@@ -47,8 +48,8 @@ export interface OperatorsArgs {
   /** CloudNativePG's plug-in for backups, which needs cert-manager. Default false: only where such a database has backups. */
   barmanCloud?: boolean;
   /** PriorityClass of the controllers, Prometheus and Alertmanager, so that services don't evict them. Default none. */
-  priorityClassName?: string;
-  metrics?: MetricsStorage;
+  priorityClassName?: pulumi.Input<string>;
+  metrics?: pulumi.Input<MetricsStorage>;
 }
 
 /**
@@ -76,12 +77,12 @@ export class Operators extends pulumi.ComponentResource {
   readonly prometheusUrl: string = prometheusUrl;
 
   constructor(name: string, args: OperatorsArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:Operators", name, {}, options);
+    const problemsOf = (given: OperatorsArgs) => ifUnwrapped(given.metrics ?? {}, metricsProblems);
+    super("omega:index:Operators", name, {}, checked(`Operators "${name}"`, args, problemsOf, options));
     const { highlyAvailable = true, gatewayApi = true, prometheus = true, certManager = true, metrics = {} } = args;
     const { metricsServer = true, keda = true, chaosMesh = false } = args;
     const { argoRollouts = false, strimzi = false, dragonfly = false } = args;
     const { cloudNativePg = false, barmanCloud = false } = args;
-    assertNoProblems(`Operators "${name}"`, metricsProblems(metrics));
     const valuesArgs = {
       highlyAvailable,
       isMonitored: args.isMonitored ?? prometheus,
@@ -89,26 +90,34 @@ export class Operators extends pulumi.ComponentResource {
     };
 
     const askers = argoRollouts ? [charts.argoRollouts.namespace] : [];
-    const release = (isWanted: boolean, chart: Chart, values: pulumi.Inputs, dependsOn: pulumi.Resource[] = []) =>
-      isWanted ? [this.release(name, chart, values, dependsOn)] : [];
-    this.gatewayApi = release(gatewayApi, charts.gatewayApi, {});
-    this.prometheus = release(prometheus, charts.prometheus, prometheusValues(valuesArgs, metrics, askers));
-    this.certManager = release(certManager, charts.certManager, certManagerValues(valuesArgs, gatewayApi), [
+    const release = (
+      isWanted: boolean,
+      chart: Chart,
+      valuesOf: (common: ValuesArgs) => pulumi.Input<pulumi.Inputs>,
+      dependsOn: pulumi.Resource[] = [],
+    ) => (isWanted ? [this.release(name, chart, derived(valuesArgs, valuesOf), dependsOn)] : []);
+    this.gatewayApi = release(gatewayApi, charts.gatewayApi, () => ({}));
+    this.prometheus = release(prometheus, charts.prometheus, (common) =>
+      unwrapped(metrics, (storage) => prometheusValues(common, storage, askers)),
+    );
+    this.certManager = release(certManager, charts.certManager, (common) => certManagerValues(common, gatewayApi), [
       ...this.gatewayApi,
       ...this.prometheus,
     ]);
-    this.metricsServer = release(metricsServer, charts.metricsServer, metricsServerValues(valuesArgs, certManager), [
-      ...this.prometheus,
-      ...this.certManager,
-    ]);
-    this.keda = release(keda, charts.keda, kedaValues(valuesArgs, args.kedaRoleArn), this.prometheus);
-    this.chaosMesh = release(chaosMesh, charts.chaosMesh, chaosMeshValues(valuesArgs));
-    this.argoRollouts = release(argoRollouts, charts.argoRollouts, argoRolloutsValues(valuesArgs), this.prometheus);
-    this.strimzi = release(strimzi, charts.strimzi, strimziValues(valuesArgs), this.prometheus);
-    release(strimzi, charts.drainCleaner, drainCleanerValues(valuesArgs), [...this.certManager, ...this.strimzi]);
-    this.dragonfly = release(dragonfly, charts.dragonfly, dragonflyValues(valuesArgs), this.prometheus);
-    this.cloudNativePg = release(cloudNativePg, charts.cloudNativePg, cloudNativePgValues(valuesArgs), this.prometheus);
-    this.barmanCloud = release(barmanCloud, charts.barmanCloud, barmanCloudValues(valuesArgs), [
+    this.metricsServer = release(
+      metricsServer,
+      charts.metricsServer,
+      (common) => metricsServerValues(common, certManager),
+      [...this.prometheus, ...this.certManager],
+    );
+    this.keda = release(keda, charts.keda, (common) => kedaValues(common, args.kedaRoleArn), this.prometheus);
+    this.chaosMesh = release(chaosMesh, charts.chaosMesh, chaosMeshValues);
+    this.argoRollouts = release(argoRollouts, charts.argoRollouts, argoRolloutsValues, this.prometheus);
+    this.strimzi = release(strimzi, charts.strimzi, strimziValues, this.prometheus);
+    release(strimzi, charts.drainCleaner, drainCleanerValues, [...this.certManager, ...this.strimzi]);
+    this.dragonfly = release(dragonfly, charts.dragonfly, dragonflyValues, this.prometheus);
+    this.cloudNativePg = release(cloudNativePg, charts.cloudNativePg, cloudNativePgValues, this.prometheus);
+    this.barmanCloud = release(barmanCloud, charts.barmanCloud, barmanCloudValues, [
       ...this.certManager,
       ...this.cloudNativePg,
     ]);
@@ -119,7 +128,7 @@ export class Operators extends pulumi.ComponentResource {
   private release(
     name: string,
     { chart, version, repository, namespace, podSecurity }: Chart,
-    values: pulumi.Inputs,
+    values: pulumi.Input<pulumi.Inputs>,
     dependsOn: pulumi.Resource[],
   ): kubernetes.helm.v3.Release {
     const short = chart.split("/").at(-1) ?? chart;

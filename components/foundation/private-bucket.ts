@@ -69,7 +69,7 @@ export interface PrivateBucketArgs extends ProtectionArgs {
   /** What its writer may do. */
   statements: (bucketArn: pulumi.Output<string>) => pulumi.Input<Record<string, unknown>>[];
   /** Days after which an object is deleted, and its old versions with it. */
-  expiryDays: number;
+  expiryDays: pulumi.Input<number>;
 }
 
 export interface PrivateBucket {

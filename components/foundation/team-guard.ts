@@ -1,5 +1,7 @@
+import type * as pulumi from "@pulumi/pulumi";
 import { Bulkhead, bulkheads, podPriority, priorityClassName } from "../mesh/bulkheads";
 import { dedicatedNodesKey } from "../service/isolation";
+import type { DeepInput, Plain } from "../shared/inputs";
 
 /** Hosts and a path that a team's routes may answer. */
 export interface RoutePlace {
@@ -11,18 +13,18 @@ export interface RoutePlace {
 
 export interface TeamLimits {
   /** Name of the namespace that is made for it. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** What its HTTPRoutes may answer. */
-  routes: RoutePlace[];
+  routes: DeepInput<RoutePlace[]>;
   /** Classes of its services. Its pods can't have the priority of a higher one, or of the system. Default: all classes. */
-  bulkheads?: Bulkhead[];
+  bulkheads?: DeepInput<Bulkhead[]>;
   /** Whether the cluster has nodes of dedicated services, from which its pods must stay away. Default false. */
-  hasDedicatedNodes?: boolean;
+  hasDedicatedNodes?: pulumi.Input<boolean>;
   /**
    * Whether it can't have Services of type LoadBalancer or NodePort, which bypass the gateway, or Prometheus rules without its own
    * label `namespace`. Default false.
    */
-  restricted?: boolean;
+  restricted?: pulumi.Input<boolean>;
 }
 
 /** Kinds that the validations look at, by API group. */
@@ -59,7 +61,7 @@ const text = JSON.stringify;
  * What a team's stack can't do in its own namespace, in CEL: open what is closed by default, answer for others at the gateway, route
  * others' requests, outrank others' pods, or run on their nodes.
  */
-export function guardValidations(limits: TeamLimits): Validation[] {
+export function guardValidations(limits: Plain<TeamLimits>): Validation[] {
   const { routes, namespace, restricted = false } = limits;
   // An expression has at most 100,000 characters, and there can be many teams below a path.
   const below = (paths: string[]): string =>
@@ -113,7 +115,10 @@ export function guardValidations(limits: TeamLimits): Validation[] {
 }
 
 /** Templates are checked, not pods: a team can't create pods itself, and those of a running service can always be replaced. */
-function podValidations({ bulkheads: given = [...bulkheads], hasDedicatedNodes = false }: TeamLimits): Validation[] {
+function podValidations({
+  bulkheads: given = [...bulkheads],
+  hasDedicatedNodes = false,
+}: Plain<TeamLimits>): Validation[] {
   const ofPod = (condition: string): string =>
     `${isDeletion} || !(request.resource.group in ["apps", "batch"]) || ` +
     `[${isOf("cronjobs")} ? object.spec.jobTemplate.spec.template.spec : object.spec.template.spec].all(pod, ${condition})`;

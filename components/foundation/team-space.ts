@@ -2,16 +2,17 @@ import * as aws from "@pulumi/aws";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ImageRegistry, MeshNamespace } from "../mesh/mesh-namespace";
+import { type DeepInput, derived, picked, text, withEntries } from "../shared/inputs";
 import { guardedResources, guardValidations, type TeamLimits } from "./team-guard";
 
 export interface TeamSpaceArgs extends TeamLimits {
-  team: string;
+  team: pulumi.Input<string>;
   /** Most that its pods request together. */
-  quota: { cpu: string; memory: string; pods: number };
+  quota: DeepInput<{ cpu: string; memory: string; pods: number }>;
   /** On EKS: the IAM role that gets the namespace's role. Default: none does. */
-  access?: { clusterName: pulumi.Input<string>; roleArn: string };
-  labels?: Record<string, pulumi.Input<string>>;
-  imageRegistry?: ImageRegistry;
+  access?: { clusterName: pulumi.Input<string>; roleArn: pulumi.Input<string> };
+  labels?: pulumi.Input<Record<string, pulumi.Input<string>>>;
+  imageRegistry?: pulumi.Input<ImageRegistry>;
 }
 
 /** Group of Kubernetes whose members may update a team's stack. */
@@ -62,16 +63,18 @@ const byHand = [
  */
 export class TeamSpace extends pulumi.ComponentResource {
   readonly namespace: MeshNamespace;
+  readonly quota: kubernetes.core.v1.ResourceQuota;
+  readonly role: kubernetes.rbac.v1.Role;
 
   constructor(name: string, args: TeamSpaceArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:TeamSpace", name, {}, options);
-    const { team, quota, labels, imageRegistry, restricted = false } = args;
+    const { team, labels, imageRegistry } = args;
     const child = { parent: this };
     this.namespace = new MeshNamespace(
       name,
       {
         name: args.namespace,
-        labels: { ...labels, "omega-platform/team": team },
+        labels: withEntries(labels, { "omega-platform/team": team }),
         imageRegistry,
       },
       child,
@@ -79,17 +82,17 @@ export class TeamSpace extends pulumi.ComponentResource {
     const namespace = this.namespace.namespaceName;
     const metadata = { name: "team", namespace };
 
-    new kubernetes.core.v1.ResourceQuota(
+    this.quota = new kubernetes.core.v1.ResourceQuota(
       `${name}-quota`,
       {
         metadata,
         spec: {
-          hard: {
+          hard: derived(picked(args, "quota", "restricted"), ({ quota, restricted = false }) => ({
             "requests.cpu": quota.cpu,
             "requests.memory": quota.memory,
             pods: String(quota.pods),
             ...(restricted ? { "services.loadbalancers": "0", "services.nodeports": "0" } : {}),
-          },
+          })),
         },
       },
       child,
@@ -120,7 +123,7 @@ export class TeamSpace extends pulumi.ComponentResource {
       },
       child,
     );
-    const group = teamGroup(args.namespace);
+    const group = derived(args.namespace, teamGroup);
     new kubernetes.rbac.v1.RoleBinding(
       `${name}-members`,
       {
@@ -140,7 +143,7 @@ export class TeamSpace extends pulumi.ComponentResource {
     const guard = new kubernetes.admissionregistration.v1.ValidatingAdmissionPolicy(
       `${name}-guard`,
       {
-        metadata: { name: `omega-${args.namespace}` },
+        metadata: { name: text`omega-${args.namespace}` },
         spec: {
           matchConstraints: {
             resourceRules: Object.entries(guardedResources).map(([apiGroup, resources]) => ({
@@ -150,8 +153,11 @@ export class TeamSpace extends pulumi.ComponentResource {
               resources,
             })),
           },
-          matchConditions: [{ name: "of-the-team", expression: `"${group}" in request.userInfo.groups` }],
-          validations: guardValidations(args),
+          matchConditions: [{ name: "of-the-team", expression: text`"${group}" in request.userInfo.groups` }],
+          validations: derived(
+            picked(args, "namespace", "routes", "bulkheads", "hasDedicatedNodes", "restricted"),
+            guardValidations,
+          ),
         },
       },
       child,
@@ -159,7 +165,7 @@ export class TeamSpace extends pulumi.ComponentResource {
     new kubernetes.admissionregistration.v1.ValidatingAdmissionPolicyBinding(
       `${name}-guard`,
       {
-        metadata: { name: `omega-${args.namespace}` },
+        metadata: { name: text`omega-${args.namespace}` },
         spec: {
           policyName: guard.metadata.apply(({ name: policy }) => policy),
           validationActions: ["Deny"],
@@ -168,6 +174,7 @@ export class TeamSpace extends pulumi.ComponentResource {
       },
       child,
     );
+    this.role = role;
     this.registerOutputs({});
   }
 }

@@ -1,21 +1,22 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, emptyProblems, ifUnwrapped } from "../shared/arguments";
+import { withEntries } from "../shared/inputs";
 
 export interface VpcEndpointsArgs {
   vpcId: pulumi.Input<string>;
   /** IPv4 block of the VPC: what may use the interface endpoints. */
   cidrBlock: pulumi.Input<string>;
   /** Of the interface endpoints' network interfaces, one for each zone. One at least, where there are interface endpoints. */
-  subnetIds: pulumi.Input<string>[];
+  subnetIds: pulumi.Input<pulumi.Input<string>[]>;
   /** Route tables through which S3 is reached without NAT. */
-  routeTableIds: pulumi.Input<string>[];
+  routeTableIds: pulumi.Input<pulumi.Input<string>[]>;
   /**
    * Services with an interface endpoint, as in `com.amazonaws.<region>.<service>`; each is paid for by zone and hour.
    * Default: what nodes and pods ask for all the time, so that a failing NAT gateway stops no pod.
    */
   interfaces?: string[];
-  tags?: Record<string, pulumi.Input<string>>;
+  tags?: pulumi.Input<Record<string, pulumi.Input<string>>>;
 }
 
 export const defaultInterfaceEndpoints = [
@@ -39,16 +40,18 @@ export const endpointService = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/;
  * });
  */
 export class VpcEndpoints extends pulumi.ComponentResource {
+  /** By service, with `s3`. */
+  readonly endpoints: Record<string, aws.ec2.VpcEndpoint> = {};
+
   constructor(name: string, args: VpcEndpointsArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:VpcEndpoints", name, {}, options);
+    super("omega:index:VpcEndpoints", name, {}, checked(`VpcEndpoints "${name}"`, args, endpointProblems, options));
     const { vpcId, interfaces = defaultInterfaceEndpoints, subnetIds, routeTableIds } = args;
-    assertNoProblems(`VpcEndpoints "${name}"`, endpointProblems(interfaces, subnetIds));
     const child = { parent: this };
     const { region } = aws.getRegionOutput({}, child);
-    const tags = (suffix: string) => ({ ...args.tags, Name: `${name}-${suffix}` });
+    const tags = (suffix: string) => withEntries(args.tags, { Name: `${name}-${suffix}` });
     const serviceName = (service: string) => pulumi.interpolate`com.amazonaws.${region}.${service}`;
 
-    new aws.ec2.VpcEndpoint(
+    this.endpoints.s3 = new aws.ec2.VpcEndpoint(
       `${name}-s3`,
       { vpcId, serviceName: serviceName("s3"), vpcEndpointType: "Gateway", routeTableIds, tags: tags("s3") },
       child,
@@ -69,7 +72,7 @@ export class VpcEndpoints extends pulumi.ComponentResource {
         child,
       );
       for (const service of interfaces) {
-        new aws.ec2.VpcEndpoint(
+        this.endpoints[service] = new aws.ec2.VpcEndpoint(
           `${name}-${service}`,
           {
             vpcId,
@@ -89,7 +92,7 @@ export class VpcEndpoints extends pulumi.ComponentResource {
   }
 }
 
-function endpointProblems(interfaces: string[], subnetIds: unknown[]): ArgumentProblem[] {
+function endpointProblems({ interfaces = defaultInterfaceEndpoints, subnetIds }: VpcEndpointsArgs): ArgumentProblem[] {
   return [
     ...interfaces.flatMap((service, index): ArgumentProblem[] => {
       const path = `interfaces[${index}]`;
@@ -99,8 +102,6 @@ function endpointProblems(interfaces: string[], subnetIds: unknown[]): ArgumentP
       }
       return interfaces.indexOf(service) === index ? [] : [{ path, reason: `"${service}" is already in the list` }];
     }),
-    ...(interfaces.length > 0 && subnetIds.length === 0
-      ? [{ path: "subnetIds", reason: "must have at least one entry" }]
-      : []),
+    ...(interfaces.length > 0 ? ifUnwrapped(subnetIds, (ids) => emptyProblems("subnetIds", ids)) : []),
   ];
 }

@@ -1,5 +1,7 @@
+import type * as pulumi from "@pulumi/pulumi";
 import type { MetricsOverride, TelemetryArgs } from "./istio";
 import { collectorHost, otlpPort } from "../shared/collector-address";
+import type { Plain } from "../shared/inputs";
 
 /** Requests that the proxies log. */
 export enum AccessLogs {
@@ -11,9 +13,9 @@ export enum AccessLogs {
 
 export interface MeshTelemetryArgs {
   /** Percentage of requests that are traced. More shows more, and costs more. Default 1, from 0 to 100. */
-  traceSamplingPercent?: number;
+  traceSamplingPercent?: pulumi.Input<number>;
   /** Which requests the proxies log: all of them, or only errors and slow ones. Default errors-and-slow. */
-  accessLogs?: AccessLogs;
+  accessLogs?: pulumi.Input<AccessLogs>;
 }
 
 /** Of the extension provider that `meshTelemetryConfig` defines. */
@@ -27,7 +29,7 @@ const droppedLabels = ["source", "destination"]
   .concat("connection_security_policy");
 
 /** Settings for the whole mesh, in its root namespace. */
-export function meshTelemetrySpec(args: MeshTelemetryArgs): TelemetryArgs["spec"] {
+export function meshTelemetrySpec(args: Plain<MeshTelemetryArgs>): TelemetryArgs["spec"] {
   const { traceSamplingPercent = defaultSamplingPercent, accessLogs = defaultAccessLogs } = args;
   const overrides: MetricsOverride[] = [
     { match: { metric: "REQUEST_SIZE" }, disabled: true },

@@ -10,6 +10,7 @@ import { toDns } from "../service/network-policy";
 import { zoneSpread } from "../service/pod";
 import { limitDisruption, podAccount } from "../service/platform-pods";
 import { collectorHost, otlpPort } from "../shared/collector-address";
+import { derived, field, unwrapped } from "../shared/inputs";
 import { authorizationVariable, collectorConfiguration } from "./collector-configuration";
 import { collectorPodSpec, configurationFile, defaultCollectorImage } from "./collector-pod";
 import { collectorMetricsPort, jobs } from "./scraping";
@@ -19,15 +20,15 @@ export interface TelemetryBackend {
   /** Host name of the backend. */
   host: pulumi.Input<string>;
   /** TCP port for OTLP over gRPC. Default 4317, from 1 to 65,535. */
-  port?: number;
+  port?: pulumi.Input<number>;
   /** Secret with the value of the header `authorization`, in the collector's namespace. Default: no header. */
   authorization?: SecretKey;
 }
 
 export interface TelemetryCollectorArgs {
   /** Name of an existing namespace outside the mesh. */
-  namespace: string;
-  backend: TelemetryBackend;
+  namespace: pulumi.Input<string>;
+  backend: pulumi.Input<TelemetryBackend>;
   /** Image of the OpenTelemetry Collector, at 0.154 or later. Default: its distribution for Kubernetes. */
   image?: pulumi.Input<string>;
 }
@@ -45,18 +46,20 @@ export interface TelemetryCollectorArgs {
 export class TelemetryCollector extends pulumi.ComponentResource {
   /** `host:port` that takes OTLP over gRPC. */
   readonly endpoint: pulumi.Output<string>;
+  readonly deployment: kubernetes.apps.v1.Deployment;
+  readonly service: kubernetes.core.v1.Service;
 
   constructor(name: string, args: TelemetryCollectorArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:TelemetryCollector", name, {}, options);
     const { namespace, backend } = args;
-    const { port = otlpPort, authorization } = backend;
+    const port = unwrapped(backend, (known) => known.port ?? otlpPort);
+    const host = derived(namespace, collectorHost);
     const child = { parent: this };
     const selector = { "app.kubernetes.io/name": jobs.collector };
     const metadata = { name: jobs.collector, namespace, labels: selector };
 
-    const configuration = pulumi
-      .output(backend.host)
-      .apply((host) => collectorConfiguration({ host, port, authorizes: authorization !== undefined }));
+    const authorizes = unwrapped(backend, ({ authorization }) => authorization !== undefined);
+    const configuration = derived({ host: field(backend, "host"), port, authorizes }, collectorConfiguration);
     const configMap = new kubernetes.core.v1.ConfigMap(
       `${name}-configuration`,
       { metadata, data: { [configurationFile]: configuration } },
@@ -76,7 +79,7 @@ export class TelemetryCollector extends pulumi.ComponentResource {
               labels: selector,
               annotations: { "omega-platform/configuration": configurationDigest(configuration) },
             },
-            spec: {
+            spec: unwrapped(backend, ({ authorization }) => ({
               ...collectorPodSpec({
                 name: jobs.collector,
                 image: args.image ?? defaultCollectorImage,
@@ -98,14 +101,14 @@ export class TelemetryCollector extends pulumi.ComponentResource {
                       ],
               }),
               topologySpreadConstraints: zoneSpread(selector),
-            },
+            })),
           },
         },
       },
       child,
     );
 
-    new kubernetes.core.v1.Service(
+    this.service = new kubernetes.core.v1.Service(
       `${name}-service`,
       {
         metadata,
@@ -166,14 +169,15 @@ export class TelemetryCollector extends pulumi.ComponentResource {
       {
         metadata,
         spec: {
-          host: collectorHost(namespace),
+          host,
           trafficPolicy: { ...trafficPolicy(Protocol.Grpc, Bulkhead.Background, {}), tls: { mode: "DISABLE" } },
         },
       },
       child,
     );
 
-    this.endpoint = pulumi.output(`${collectorHost(namespace)}:${otlpPort}`);
+    this.endpoint = pulumi.interpolate`${host}:${otlpPort}`;
+    this.deployment = deployment;
     this.registerOutputs({ endpoint: this.endpoint });
   }
 }

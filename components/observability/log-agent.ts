@@ -4,13 +4,14 @@ import { configurationDigest } from "../service/configuration-digest";
 import { toDns } from "../service/network-policy";
 import { podAccount } from "../service/platform-pods";
 import { otlpPort } from "../shared/collector-address";
+import { derived } from "../shared/inputs";
 import { logAgentConfiguration, logPositions, podLogs } from "./collector-configuration";
 import { collectorPodSpec, configurationFile, defaultCollectorImage } from "./collector-pod";
 import { collectorMetricsPort, jobs } from "./scraping";
 
 export interface LogAgentArgs {
   /** Name of the collector's namespace. It must admit pods that read the host (Pod Security Standard "privileged"). */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** Image of the OpenTelemetry Collector, at 0.154 or later. Default: its distribution for Kubernetes. */
   image?: pulumi.Input<string>;
 }
@@ -25,13 +26,15 @@ export interface LogAgentArgs {
  * new LogAgent("logs", { namespace: "monitoring" });
  */
 export class LogAgent extends pulumi.ComponentResource {
+  readonly daemonSet: kubernetes.apps.v1.DaemonSet;
+
   constructor(name: string, args: LogAgentArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:LogAgent", name, {}, options);
     const { namespace } = args;
     const child = { parent: this };
     const selector = { "app.kubernetes.io/name": jobs.logAgent };
     const metadata = { name: jobs.logAgent, namespace, labels: selector };
-    const configuration = logAgentConfiguration(namespace);
+    const configuration = derived(namespace, logAgentConfiguration);
 
     const configMap = new kubernetes.core.v1.ConfigMap(
       `${name}-configuration`,
@@ -40,7 +43,7 @@ export class LogAgent extends pulumi.ComponentResource {
     );
     const account = podAccount(name, metadata, child);
 
-    new kubernetes.apps.v1.DaemonSet(
+    this.daemonSet = new kubernetes.apps.v1.DaemonSet(
       `${name}-daemon-set`,
       {
         metadata,

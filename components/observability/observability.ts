@@ -1,14 +1,14 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown, ifUnwrapped, wholeNumberProblems } from "../shared/arguments";
 import { Telemetry } from "../mesh/istio";
-import { otlpPort } from "../shared/collector-address";
 import { type AlertReceiver, alertReceiverProblems, inhibitionSpec, routingSpec } from "./alert-receivers";
 import { alertGroups, defaultRunbooksUrl } from "./alerts";
 import { type TelemetryBackend, TelemetryCollector } from "./collector";
 import { dashboards } from "./dashboards";
 import { LogAgent } from "./log-agent";
 import { defaultSamplingPercent, type MeshTelemetryArgs, meshTelemetrySpec } from "../mesh/telemetry";
+import { type DeepInput, derived, picked } from "../shared/inputs";
 import { objectiveProblems, type ServiceObjective } from "./objectives";
 import { AlertmanagerConfig, PodMonitor, PrometheusRule, ServiceMonitor } from "./prometheus-operator";
 import { recordingGroups } from "./recording-rules";
@@ -16,17 +16,17 @@ import { collectorMonitorSpec, controlPlaneMonitorSpec, logAgentMonitorSpec, pro
 
 export interface ObservabilityArgs extends MeshTelemetryArgs {
   /** Name of Prometheus' namespace. It must admit pods that read the host, for the log agent. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** Namespace of the mesh's control plane. Default `istio-system`. */
   meshRootNamespace?: pulumi.Input<string>;
   /** Objectives of services. Services without one are measured, but get no alerts on their error budget. */
-  objectives: ServiceObjective[];
+  objectives: DeepInput<ServiceObjective[]>;
   /** Where traces and logs are sent, with OTLP over gRPC and TLS. Metrics stay in Prometheus. */
-  backend: TelemetryBackend;
+  backend: pulumi.Input<TelemetryBackend>;
   /** Image of the OpenTelemetry Collector, at 0.154 or later. Default: its distribution for Kubernetes. */
   collectorImage?: pulumi.Input<string>;
   /** URL at which you serve docs/runbooks.md. Alerts link to it. Default: alerts name its path in the repository. */
-  runbooksUrl?: string;
+  runbooksUrl?: pulumi.Input<string>;
   /** Who gets alerts. Default: nobody. Default none. */
   receivers?: AlertReceiver[];
 }
@@ -48,10 +48,17 @@ export interface ObservabilityArgs extends MeshTelemetryArgs {
 export class Observability extends pulumi.ComponentResource {
   /** `host:port` of the collector, which takes traces and logs by OTLP over gRPC. */
   readonly otlpEndpoint: pulumi.Output<string>;
+  readonly collector: TelemetryCollector;
+  readonly logAgent: LogAgent;
+  readonly alerts: PrometheusRule;
 
   constructor(name: string, args: ObservabilityArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:Observability", name, {}, options);
-    assertNoProblems(`Observability "${name}"`, observabilityProblems(args));
+    super(
+      "omega:index:Observability",
+      name,
+      {},
+      checked(`Observability "${name}"`, args, observabilityProblems, options),
+    );
     const { namespace, meshRootNamespace = "istio-system", runbooksUrl = defaultRunbooksUrl } = args;
     const image = args.collectorImage === undefined ? {} : { image: args.collectorImage };
     const child = { parent: this };
@@ -72,12 +79,12 @@ export class Observability extends pulumi.ComponentResource {
 
     new PrometheusRule(
       `${name}-recording-rules`,
-      { metadata: metadata("omega-recording-rules"), spec: { groups: recordingGroups(args.objectives) } },
+      { metadata: metadata("omega-recording-rules"), spec: { groups: derived(args.objectives, recordingGroups) } },
       child,
     );
-    new PrometheusRule(
+    this.alerts = new PrometheusRule(
       `${name}-alerts`,
-      { metadata: metadata("omega-alerts"), spec: { groups: alertGroups(runbooksUrl) } },
+      { metadata: metadata("omega-alerts"), spec: { groups: derived(runbooksUrl, alertGroups) } },
       child,
     );
 
@@ -108,14 +115,18 @@ export class Observability extends pulumi.ComponentResource {
       { namespace, backend: args.backend, ...image },
       child,
     );
-    new LogAgent(`${name}-log-agent`, { namespace, ...image }, { ...child, dependsOn: [collector] });
+    this.logAgent = new LogAgent(`${name}-log-agent`, { namespace, ...image }, { ...child, dependsOn: [collector] });
     new Telemetry(
       `${name}-mesh-telemetry`,
-      { metadata: { name: "mesh-default", namespace: meshRootNamespace }, spec: meshTelemetrySpec(args) },
+      {
+        metadata: { name: "mesh-default", namespace: meshRootNamespace },
+        spec: derived(picked(args, "traceSamplingPercent", "accessLogs"), meshTelemetrySpec),
+      },
       { ...child, dependsOn: [collector] },
     );
 
     this.otlpEndpoint = collector.endpoint;
+    this.collector = collector;
     this.registerOutputs({ otlpEndpoint: this.otlpEndpoint });
   }
 }
@@ -123,10 +134,14 @@ export class Observability extends pulumi.ComponentResource {
 /** All problems of the arguments. */
 export function observabilityProblems(args: ObservabilityArgs): ArgumentProblem[] {
   const { traceSamplingPercent = defaultSamplingPercent, backend, objectives } = args;
-  const { port = otlpPort } = backend;
-  const problems = [...objectiveProblems(objectives), ...alertReceiverProblems(args.receivers ?? [])];
-  if (!(traceSamplingPercent >= 0 && traceSamplingPercent <= 100)) {
-    problems.push({ path: "traceSamplingPercent", reason: `is ${traceSamplingPercent}, must be from 0 to 100` });
-  }
-  return [...problems, ...wholeNumberProblems("backend.port", port, 1, 65535)];
+  return [
+    ...ifKnown(objectives, objectiveProblems),
+    ...alertReceiverProblems(args.receivers ?? []),
+    ...ifKnown(traceSamplingPercent, (percent) =>
+      percent >= 0 && percent <= 100
+        ? []
+        : [{ path: "traceSamplingPercent", reason: `is ${percent}, must be from 0 to 100` }],
+    ),
+    ...ifUnwrapped(backend, ({ port }) => wholeNumberProblems("backend.port", port, 1, 65535)),
+  ];
 }

@@ -29,6 +29,8 @@ const fewestRestarts = 3;
  * new ReleaseAnalysis("release-analysis", {});
  */
 export class ReleaseAnalysis extends pulumi.ComponentResource {
+  readonly template: kubernetes.apiextensions.CustomResource;
+
   constructor(name: string, args: ReleaseAnalysisArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:ReleaseAnalysis", name, {}, options);
     const { bad, budget, ratio } = indicators.availability;
@@ -48,7 +50,7 @@ export class ReleaseAnalysis extends pulumi.ComponentResource {
       successCondition: "len(result) == 0",
       provider: { prometheus: { address: args.prometheusUrl ?? prometheusUrl, query: found } },
     });
-    new kubernetes.apiextensions.CustomResource(
+    this.template = new kubernetes.apiextensions.CustomResource(
       `${name}-template`,
       {
         apiVersion: "argoproj.io/v1alpha1",

@@ -1,10 +1,10 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { derived, isPending, unwrapped } from "../shared/inputs";
+import { derived, isPending, type Texts, unwrapped } from "../shared/inputs";
 import { configurationDigest } from "./configuration-digest";
 import { environmentOf } from "./environment";
 import { fileMounts, fileTexts, type Mounts, type ServiceFile } from "./files";
-import { publicTexts, secretOfTexts, type Texts, unlessSecret } from "./texts";
+import { publicTexts, secretOfTexts, unlessSecret } from "./texts";
 
 type Metadata = kubernetes.types.input.meta.v1.ObjectMeta & { name: string };
 

@@ -1,9 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { derived, isPending, isPlain, unwrapped } from "../shared/inputs";
-
-/** Texts by key, such as variables or files. Any of them may be a secret Output, and so may the whole map. */
-export type Texts = pulumi.Input<Record<string, pulumi.Input<string>>>;
+import { derived, isPending, isPlain, type Texts, unwrapped } from "../shared/inputs";
 
 export const isSecret = (input: unknown): Promise<boolean> => pulumi.isSecret(pulumi.output(input));
 

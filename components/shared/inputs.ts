@@ -5,14 +5,25 @@ type Leaf = string | number | boolean | null | undefined | pulumi.Resource | Pen
 
 /** An `Input` of an object or a list. Its fields and entries may be Outputs too, at any depth. */
 export type DeepInput<Value> = WithInputs<Value> | Promise<Value> | pulumi.OutputInstance<Value>;
-type WithInputs<Value> = Value extends Leaf ? Value : { [Key in keyof Value]: DeepInput<Value[Key]> };
+type WithInputs<Value> = unknown extends Value
+  ? Value
+  : Value extends Leaf
+    ? Value
+    : { [Key in keyof Value]: DeepInput<Value[Key]> };
 
 /** Arguments of a Kubernetes object whose `spec` is a `DeepInput`. */
 export type InputSpec<Args extends { spec: unknown }> = Omit<Args, "spec"> & { spec: DeepInput<Args["spec"]> };
 
+/** The same fields, each a `DeepInput`. */
+export type FieldInputs<Args> = { [Key in keyof Args]: DeepInput<NonNullable<Args[Key]>> };
+
+/** Texts by key, such as tags or variables. Any of them may be an Output, and so may the whole map. */
+export type Texts = pulumi.Input<Record<string, pulumi.Input<string>>>;
+
 /** The type with values in place of its Outputs and promises. */
-export type Plain<Given> =
-  Given extends Pending<infer Value>
+export type Plain<Given> = unknown extends Given
+  ? Given
+  : Given extends Pending<infer Value>
     ? Plain<Value>
     : Given extends Leaf
       ? Given
@@ -64,6 +75,30 @@ export function unwrapped<Value, Result>(
 export function unwrapped(input: unknown, derive: (value: unknown) => unknown): unknown {
   return isPending(input) ? outputOf(input).apply(derive) : derive(input);
 }
+
+type Unwrapped<Field> = Field extends Pending<infer Value> ? Value : Field;
+
+/** `unwrapped` for several inputs. */
+export function unwrappedFields<Given extends object, Result>(
+  inputs: Given,
+  derive: (values: { [Key in keyof Given]: Unwrapped<Given[Key]> }) => pulumi.Input<Result>,
+): pulumi.Input<Result>;
+export function unwrappedFields(inputs: object, derive: (values: object) => unknown): unknown {
+  return Object.values(inputs).some(isPending) ? pulumi.output(inputs).apply(derive) : derive(inputs);
+}
+
+/** A field of an object that may be an Output. */
+export function field<Given, Key extends keyof Unwrapped<Given>>(
+  input: Given,
+  key: Key,
+): pulumi.Input<Unwrapped<Unwrapped<Given>[Key]>>;
+export function field(input: pulumi.Input<Record<string, unknown>>, key: string): unknown {
+  return unwrapped(input, (known) => known[key]);
+}
+
+/** Tags or labels, and further ones that win. */
+export const withEntries = (map: Texts | undefined, further: Record<string, pulumi.Input<string>>): Texts =>
+  unwrapped(map ?? {}, (known) => ({ ...known, ...further }));
 
 /** Like `pulumi.interpolate`, but plain values give a plain text. */
 export const text = (parts: TemplateStringsArray, ...inputs: pulumi.Input<string | number>[]): pulumi.Input<string> =>

@@ -9,7 +9,7 @@ const discardAddress = "100::";
 export function originlessRecord(
   name: string,
   zone: PlatformZone,
-  host: string,
+  host: pulumi.Input<string>,
   comment: string,
   options: pulumi.CustomResourceOptions,
 ): cloudflare.DnsRecord {

@@ -7,3 +7,10 @@ export interface PlatformZone {
   /** Domain of the zone, e.g. shop.example. */
   name: string;
 }
+
+/** A zone whose name may be an Output too. */
+export interface ZoneArgs {
+  id: pulumi.Input<string>;
+  /** E.g. `example.com`. */
+  name: pulumi.Input<string>;
+}

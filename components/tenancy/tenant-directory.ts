@@ -1,11 +1,12 @@
 import { PlatformZone } from "../shared/platform-zone";
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import { dataOptions, type ProtectionArgs } from "../shared/protection";
 import { keyValueTitle } from "../shared/key-value-title";
 import { originlessRecord } from "../shared/originless-record";
 import { tierLimits } from "../gateway/rate-limits";
+import { type DeepInput, derived, isPending, type Plain, unwrapped } from "../shared/inputs";
 import { type Tenant, tenantEntries, tenantParts, type TierLimits } from "./tenant";
 import { isHostName, isWithin, tenantProblems } from "./tenant-problems";
 
@@ -18,9 +19,9 @@ export interface TenantDirectoryArgs extends ProtectionArgs {
   zone: PlatformZone;
   tenants: Tenant[];
   /** Names of the regions. Each tenant's data is in one of them. */
-  regions: string[];
+  regions: DeepInput<string[]>;
   /** The platform's own hosts, also with wildcards such as `*.shop.example`. No tenant can have them. */
-  hosts: string[];
+  hosts: DeepInput<string[]>;
   /**
    * Domain in which each tenant has the host `<id>.<domain>`: the zone, or a domain in it. Below the zone's first level it needs
    * Cloudflare's Advanced Certificate Manager. Default: tenants have only their custom domains.
@@ -30,9 +31,9 @@ export interface TenantDirectoryArgs extends ProtectionArgs {
    * Host in the zone to which the CNAME records of custom domains point. Required if a tenant has a custom domain. A zone can
    * have one.
    */
-  customDomainTarget?: string;
+  customDomainTarget?: pulumi.Input<string>;
   /** Requests a minute by tier. They replace or extend the defaults: free 60, pro 600, enterprise 6000. */
-  requestsPerMinute?: Record<string, number>;
+  requestsPerMinute?: DeepInput<Record<string, number>>;
   /**
    * Whether Workers of release 0.1 read the store too, such as the stable version of a canary. They need an entry for each tenant
    * and host. Default false.
@@ -61,13 +62,15 @@ export interface TenantDirectoryArgs extends ProtectionArgs {
 export class TenantDirectory extends pulumi.ComponentResource {
   /** Id for the Worker's binding. */
   readonly namespaceId: pulumi.Output<string>;
+  readonly namespace: cloudflare.WorkersKvNamespace;
 
   constructor(name: string, args: TenantDirectoryArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:TenantDirectory", name, {}, options);
-    const limits = Object.fromEntries(
-      tierLimits(args.requestsPerMinute).map((each) => [each.tier, each.requestsPerMinute]),
+    super(
+      "omega:index:TenantDirectory",
+      name,
+      {},
+      checked(`TenantDirectory "${name}"`, args, argumentProblems, options),
     );
-    assertNoProblems(`TenantDirectory "${name}"`, directoryProblems(args, limits));
     const { accountId, title = keyValueTitle(name), tenants, domain, customDomainTarget } = args;
     const child = { parent: this };
     const namespace = new cloudflare.WorkersKvNamespace(
@@ -75,13 +78,20 @@ export class TenantDirectory extends pulumi.ComponentResource {
       { accountId, title },
       { ...child, ...dataOptions(args) },
     );
-    const records = tenantEntries(tenants, domain, limits);
-    const single = args.hasSingleEntries === true ? records.map(({ key, value }) => [key, value] as const) : [];
-    const entries = [...tenantParts(records), ...single].map(
-      ([keyName, value]) =>
+    const entriesBy = (rates?: Record<string, number>) => {
+      const records = tenantEntries(tenants, domain, limitsOf(rates));
+      const single = args.hasSingleEntries === true ? records.map(({ key, value }) => [key, value] as const) : [];
+      return Object.fromEntries(
+        [...tenantParts(records), ...single].map(([key, value]) => [key, JSON.stringify(value)]),
+      );
+    };
+    // The keys don't depend on the rates.
+    const values = derived(args.requestsPerMinute, entriesBy);
+    const entries = Object.keys(isPending(values) ? entriesBy() : values).map(
+      (keyName) =>
         new cloudflare.WorkersKv(
           `${name}-${keyName.replace(":", "-")}`,
-          { accountId, namespaceId: namespace.id, keyName, value: JSON.stringify(value) },
+          { accountId, namespaceId: namespace.id, keyName, value: unwrapped(values, (all) => all[keyName] ?? "") },
           child,
         ),
     );
@@ -91,6 +101,7 @@ export class TenantDirectory extends pulumi.ComponentResource {
     // A Worker that is bound to the store must find its entries there. Their URNs are known in previews, and resolve once they
     // are created.
     this.namespaceId = pulumi.all([namespace.id, entries.map(({ urn }) => urn)]).apply(([id]) => id);
+    this.namespace = namespace;
     this.registerOutputs({ namespaceId: this.namespaceId });
   }
 
@@ -115,7 +126,12 @@ export class TenantDirectory extends pulumi.ComponentResource {
   }
 
   /** https://developers.cloudflare.com/cloudflare-for-platforms/cloudflare-for-saas/start/advanced-settings/worker-as-origin/ */
-  private makeCustomDomains(name: string, customDomains: string[], target: string, zone: PlatformZone): void {
+  private makeCustomDomains(
+    name: string,
+    customDomains: string[],
+    target: pulumi.Input<string>,
+    zone: PlatformZone,
+  ): void {
     const comment = "What customers' domains are CNAMEs of";
     const record = originlessRecord(`${name}-target`, zone, target, comment, { parent: this });
     const origin = new cloudflare.CustomHostnameFallbackOrigin(
@@ -146,7 +162,7 @@ export class TenantDirectory extends pulumi.ComponentResource {
 
 /** All problems of a directory. */
 export function directoryProblems(
-  args: Omit<TenantDirectoryArgs, "accountId" | "title" | "requestsPerMinute" | "zone" | "protectData"> & {
+  args: Plain<Omit<TenantDirectoryArgs, "accountId" | "title" | "requestsPerMinute" | "zone" | "protectData">> & {
     zone: { name: string };
   },
   limits: TierLimits,
@@ -182,3 +198,9 @@ export function directoryProblems(
     }),
   ];
 }
+
+const limitsOf = (rates?: Record<string, number>): TierLimits =>
+  Object.fromEntries(tierLimits(rates).map((each) => [each.tier, each.requestsPerMinute]));
+
+const argumentProblems = ({ accountId, title, zone, ...args }: TenantDirectoryArgs): ArgumentProblem[] =>
+  ifKnown(args, (known) => directoryProblems({ ...known, zone }, limitsOf(known.requestsPerMinute)));

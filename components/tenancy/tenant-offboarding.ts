@@ -86,7 +86,7 @@ export class TenantOffboarding extends pulumi.ComponentResource {
     );
   }
 
-  private reach(name: string, namespace: pulumi.Input<string>, ports: number[]): void {
+  private reach(name: string, namespace: pulumi.Input<string>, ports: pulumi.Input<number>[]): void {
     new kubernetes.networking.v1.NetworkPolicy(
       `${name}-network`,
       {

@@ -1,15 +1,16 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, wholeNumberProblems } from "../shared/arguments";
 import { Bulkhead, bulkheads, tierPriorityClassName } from "../mesh/bulkheads";
 import { containerResources, Size } from "../service/size";
 import { TenantTier } from "../shared/tenant-tier";
+import { derived } from "../shared/inputs";
 import { quotaOf, tierPodPriority } from "./tiers";
 
 export interface TierQuota {
   tier: TenantTier;
   /** Compute units of all pools of the tier together. A unit is 0.1 vCPU and 256 MiB. From 1 to 1 billion. */
-  computeUnits: number;
+  computeUnits: pulumi.Input<number>;
 }
 
 export interface TenantTiersArgs {
@@ -30,9 +31,10 @@ export interface TenantTiersArgs {
  * new TenantTiers("tiers", { namespace: "shop", tiers: [{ tier: TenantTier.Pro, computeUnits: 100 }] });
  */
 export class TenantTiers extends pulumi.ComponentResource {
+  readonly quotas: Partial<Record<TenantTier, kubernetes.core.v1.ResourceQuota>> = {};
+
   constructor(name: string, args: TenantTiersArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:TenantTiers", name, {}, options);
-    assertNoProblems(`TenantTiers "${name}"`, tierProblems(args.tiers));
+    super("omega:index:TenantTiers", name, {}, checked(`TenantTiers "${name}"`, args, tierProblems, options));
     const { namespace, tiers } = args;
     const child = { parent: this };
     for (const { tier, computeUnits } of tiers) {
@@ -49,12 +51,12 @@ export class TenantTiers extends pulumi.ComponentResource {
           child,
         );
       }
-      new kubernetes.core.v1.ResourceQuota(
+      this.quotas[tier] = new kubernetes.core.v1.ResourceQuota(
         `${name}-${tier}-quota`,
         {
           metadata: { name: `tier-${tier}`, namespace, labels },
           spec: {
-            hard: quotaOf(computeUnits),
+            hard: derived(computeUnits, quotaOf),
             scopeSelector: {
               matchExpressions: [
                 {
@@ -95,7 +97,7 @@ export class TenantTiers extends pulumi.ComponentResource {
 
 const most = 1_000_000_000;
 
-function tierProblems(tiers: readonly TierQuota[]): ArgumentProblem[] {
+function tierProblems({ tiers }: TenantTiersArgs): ArgumentProblem[] {
   const names = tiers.map(({ tier }) => tier);
   return [
     ...(tiers.length === 0 ? [{ path: "tiers", reason: "must have at least one entry" }] : []),

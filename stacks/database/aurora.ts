@@ -1,4 +1,5 @@
 import { AuroraCluster, DataClass, type LogKeeping, PodRole, type ShardedDatabaseArgs } from "../../components";
+import { derived } from "../../components/shared/inputs";
 import { auroraJobsAccount } from "../../components/database/aurora/engine";
 import { drillStatements } from "../../components/database/aurora/restore-drill";
 import { instanceProblems } from "../../components/database/aurora/sizes";
@@ -62,7 +63,7 @@ function auroraErrors(
  */
 function dedicatedLogs({ logs = {}, keys }: RegionCloud): LogKeeping {
   const keyArn = keys?.keyArns[DataClass.Payment] ?? logs.keyArn;
-  return { retentionDays: Math.max(400, logs.retentionDays ?? 0), keyArn };
+  return { retentionDays: derived(logs.retentionDays ?? 0, (days) => Math.max(400, days)), keyArn };
 }
 
 /** Creates the database's AWS resources, and the rights of its jobs. */
@@ -100,7 +101,7 @@ function buildAurora(
       protectData: args.protectData ?? true,
       // Of a Global Database: by promoting another region. Of a single cluster: by a restore to its last minutes.
       recovery: isGlobal ? { pointSeconds: 60, timeSeconds: 900 } : { pointSeconds: 300, timeSeconds: 4 * 3600 },
-      connectionBudget: engineFacts(args).connectionBudget ?? 0,
+      connectionBudget: derived(args.size, (size) => engineFacts({ ...args, size }).connectionBudget ?? 0),
       alarmTopicArn: topic,
       night: { place, longitude: regions[place]?.location?.longitude },
       logs: owner === undefined ? (cloud.logs ?? {}) : dedicatedLogs(cloud),

@@ -6,7 +6,7 @@ import { resourceRequirements } from "../../service/size";
 import { dragonflyImage, dragonflyPodSecurity } from "./image";
 
 export interface CertificateReloadArgs {
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** Labels of Dragonfly's pods. */
   pods: Record<string, string>;
   serviceAccountName: pulumi.Input<string>;

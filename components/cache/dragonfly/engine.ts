@@ -15,15 +15,16 @@ import { Dragonfly, type DragonflySpec } from "./operator";
 import { replicaSize } from "../size";
 import { snapshotSchedule } from "../snapshots";
 import { CertificateReload } from "./certificate-reload";
-import { type CacheEngineArgs, type CacheServer, EvictionPolicy } from "../engine";
+import { type CacheEngineArgs, type CacheServer, type CacheSettings, EvictionPolicy } from "../engine";
+import { type DeepInput, derived, unwrappedFields } from "../../shared/inputs";
 
 export interface DragonflyEngineArgs extends CacheEngineArgs {
-  namespace: string;
-  clientsNamespace: string;
+  namespace: pulumi.Input<string>;
+  clientsNamespace: pulumi.Input<string>;
   clientNamespaces?: Readonly<Record<string, string>>;
-  clients: string[];
-  issuer: IssuerReference;
-  monitoring?: CacheMonitoring;
+  clients: DeepInput<string[]>;
+  issuer: pulumi.Input<IssuerReference>;
+  monitoring?: DeepInput<CacheMonitoring>;
 }
 
 const port = 6379;
@@ -45,10 +46,11 @@ const certificateDays = 4 * 365;
  */
 export class DragonflyEngine extends pulumi.ComponentResource {
   readonly server: CacheServer;
+  readonly dragonfly: Dragonfly;
 
   constructor(name: string, args: DragonflyEngineArgs, options: pulumi.ComponentResourceOptions) {
     super("omega:index:DragonflyEngine", name, {}, options);
-    const { namespace, password, monitoring } = args;
+    const { namespace, settings, password, monitoring } = args;
     const child = { parent: this };
     // The operator's labels of the pods.
     const pods = { app: name, "app.kubernetes.io/name": "dragonfly" };
@@ -67,11 +69,13 @@ export class DragonflyEngine extends pulumi.ComponentResource {
       `${name}-certificate`,
       {
         metadata: { ...metadata, name: certificateSecretName },
-        spec: serverCertificateSpec(
-          certificateSecretName,
-          [name, readerName].map((service) => `${service}.${namespace}.svc.cluster.local`),
-          args.issuer,
-          certificateDays,
+        spec: unwrappedFields({ namespace, issuer: args.issuer }, (known) =>
+          serverCertificateSpec(
+            certificateSecretName,
+            [name, readerName].map((service) => `${service}.${known.namespace}.svc.cluster.local`),
+            known.issuer,
+            certificateDays,
+          ),
         ),
       },
       child,
@@ -81,21 +85,27 @@ export class DragonflyEngine extends pulumi.ComponentResource {
       {
         metadata: {
           ...metadata,
-          annotations: { ...whenReady, ...evictionAnnotations(args), ...recoveryAnnotations(args.recovery) },
+          annotations: derived(settings, (known) => ({
+            ...whenReady,
+            ...evictionAnnotations(known),
+            ...recoveryAnnotations(known.recovery),
+          })),
         },
-        spec: dragonflySpec(args, {
-          pods,
-          certificateSecretName,
-          passwordSecretName: secret.metadata.name,
-          serviceAccountName: account.metadata.name,
-        }),
+        spec: derived(settings, (known) =>
+          dragonflySpec(known, {
+            pods,
+            certificateSecretName,
+            passwordSecretName: secret.metadata.name,
+            serviceAccountName: account.metadata.name,
+          }),
+        ),
       },
       {
         ...child,
         ...dataOptions(args),
         dependsOn: [certificate],
         // The operator can't add volumes to existing pods: it would refuse every later change too.
-        replacementTrigger: args.snapshots === undefined ? "no volumes" : "volumes",
+        replacementTrigger: args.hasSnapshots ? "volumes" : "no volumes",
         deleteBeforeReplace: true,
       },
     );
@@ -106,7 +116,7 @@ export class DragonflyEngine extends pulumi.ComponentResource {
       {
         metadata: { ...metadata, name: readerName, annotations: { "pulumi.com/skipAwait": "true" } },
         spec: {
-          selector: { ...pods, role: args.replicas > 1 ? "replica" : "master" },
+          selector: { ...pods, role: derived(settings, ({ replicas }) => (replicas > 1 ? "replica" : "master")) },
           ports: [{ name: "tcp-redis", port, targetPort: port, appProtocol: "tcp" }],
         },
       },
@@ -128,7 +138,9 @@ export class DragonflyEngine extends pulumi.ComponentResource {
           policyTypes: ["Ingress"],
           ingress: [
             {
-              from: clientPeers(args.clientsNamespace, args.clients, args.clientNamespaces),
+              from: derived(args.clients, (clients) =>
+                clientPeers(args.clientsNamespace, clients, args.clientNamespaces),
+              ),
               ports: [{ port, protocol: "TCP" }],
             },
           ],
@@ -143,7 +155,14 @@ export class DragonflyEngine extends pulumi.ComponentResource {
       new PodMonitor(`${name}-monitor`, { metadata, spec: cacheMonitorSpec(name) }, child);
       new PrometheusRule(
         `${name}-alerts`,
-        { metadata, spec: { groups: cacheAlerts({ ...args, name }, monitoring.runbooksUrl) } },
+        {
+          metadata,
+          spec: {
+            groups: derived({ settings, namespace, monitoring }, (known) =>
+              cacheAlerts({ ...known.settings, name, namespace: known.namespace }, known.monitoring.runbooksUrl),
+            ),
+          },
+        },
         child,
       );
     }
@@ -156,6 +175,7 @@ export class DragonflyEngine extends pulumi.ComponentResource {
       isClustered: false,
       authoritySecretName,
     };
+    this.dragonfly = dragonfly;
     this.registerOutputs({});
   }
 }
@@ -163,7 +183,7 @@ export class DragonflyEngine extends pulumi.ComponentResource {
 /** The operator reports by a phase, not by a condition, that there is a primary. Replicas may follow later. */
 const whenReady = { "pulumi.com/waitFor": "jsonpath={.status.phase}=Ready" };
 
-function evictionAnnotations({ evictionPolicy }: CacheEngineArgs): Record<string, string> {
+function evictionAnnotations({ evictionPolicy }: CacheSettings): Record<string, string> {
   if (evictionPolicy !== EvictionPolicy.Never) return {};
   return { "omega-policies/refuses-when-full": "what is in it must stay until its own time is over" };
 }
@@ -175,7 +195,7 @@ interface DragonflyReferences {
   serviceAccountName: pulumi.Input<string>;
 }
 
-function dragonflySpec(args: DragonflyEngineArgs, references: DragonflyReferences): DragonflySpec {
+function dragonflySpec(args: CacheSettings, references: DragonflyReferences): DragonflySpec {
   const { gibibytes, replicas, evictionPolicy, snapshots } = args;
   const { dataMebibytes, threads, cpu, volumeGibibytes } = replicaSize(gibibytes);
   const memory = `${gibibytes}Gi`;

@@ -26,7 +26,7 @@ export interface DragonflySpec {
 
 export interface DragonflyArgs {
   metadata: Metadata;
-  spec: DragonflySpec;
+  spec: pulumi.Input<DragonflySpec>;
 }
 
 export class Dragonfly extends kubernetes.apiextensions.CustomResource {

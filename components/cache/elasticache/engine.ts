@@ -1,28 +1,29 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, wholeNumberProblems } from "../../shared/arguments";
+import { type ArgumentProblem, ifKnown, ifUnwrapped, wholeNumberProblems } from "../../shared/arguments";
 import { dataOptions } from "../../shared/protection";
 import { recoveryAnnotations } from "../../data/recovery";
-import { createAlarm } from "../../foundation/alarm";
+import { actionsOf, createAlarm } from "../../foundation/alarm";
 import type { CacheEngineArgs, CacheServer } from "../engine";
+import { derived, field, text, unwrapped } from "../../shared/inputs";
 
 /** Where in AWS the cache is, and its name there. */
 export interface CachePlacement {
   /** Unique among the account's caches in this AWS region: up to 32 lower-case letters, digits and dashes. */
-  identifier: string;
+  identifier: pulumi.Input<string>;
   vpcId: pulumi.Input<string>;
   /** IPv4 block of the VPC. Nothing outside of it reaches the cache. */
-  cidrBlock: string;
+  cidrBlock: pulumi.Input<string>;
   /** Subnets in at least two zones. Each gets a copy. */
-  subnetIds: pulumi.Input<string>[];
+  subnetIds: pulumi.Input<pulumi.Input<string>[]>;
   /** Most ECPUs a second. One ECPU reads or writes 1 KB. Default 100,000, from 1000 to 15,000,000. */
-  ecpuPerSecond?: number;
+  ecpuPerSecond?: pulumi.Input<number>;
   /** ARN of the SNS topic that gets the alarms. Default: only CloudWatch shows them. */
   alarmTopicArn?: pulumi.Input<string>;
 }
 
 export interface ElastiCacheEngineArgs extends CacheEngineArgs {
-  placement: CachePlacement;
+  placement: pulumi.Input<CachePlacement>;
 }
 
 const ports = { writer: 6379, reader: 6380 };
@@ -39,25 +40,28 @@ export const ecpuBounds = [1000, 15_000_000] as const;
 /** A cache that AWS runs: it grows and shrinks by itself, with copies in all zones of its subnets. */
 export class ElastiCacheEngine extends pulumi.ComponentResource {
   readonly server: CacheServer;
+  readonly cache: aws.elasticache.ServerlessCache;
 
   constructor(name: string, args: ElastiCacheEngineArgs, options: pulumi.ComponentResourceOptions) {
     super("omega:index:ElastiCacheEngine", name, {}, options);
-    const { password, gibibytes, snapshots, recovery, placement } = args;
-    const { identifier, vpcId, cidrBlock, subnetIds, ecpuPerSecond = defaultEcpuPerSecond } = placement;
+    const { password, settings, placement } = args;
+    const identifier = field(placement, "identifier");
+    const cidrBlock = field(placement, "cidrBlock");
+    const ecpuPerSecond = unwrapped(placement, (known) => known.ecpuPerSecond ?? defaultEcpuPerSecond);
     const child = { parent: this };
     const tags = { Name: identifier };
 
     const key = new aws.kms.Key(
       `${name}-key`,
-      { description: `Cache ${identifier}`, enableKeyRotation: true, tags },
+      { description: text`Cache ${identifier}`, enableKeyRotation: true, tags },
       // The key must outlive the cache, which can't be read without it.
       { ...child, ...dataOptions(args) },
     );
     const securityGroup = new aws.ec2.SecurityGroup(
       `${name}-security-group`,
       {
-        vpcId,
-        description: `Cache ${identifier}`,
+        vpcId: field(placement, "vpcId"),
+        description: text`Cache ${identifier}`,
         ingress: [
           {
             protocol: "tcp",
@@ -75,7 +79,7 @@ export class ElastiCacheEngine extends pulumi.ComponentResource {
     const user = new aws.elasticache.User(
       `${name}-user`,
       {
-        userId: `${identifier}-user`,
+        userId: text`${identifier}-user`,
         userName,
         engine,
         accessString,
@@ -86,7 +90,7 @@ export class ElastiCacheEngine extends pulumi.ComponentResource {
     );
     const users = new aws.elasticache.UserGroup(
       `${name}-users`,
-      { userGroupId: `${identifier}-users`, engine, userIds: [user.userId], tags },
+      { userGroupId: text`${identifier}-users`, engine, userIds: [user.userId], tags },
       child,
     );
     const cache = new aws.elasticache.ServerlessCache(
@@ -94,17 +98,17 @@ export class ElastiCacheEngine extends pulumi.ComponentResource {
       {
         engine,
         majorEngineVersion: "8",
-        description: `Cache ${identifier}`,
+        description: text`Cache ${identifier}`,
         cacheUsageLimits: {
-          dataStorage: { maximum: gibibytes, unit: "GB" },
+          dataStorage: { maximum: field(settings, "gibibytes"), unit: "GB" },
           ecpuPerSeconds: [{ maximum: ecpuPerSecond }],
         },
         kmsKeyId: key.arn,
         securityGroupIds: [securityGroup.id],
-        subnetIds,
+        subnetIds: field(placement, "subnetIds"),
         userGroupId: users.userGroupId,
-        ...(snapshots === undefined ? {} : { dailySnapshotTime: "03:00", snapshotRetentionLimit: 1 }),
-        tags: { ...tags, ...recoveryAnnotations(recovery) },
+        ...(!args.hasSnapshots ? {} : { dailySnapshotTime: "03:00", snapshotRetentionLimit: 1 }),
+        tags: derived(settings, ({ recovery }) => ({ ...tags, ...recoveryAnnotations(recovery) })),
       },
       { ...child, ...dataOptions(args) },
     );
@@ -117,17 +121,20 @@ export class ElastiCacheEngine extends pulumi.ComponentResource {
       userName,
       isClustered: true,
     };
+    this.cache = cache;
     this.registerOutputs({});
   }
 
   /** Alarms with the same names as Prometheus' alerts for a cache in the cluster. */
   private createAlarms(
     name: string,
-    { gibibytes, placement }: ElastiCacheEngineArgs,
+    { settings, placement }: ElastiCacheEngineArgs,
     cache: aws.elasticache.ServerlessCache,
   ): void {
-    const { identifier, alarmTopicArn } = placement;
-    const ofCache = { namespace: "AWS/ElastiCache", dimensions: { clusterId: cache.name }, alarmTopicArn } as const;
+    const identifier = field(placement, "identifier");
+    const actions = unwrapped(placement, actionsOf);
+    const gibibytes = field(settings, "gibibytes");
+    const ofCache = { namespace: "AWS/ElastiCache", dimensions: { clusterId: cache.name }, actions } as const;
     const child = { parent: this };
     createAlarm(
       `${name}-down`,
@@ -136,7 +143,7 @@ export class ElastiCacheEngine extends pulumi.ComponentResource {
         section: "CacheDown",
         metric: "CurrConnections",
         // Services keep their connections open as long as they run.
-        description: `Nobody has been connected to ${identifier} for a quarter of an hour`,
+        description: text`Nobody has been connected to ${identifier} for a quarter of an hour`,
         limit: { least: 1 },
         duration: { periodSeconds: 300, periods: 3 },
       },
@@ -148,8 +155,8 @@ export class ElastiCacheEngine extends pulumi.ComponentResource {
         ...ofCache,
         section: "CacheMemoryFull",
         metric: "BytesUsedForCache",
-        description: `${identifier} has nearly all of the ${gibibytes} GB that it may grow to`,
-        limit: { most: Math.floor(fullShare * gibibytes * 1e9) },
+        description: text`${identifier} has nearly all of the ${gibibytes} GB that it may grow to`,
+        limit: { most: derived(gibibytes, (most) => Math.floor(fullShare * most * 1e9)) },
       },
       child,
     );
@@ -160,7 +167,7 @@ export class ElastiCacheEngine extends pulumi.ComponentResource {
         section: "CacheRefusesWrites",
         metric: "ThrottledCmds",
         statistic: "Sum",
-        description: `${identifier} refuses commands: they grow faster than it, or are more than it may take`,
+        description: text`${identifier} refuses commands: they grow faster than it, or are more than it may take`,
         limit: { most: 0 },
       },
       child,
@@ -177,12 +184,14 @@ const addressOf = (endpoints: pulumi.Output<{ address: string }[]>): pulumi.Outp
 export function placementProblems(path: string, placement: CachePlacement | undefined): ArgumentProblem[] {
   if (placement === undefined) return [];
   const { identifier, subnetIds, ecpuPerSecond } = placement;
-  const problems = wholeNumberProblems(`${path}.ecpuPerSecond`, ecpuPerSecond, ...ecpuBounds);
-  if (!/^[a-z](?!.*--)[a-z0-9-]{0,30}[a-z0-9]$/.test(identifier)) {
-    const reason = `"${identifier}" must be 2 to 32 lower-case letters, digits and single dashes, a letter first`;
-    problems.push({ path: `${path}.identifier`, reason });
-  }
-  if (subnetIds.length < 2)
-    problems.push({ path: `${path}.subnetIds`, reason: "must be at least two, each in another zone" });
-  return problems;
+  return [
+    ...wholeNumberProblems(`${path}.ecpuPerSecond`, ecpuPerSecond, ...ecpuBounds),
+    ...ifKnown(identifier, (known) => {
+      const reason = `"${known}" must be 2 to 32 lower-case letters, digits and single dashes, a letter first`;
+      return /^[a-z](?!.*--)[a-z0-9-]{0,30}[a-z0-9]$/.test(known) ? [] : [{ path: `${path}.identifier`, reason }];
+    }),
+    ...ifUnwrapped(subnetIds, (ids) =>
+      ids.length < 2 ? [{ path: `${path}.subnetIds`, reason: "must be at least two, each in another zone" }] : [],
+    ),
+  ];
 }

@@ -1,7 +1,8 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ArgumentProblem } from "../../shared/arguments";
+import type * as pulumi from "@pulumi/pulumi";
+import { type ArgumentProblem, ifKnown } from "../../shared/arguments";
 import { sourceFolder } from "../../shared/sources";
 
 const certificates = readFileSync(join(sourceFolder, "database/amazon-rds/authorities.pem"), "utf8");
@@ -14,10 +15,13 @@ const all = (certificates.match(/-----BEGIN[^]+?-----END CERTIFICATE-----/g) ?? 
 /** The authority that instances are given. It has another certificate in each region. */
 export const instanceAuthority = "rds-ca-rsa2048-g1";
 
-export function regionProblems(path: string, region: string): ArgumentProblem[] {
-  if (regionAuthority(region) !== "") return [];
+export function regionProblems(path: string, input: pulumi.Input<string>): ArgumentProblem[] {
   const file = "components/database/amazon-rds/authorities.pem";
-  return [{ path, reason: `is ${region}, whose authority of Amazon RDS isn't in ${file}: add it` }];
+  return ifKnown(input, (region) =>
+    regionAuthority(region) === ""
+      ? [{ path, reason: `is ${region}, whose authority of Amazon RDS isn't in ${file}: add it` }]
+      : [],
+  );
 }
 
 /** Certificate that signs a region's instances, as PEM. Empty for an unknown region. */

@@ -1,3 +1,5 @@
+import { type DeepInput, derived, field } from "../../shared/inputs";
+
 /** When AWS may work on a cluster: at night in its region, and on another day than in the other regions. */
 export interface Night {
   /** Position of the region among those of its database, from 0. Each of the first seven gets another day of the week. */
@@ -22,5 +24,13 @@ export function windowsOf({ place, longitude = 0 }: Night): {
   return {
     preferredBackupWindow: `${backup}:00-${backup}:59`,
     preferredMaintenanceWindow: `${day}:${maintenance}:00-${day}:${maintenance}:59`,
+  };
+}
+
+export function windowFields(night: DeepInput<Night> = { place: 0 }) {
+  const windows = derived(night, windowsOf);
+  return {
+    preferredBackupWindow: field(windows, "preferredBackupWindow"),
+    preferredMaintenanceWindow: field(windows, "preferredMaintenanceWindow"),
   };
 }

@@ -1,11 +1,12 @@
 import * as aws from "@pulumi/aws";
 import type * as pulumi from "@pulumi/pulumi";
+import { derived, text } from "../../shared/inputs";
 
 interface AlarmArgs {
-  clusterName: string;
+  clusterName: pulumi.Input<string>;
   isPrimary: boolean;
   isGlobal: boolean;
-  connectionBudget: number;
+  connectionBudget: pulumi.Input<number>;
   alarmTopicArn?: pulumi.Input<string>;
 }
 
@@ -14,12 +15,12 @@ interface Alarm {
   section: string;
   /** Part of the alarm's name, where a section has several alarms. */
   suffix?: string;
-  description: string;
+  description: pulumi.Input<string>;
   metric: string;
-  dimensions: Record<string, string>;
+  dimensions: Record<string, pulumi.Input<string>>;
   statistic: "Average" | "Maximum" | "Minimum";
   comparison: "GreaterThanThreshold" | "LessThanThreshold";
-  threshold: number;
+  threshold: pulumi.Input<number>;
   minutes: number;
   /** State of the alarm while the metric has no values. */
   missing: "breaching" | "notBreaching";
@@ -38,7 +39,7 @@ function alarmsOf({ clusterName, isPrimary, isGlobal, connectionBudget }: AlarmA
       ? [
           {
             section: "DatabasePrimaryMissing",
-            description: `${clusterName} has no writer`,
+            description: text`${clusterName} has no writer`,
             metric: "EngineUptime",
             dimensions: ofRole("WRITER"),
             statistic: "Minimum",
@@ -51,7 +52,7 @@ function alarmsOf({ clusterName, isPrimary, isGlobal, connectionBudget }: AlarmA
       : []),
     {
       section: "DatabaseReplicaMissing",
-      description: `${clusterName} has no reader`,
+      description: text`${clusterName} has no reader`,
       metric: "EngineUptime",
       dimensions: ofRole("READER"),
       statistic: "Minimum",
@@ -64,7 +65,7 @@ function alarmsOf({ clusterName, isPrimary, isGlobal, connectionBudget }: AlarmA
       // Without a reader there is no lag. The alarm above reports that.
       ...above,
       section: "DatabaseReplicationLag",
-      description: `A replica of ${clusterName} is more than ${replicaLagMilliseconds} ms behind`,
+      description: text`A replica of ${clusterName} is more than ${replicaLagMilliseconds} ms behind`,
       metric: "AuroraReplicaLagMaximum",
       dimensions,
       statistic: "Maximum",
@@ -77,7 +78,7 @@ function alarmsOf({ clusterName, isPrimary, isGlobal, connectionBudget }: AlarmA
             ...above,
             section: "DatabaseReplicationLag",
             suffix: "-of-region",
-            description: `${clusterName} is more than ${regionLagMilliseconds} ms behind the writing region`,
+            description: text`${clusterName} is more than ${regionLagMilliseconds} ms behind the writing region`,
             metric: "AuroraGlobalDBReplicationLag",
             dimensions,
             statistic: "Maximum",
@@ -91,11 +92,11 @@ function alarmsOf({ clusterName, isPrimary, isGlobal, connectionBudget }: AlarmA
     {
       ...above,
       section: "DatabaseConnectionsNearBudget",
-      description: `${clusterName} has four in five of the connections that services may have, which are ${connectionBudget}`,
+      description: text`${clusterName} has four in five of the connections that services may have, which are ${connectionBudget}`,
       metric: "DatabaseConnections",
       dimensions: ofRole(isPrimary ? "WRITER" : "READER"),
       statistic: "Maximum",
-      threshold: Math.floor(0.8 * connectionBudget),
+      threshold: derived(connectionBudget, (budget) => Math.floor(0.8 * budget)),
       minutes: 5,
     },
   ];
@@ -108,8 +109,8 @@ export function createAlarms(name: string, args: AlarmArgs, options: pulumi.Cust
     new aws.cloudwatch.MetricAlarm(
       `${name}-${section}${suffix}`,
       {
-        name: `${args.clusterName}-${section}${suffix}`,
-        alarmDescription: `${alarm.description}. See ${section} in docs/runbooks.md.`,
+        name: text`${args.clusterName}-${section}${suffix}`,
+        alarmDescription: text`${alarm.description}. See ${section} in docs/runbooks.md.`,
         namespace: "AWS/RDS",
         metricName: alarm.metric,
         dimensions: alarm.dimensions,
@@ -129,7 +130,7 @@ export function createAlarms(name: string, args: AlarmArgs, options: pulumi.Cust
   new aws.rds.EventSubscription(
     `${name}-failovers`,
     {
-      name: `${args.clusterName}-failovers`,
+      name: text`${args.clusterName}-failovers`,
       snsTopic: args.alarmTopicArn,
       sourceType: "db-cluster",
       sourceIds: [args.clusterName],

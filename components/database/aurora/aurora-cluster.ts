@@ -2,14 +2,22 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { dataOptions, deletableAnnotations, type ProtectionArgs } from "../../shared/protection";
 import { recoveryAnnotations, type RecoveryObjectives, recoveryProblems } from "../../data/recovery";
-import { applyDefaults, assertNoProblems, wholeNumberProblems } from "../../shared/arguments";
-import type { AwsPlacement } from "../../data/placement";
+import {
+  applyDefaults,
+  type ArgumentProblem,
+  checked,
+  ifKnown,
+  ifUnwrapped,
+  wholeNumberProblems,
+} from "../../shared/arguments";
+import { type AwsPlacement, placementFields } from "../../data/placement";
 import { keptLogs, type LogKeeping, retentionProblems } from "../../foundation/log-retention";
 import { Size } from "../../service/size";
 import { instanceAuthority, regionProblems } from "../amazon-rds/authorities";
 import { finalSnapshotName } from "../amazon-rds/final-snapshot";
-import { type Night, windowsOf } from "../amazon-rds/windows";
+import { type Night, windowFields } from "../amazon-rds/windows";
 import { transactionSeconds } from "../transactions";
+import { type DeepInput, derived, picked, text } from "../../shared/inputs";
 import { createAlarms } from "./alarms";
 import { masterCredentials } from "./master";
 import { auroraPort, createGroups } from "./network";
@@ -18,10 +26,10 @@ import { auroraSize, instanceProblems } from "./sizes";
 
 export interface AuroraClusterArgs extends ProtectionArgs {
   /** Name of the cluster, unique in the account and region, e.g. `prod-us-east-database`. */
-  clusterName: string;
-  placement: AwsPlacement;
+  clusterName: pulumi.Input<string>;
+  placement: pulumi.Input<AwsPlacement>;
   /** Name of the Global Database, unique in the account. Default: the data is in this region only. */
-  globalName?: string;
+  globalName?: pulumi.Input<string>;
   /** Whether this region takes writes now, or is the only one. */
   isPrimary: boolean;
   /**
@@ -30,50 +38,50 @@ export interface AuroraClusterArgs extends ProtectionArgs {
    */
   ownsGlobal?: boolean;
   /** AWS region that takes writes, for a region that only reads. Without it AWS can't create an encrypted replica. */
-  sourceRegion?: string;
+  sourceRegion?: pulumi.Input<string>;
   /**
    * Regions in the order in which they are promoted when the writing one is lost. The order is only a tag, for the person who
    * promotes. Default none.
    */
-  failoverOrder?: string[];
+  failoverOrder?: DeepInput<string[]>;
   /** Size of each instance. Default small: 2 vCPU and 16 GiB. */
-  size?: Size;
+  size?: pulumi.Input<Size>;
   /**
    * Instances, each in another zone. The first one takes writes. Default 3, from 2 to 15; with three other regions up to 13.
    */
   instances?: number;
   /** Days of point-in-time recovery. Default 14, from 7 to 35. */
-  retentionDays?: number;
+  retentionDays?: pulumi.Input<number>;
   /**
    * PostgreSQL's version for a new cluster. Existing ones are upgraded by AWS or by hand. Default 17.7, which has long-term
    * support. A region that joins a Global Database needs the version that it has now.
    */
-  engineVersion?: string;
+  engineVersion?: pulumi.Input<string>;
   /** Objectives for the loss of the cluster, or of the region where there are others. */
-  recovery: RecoveryObjectives;
+  recovery: DeepInput<RecoveryObjectives>;
   /** ARN of the SNS topic that gets the alarms. Default: only CloudWatch shows them. */
   alarmTopicArn?: pulumi.Input<string>;
   /** The most connections that all services' pools open together. An alarm fires at 80% of them. */
-  connectionBudget: number;
+  connectionBudget: pulumi.Input<number>;
   /** Time of backups and maintenance. Default: at two o'clock, and on Sundays at four, in UTC. */
-  night?: Night;
+  night?: DeepInput<Night>;
   /** Retention of PostgreSQL's logs: connections, and slow statements with their values. */
-  logs?: LogKeeping;
+  logs?: pulumi.Input<LogKeeping>;
   /** Security group of the machines that may connect. Default: everything in the VPC may. */
   clientGroupId?: pulumi.Input<string>;
 }
 
 /** What clients and jobs need to connect. */
 export interface AuroraConnection {
-  region: string;
-  clusterName: string;
+  region: pulumi.Input<string>;
+  clusterName: pulumi.Input<string>;
   clusterArn: pulumi.Output<string>;
   /** Host for writes. In the primary region it is the proxy, in others the cluster, which forwards writes. */
   writerHost: pulumi.Output<string>;
   /** Host of this region's replicas. */
   readerHost: pulumi.Output<string>;
   /** IPv4 block that contains both hosts. */
-  cidrBlock: string;
+  cidrBlock: pulumi.Input<string>;
   /** Prefixes of the ARNs that allow a service's account: its name is appended. */
   accountArnPrefixes: pulumi.Output<string>[];
   /** Secret in Secrets Manager with the master's credentials. Only the region that takes writes has one. */
@@ -81,7 +89,7 @@ export interface AuroraConnection {
   keyArn: pulumi.Output<string>;
   subnetGroupName: pulumi.Output<string>;
   securityGroupId: pulumi.Output<string>;
-  instanceClass: string;
+  instanceClass: pulumi.Input<string>;
 }
 
 const engine = "aurora-postgresql";
@@ -113,33 +121,28 @@ export const auroraRetentionBounds = [7, 35] as const;
  */
 export class AuroraCluster extends pulumi.ComponentResource {
   readonly connection: AuroraConnection;
+  readonly cluster: aws.rds.Cluster;
+  readonly instances: aws.rds.ClusterInstance[];
 
   constructor(name: string, args: AuroraClusterArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:AuroraCluster", name, {}, options);
+    super("omega:index:AuroraCluster", name, {}, checked(`AuroraCluster "${name}"`, args, clusterProblems, options));
     const { instances, retentionDays, size, engineVersion } = applyDefaults(auroraDefaults, args);
-    const { clusterName, placement, isPrimary, globalName, sourceRegion, failoverOrder = [] } = args;
-    assertNoProblems(`AuroraCluster "${name}"`, [
-      ...instanceProblems(instances, failoverOrder.length),
-      ...wholeNumberProblems("retentionDays", retentionDays, ...auroraRetentionBounds),
-      ...recoveryProblems("recovery", args.recovery),
-      ...retentionProblems("logs.retentionDays", args.logs?.retentionDays),
-      // A region that only reads is reached without the proxy, whose certificate is public.
-      ...(isPrimary ? [] : regionProblems("placement.region", placement.region)),
-    ]);
+    const { clusterName, isPrimary, globalName, sourceRegion } = args;
+    const placement = placementFields(args.placement);
     const child = { parent: this };
     const kept = { ...child, ...dataOptions(args) };
     const isKept = args.protectData ?? true;
-    const tags = {
-      ...recoveryAnnotations(args.recovery),
+    const tags = derived(picked(args, "recovery", "failoverOrder"), ({ recovery, failoverOrder = [] }) => ({
+      ...recoveryAnnotations(recovery),
       ...deletableAnnotations(args),
       Name: clusterName,
       // Tags can't contain commas.
       ...(failoverOrder.length === 0 ? {} : { "omega-platform/failover-order": failoverOrder.join(" ") }),
-    };
+    }));
 
     const key = new aws.kms.Key(
       `${name}-key`,
-      { description: `Database ${clusterName}`, enableKeyRotation: true, deletionWindowInDays: 30 },
+      { description: text`Database ${clusterName}`, enableKeyRotation: true, deletionWindowInDays: 30 },
       kept,
     );
     const subnets = new aws.rds.SubnetGroup(
@@ -148,15 +151,15 @@ export class AuroraCluster extends pulumi.ComponentResource {
       child,
     );
     // A region that only reads forwards writes from the cluster itself, because a proxy can't.
-    const groups = createGroups(name, { ...args, isDirect: !isPrimary }, child);
-    const major = Number.parseInt(engineVersion, 10);
+    const groups = createGroups(name, { ...args, placement, isDirect: !isPrimary }, child);
+    const major = derived(engineVersion, (version) => Number.parseInt(version, 10));
     const parameters = new aws.rds.ClusterParameterGroup(
       `${name}-parameters`,
       {
         name: clusterName,
-        family: `${engine}${major}`,
+        family: text`${engine}${major}`,
         description: "TLS only; slow statements and logins are logged",
-        parameters: clusterParameters(major),
+        parameters: derived(major, clusterParameters),
       },
       // The family belongs to the version with which the cluster was created, and is in use.
       { ...child, ignoreChanges: ["family"] },
@@ -178,10 +181,10 @@ export class AuroraCluster extends pulumi.ComponentResource {
     const master = isPrimary
       ? masterCredentials(name, { clusterName, keyArn: key.arn, isGlobal: globalName !== undefined }, child)
       : undefined;
-    const windows = windowsOf(args.night ?? { place: 0 });
+    const windows = windowFields(args.night);
     const logs = new aws.cloudwatch.LogGroup(
       `${name}-logs`,
-      { name: `/aws/rds/cluster/${clusterName}/postgresql`, ...keptLogs(args.logs ?? {}) },
+      { name: text`/aws/rds/cluster/${clusterName}/postgresql`, ...keptLogs(args.logs ?? {}) },
       child,
     );
     const cluster = new aws.rds.Cluster(
@@ -211,7 +214,7 @@ export class AuroraCluster extends pulumi.ComponentResource {
         skipFinalSnapshot: false,
         // Otherwise a change waits for the maintenance window, and the update ends before it is done.
         applyImmediately: true,
-        finalSnapshotIdentifier: key.keyId.apply((id) => finalSnapshotName(clusterName, id)),
+        finalSnapshotIdentifier: derived([clusterName, key.keyId], (known) => finalSnapshotName(...known)),
         enabledCloudwatchLogsExports: ["postgresql"],
         performanceInsightsEnabled: true,
         performanceInsightsKmsKeyId: key.arn,
@@ -233,14 +236,14 @@ export class AuroraCluster extends pulumi.ComponentResource {
         customTimeouts: { create: "120m", update: "120m", delete: "120m" },
       },
     );
-    const { instanceClass } = auroraSize(size);
+    const instanceClass = derived(size, (known) => auroraSize(known).instanceClass);
     const created: aws.rds.ClusterInstance[] = [];
     for (let index = 0; index < instances; index += 1) {
       created.push(
         new aws.rds.ClusterInstance(
           `${name}-instance-${index}`,
           {
-            identifier: `${clusterName}-${index}`,
+            identifier: text`${clusterName}-${index}`,
             clusterIdentifier: cluster.clusterIdentifier,
             engine: aws.rds.EngineType.AuroraPostgresql,
             instanceClass,
@@ -283,6 +286,8 @@ export class AuroraCluster extends pulumi.ComponentResource {
       subnetGroupName: subnets.name,
       securityGroupId: groups.database.id,
     };
+    this.cluster = cluster;
+    this.instances = created;
     this.registerOutputs({ writerHost: this.connection.writerHost, readerHost: this.connection.readerHost });
   }
 }
@@ -297,3 +302,15 @@ const clusterParameters = (major: number): aws.types.input.rds.ClusterParameterG
   // An abandoned transaction would keep its locks, and a connection of the shared budget.
   { name: "idle_in_transaction_session_timeout", value: String(1_000 * transactionSeconds) },
 ];
+
+function clusterProblems(args: AuroraClusterArgs): ArgumentProblem[] {
+  const { instances, retentionDays } = applyDefaults(auroraDefaults, args);
+  return [
+    ...ifKnown(args.failoverOrder ?? [], (order) => instanceProblems(instances, order.length)),
+    ...wholeNumberProblems("retentionDays", retentionDays, ...auroraRetentionBounds),
+    ...recoveryProblems("recovery", args.recovery),
+    ...retentionProblems("logs.retentionDays", args.logs),
+    // A region that only reads is reached without the proxy, whose certificate is public.
+    ...(args.isPrimary ? [] : ifUnwrapped(args.placement, ({ region }) => regionProblems("placement.region", region))),
+  ];
+}

@@ -20,7 +20,10 @@ import {
   databaseNames,
   type EngineArgs,
   usersOf,
+  type WithInputs,
+  withKnown,
 } from "../engine";
+import { derived } from "../../shared/inputs";
 
 export interface AuroraEngineArgs extends EngineArgs {
   connection: AuroraConnection;
@@ -39,11 +42,11 @@ export class AuroraEngine implements DatabaseEngineAccess {
 
   constructor(
     name: string,
-    private readonly args: AuroraEngineArgs,
+    private readonly args: WithInputs<AuroraEngineArgs>,
     options: pulumi.CustomResourceOptions,
   ) {
     const { connection, namespace, clientsNamespace, image } = args;
-    this.authoritiesName = publishAuthorities(name, auroraAuthorities(connection.region), args, options);
+    this.authoritiesName = publishAuthorities(name, derived(connection.region, auroraAuthorities), args, options);
     const { writerHost, readerHost, cidrBlock } = connection;
     this.writer = { host: writerHost, port: auroraPort, cidrBlock };
     this.reader = { host: readerHost, port: auroraPort, cidrBlock };
@@ -79,12 +82,10 @@ export class AuroraEngine implements DatabaseEngineAccess {
       options,
     );
     restoreDrills(name, { ...args, masterSecretArn, serviceAccountName }, options);
-    const alerts = [drillAlert(name, args)];
-    new PrometheusRule(
-      `${name}-alerts`,
-      { metadata: { name, namespace }, spec: { groups: [alertGroup("omega-database", alerts, args.runbooksUrl)] } },
-      options,
+    const group = withKnown(args, (known) =>
+      alertGroup("omega-database", [drillAlert(name, known)], known.runbooksUrl),
     );
+    new PrometheusRule(`${name}-alerts`, { metadata: { name, namespace }, spec: { groups: [group] } }, options);
   }
 
   accessOf({ service, keyspace }: Required<DatabaseClient>): ClientAccess {

@@ -1,11 +1,12 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { text } from "../../shared/inputs";
 
 const username = "omega_admin";
 
 interface MasterArgs {
-  clusterName: string;
+  clusterName: pulumi.Input<string>;
   keyArn: pulumi.Output<string>;
   isGlobal: boolean;
 }
@@ -37,7 +38,7 @@ export function masterCredentials(
   const password = new random.RandomPassword(`${name}-master`, { length: 40, special: false }, options).result;
   const secret = new aws.secretsmanager.Secret(
     `${name}-master`,
-    { namePrefix: `${clusterName}-master-`, description: "Account of the migrations", kmsKeyId: keyArn },
+    { namePrefix: text`${clusterName}-master-`, description: "Account of the migrations", kmsKeyId: keyArn },
     options,
   );
   new aws.secretsmanager.SecretVersion(

@@ -4,10 +4,11 @@ import type { AwsPlacement } from "../../data/placement";
 import type { DatabaseGroups } from "./network";
 import { proxyPercent } from "./sizes";
 import { iamRole } from "../../foundation/iam-role";
+import { text } from "../../shared/inputs";
 
 export interface DatabaseProxyArgs {
   /** Name of the proxy, unique in the account and region. */
-  proxyName: string;
+  proxyName: pulumi.Input<string>;
   cluster: aws.rds.Cluster;
   instances: aws.rds.ClusterInstance[];
   placement: AwsPlacement;
@@ -91,7 +92,7 @@ export class DatabaseProxy extends pulumi.ComponentResource {
       `${name}-readers`,
       {
         dbProxyName: proxy.name,
-        dbProxyEndpointName: `${proxyName}-readers`,
+        dbProxyEndpointName: text`${proxyName}-readers`,
         targetRole: "READ_ONLY",
         vpcSubnetIds: placement.subnetIds,
         vpcSecurityGroupIds: [groups.proxy.id],

@@ -3,9 +3,10 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { AwsStatement } from "../../shared/store-connection";
 import { ignoringDisruptions } from "../../shared/jobs";
 import { drillName, drillSchedule, drillTimes, restoreSeconds, rowsScript } from "../drills";
-import type { EngineArgs } from "../engine";
+import type { EngineArgs, WithInputs } from "../engine";
 import { jobPod, withFinish } from "../jobs";
 import { databasesOf, partsOf, TenantIsolation, tenantIdentifier } from "../tenancy";
+import { derived } from "../../shared/inputs";
 import type { AuroraConnection } from "./aurora-cluster";
 
 interface DrillArgs extends Pick<EngineArgs, "namespace" | "keyspaces" | "tenants" | "tenantIsolations"> {
@@ -19,7 +20,11 @@ interface DrillArgs extends Pick<EngineArgs, "namespace" | "keyspaces" | "tenant
  * Restores the newest state of each keyspace every week into a cluster of its own, and compares its tables with those in use, for
  * all tenants. The cluster is deleted afterwards. While it exists it costs as much as one instance.
  */
-export function restoreDrills(database: string, args: DrillArgs, options: pulumi.CustomResourceOptions): void {
+export function restoreDrills(
+  database: string,
+  args: WithInputs<DrillArgs>,
+  options: pulumi.CustomResourceOptions,
+): void {
   const { namespace, keyspaces, connection } = args;
   keyspaces.forEach((keyspace, index) => {
     const name = drillName(database, keyspace.name);
@@ -27,7 +32,7 @@ export function restoreDrills(database: string, args: DrillArgs, options: pulumi
       AWS_REGION: connection.region,
       SOURCE: connection.clusterName,
       SOURCE_ARN: connection.clusterArn,
-      COPY: copyName(connection.clusterName, keyspace.name),
+      COPY: derived(connection.clusterName, (source) => copyName(source, keyspace.name)),
       SECRET_ARN: args.masterSecretArn,
       SUBNETS: connection.subnetGroupName,
       SECURITY_GROUP: connection.securityGroupId,

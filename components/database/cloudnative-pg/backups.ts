@@ -1,3 +1,4 @@
+import { text } from "../../shared/inputs";
 import { credentialKeys, credentialsName, defaultBucketRegion, type PostgresBackups } from "./settings";
 
 export const barmanPlugin = "barman-cloud.cloudnative-pg.io";
@@ -16,7 +17,7 @@ export function objectStoreSpec(cluster: string, backups: PostgresBackups, reten
   return {
     retentionPolicy: `${retentionDays}d`,
     configuration: {
-      destinationPath: `s3://${bucket}/${cluster}`,
+      destinationPath: text`s3://${bucket}/${cluster}`,
       endpointURL: endpoint,
       s3Credentials: {
         accessKeyId: { name: credentialsName, key: credentialKeys.accessKeyId },

@@ -10,6 +10,8 @@ import { objectStoreSpec, scheduledBackupSpec } from "./backups";
 import { archiveSeconds, certificateName, clusterSpec, instanceLabels } from "./cluster-spec";
 import { networkPolicySpec, postgresPort } from "./network";
 import { type CloudNativePgArgs, credentialKeys, credentialsName, type PostgresBackups } from "./settings";
+import { type WithInputs, withKnown } from "../engine";
+import { derived, text, unwrapped, withEntries } from "../../shared/inputs";
 
 const { CustomResource } = kubernetes.apiextensions;
 const apiVersion = "postgresql.cnpg.io/v1";
@@ -20,7 +22,7 @@ export const reloadLabels = { "cnpg.io/reload": "true" };
 
 /** PostgreSQL in the region's own cluster. CloudNativePG must be installed, and creates the pods and their Services. */
 export class CloudNativePgServer {
-  readonly writer: StoreEndpoint & { port: number };
+  readonly writer: StoreEndpoint;
   /** The replicas. With one instance it is the writer. */
   readonly reader: StoreEndpoint;
   /** Secret in the database's namespace with the server's CA in ca.crt. */
@@ -29,7 +31,7 @@ export class CloudNativePgServer {
 
   constructor(
     private readonly name: string,
-    private readonly args: CloudNativePgArgs & { issuer: IssuerReference },
+    private readonly args: WithInputs<CloudNativePgArgs & { issuer: IssuerReference }>,
     private readonly options: pulumi.CustomResourceOptions,
   ) {
     const { namespace, highAvailability, isMonitored, settings } = args;
@@ -38,7 +40,7 @@ export class CloudNativePgServer {
     this.writer = { host: this.host("rw"), port: postgresPort, pods };
     this.reader = highAvailability ? { host: this.host("ro"), port: postgresPort, pods } : this.writer;
     this.authoritySecretName = certificateName(name);
-    const network = { metadata, spec: networkPolicySpec(name, args) };
+    const network = { metadata, spec: withKnown(args, (known) => networkPolicySpec(name, known)) };
     this.cluster = this.createCluster([
       this.createCertificate(),
       new kubernetes.networking.v1.NetworkPolicy(`${name}-network`, network, options),
@@ -51,12 +53,12 @@ export class CloudNativePgServer {
     }
     if (isMonitored) {
       new PodMonitor(`${name}-monitor`, { metadata, spec: monitorSpec(name) }, after);
-      new PrometheusRule(`${name}-alerts`, { metadata, spec: { groups: cloudNativePgAlerts(args) } }, after);
+      new PrometheusRule(`${name}-alerts`, { metadata, spec: { groups: withKnown(args, cloudNativePgAlerts) } }, after);
     }
   }
 
-  private host(service: "rw" | "ro"): string {
-    return `${this.name}-${service}.${this.args.namespace}.svc.cluster.local`;
+  private host(service: "rw" | "ro"): pulumi.Input<string> {
+    return text`${this.name}-${service}.${this.args.namespace}.svc.cluster.local`;
   }
 
   private createCertificate(): Certificate {
@@ -64,10 +66,12 @@ export class CloudNativePgServer {
     const name = certificateName(this.name);
     // Replicas reach their primary by the short name.
     const hosts = [this.host("rw"), this.host("ro"), `${this.name}-rw`];
-    const spec = {
-      ...serverCertificateSpec(name, hosts, issuer),
-      secretTemplate: { labels: reloadLabels },
-    };
+    const spec = derived(hosts, (names) =>
+      unwrapped(issuer, (known) => ({
+        ...serverCertificateSpec(name, names, known),
+        secretTemplate: { labels: reloadLabels },
+      })),
+    );
     return new Certificate(name, { metadata: { name, namespace }, spec }, this.options);
   }
 
@@ -99,14 +103,16 @@ export class CloudNativePgServer {
     const waitFor = JSON.stringify(["condition=Ready", ...(backups ? ["condition=ContinuousArchiving"] : [])]);
     // Without backups there is nothing to promise.
     const recovery = args.recovery ?? (backups && { pointSeconds: archiveSeconds, timeSeconds: restoreSeconds });
-    const annotations = { ...(recovery && recoveryAnnotations(recovery)), "pulumi.com/waitFor": waitFor };
+    const annotations = withEntries(recovery && derived(recovery, recoveryAnnotations), {
+      "pulumi.com/waitFor": waitFor,
+    });
     return new CustomResource(
       `${name}-cluster`,
       {
         apiVersion,
         kind: "Cluster",
         metadata: { name, namespace: args.namespace, annotations },
-        spec: clusterSpec(name, args),
+        spec: withKnown(args, (known) => clusterSpec(name, known)),
       },
       {
         ...options,

@@ -1,12 +1,12 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { ArgumentProblem } from "../../shared/arguments";
+import { type ArgumentProblem, ifKnown } from "../../shared/arguments";
 import { images } from "../../shared/images";
 import type { RecoveryObjectives } from "../../data/recovery";
 import type { EngineArgs } from "../engine";
 
 /** A base backup each night, and the WAL all the time, in an S3-compatible bucket that must exist. */
 export interface PostgresBackups {
-  bucket: string;
+  bucket: pulumi.Input<string>;
   /** URL of the object store, e.g. R2's or MinIO's. Default: AWS S3. */
   endpoint?: string;
   /** Region of the bucket; `auto` for R2. Default us-east-1. */
@@ -17,7 +17,7 @@ export interface PostgresBackups {
    * ID of a key that may read, write and delete in the bucket. Default: you create the Secret backup-credentials in the
    * database's namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
    */
-  accessKeyId?: string;
+  accessKeyId?: pulumi.Input<string>;
   /** Secret of that key. */
   secretAccessKey?: pulumi.Input<string>;
 }
@@ -93,8 +93,12 @@ export function cloudNativePgProblems({ backups, restore }: CloudNativePgSetting
   };
   if (backups !== undefined) {
     const { bucket, endpoint, folder } = backups;
-    const isBucket = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/.test(bucket);
-    unless(isBucket, "backups.bucket", "must be a bucket's name, without s3:// and without a folder");
+    const reason = "must be a bucket's name, without s3:// and without a folder";
+    problems.push(
+      ...ifKnown(bucket, (name) =>
+        /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/.test(name) ? [] : [{ path: "backups.bucket", reason }],
+      ),
+    );
     const example = "must be a URL without a login and a path, e.g. https://s3.example.com";
     unless(endpoint === undefined || isEndpoint(endpoint), "backups.endpoint", example);
     unless(isFolder(folder), "backups.folder", folderReason);

@@ -15,12 +15,14 @@ import {
   databaseNames,
   type EngineArgs,
   usersOf,
+  type WithInputs,
 } from "../engine";
+import { derived } from "../../shared/inputs";
 
 export interface ExternalReader {
   region: string;
   /** Host name of that region's replicas. */
-  host: string;
+  host: pulumi.Input<string>;
 }
 
 export interface ExternalSettings {
@@ -29,24 +31,24 @@ export interface ExternalSettings {
   /** SQL dialect that it speaks. */
   dialect: Dialect;
   /** Host that accepts writes. */
-  writerHost: string;
+  writerHost: pulumi.Input<string>;
   /** Hosts for reads, by region. Default: a region without one reads from the writer. */
   readers?: ExternalReader[];
   /** TCP port. Default: 3306 for MySQL, 5432 for PostgreSQL. From 1 to 65,535. */
-  port?: number;
+  port?: pulumi.Input<number>;
   /** User name of the services. */
-  username: string;
+  username: pulumi.Input<string>;
   /** Password of this user, in a Secret of the services' namespace. */
   password: SecretKeyReference;
   /**
    * Secret with the certificate authority of the database in ca.crt. It must be in the namespaces of the services and of the
    * database. Default: public authorities.
    */
-  authoritySecretName?: string;
+  authoritySecretName?: pulumi.Input<string>;
   /** Most connections of all services together that the database accepts. From 1 to 100,000. */
   connectionBudget: number;
   /** Secret in the database's namespace with username and password for migrations. Default: the platform creates no tables. */
-  adminSecretName?: string;
+  adminSecretName?: pulumi.Input<string>;
   /** Database that this administrator connects to first. Default: postgres. */
   adminDatabase?: string;
 }
@@ -66,7 +68,7 @@ export class ExternalEngine implements DatabaseEngineAccess {
 
   constructor(
     name: string,
-    private readonly args: ExternalEngineArgs,
+    private readonly args: WithInputs<ExternalEngineArgs>,
     options: pulumi.CustomResourceOptions,
   ) {
     const { settings, region, clientsNamespace: namespace } = args;
@@ -95,28 +97,30 @@ export class ExternalEngine implements DatabaseEngineAccess {
 
   private createMigration(name: string, access: DatabaseAdministration, options: pulumi.CustomResourceOptions): void {
     const { settings, namespace, keyspaces, tenants, tenantIsolations, clients } = this.args;
-    // All services share one account.
-    const users = usersOf(clients).map((user) => ({ ...user, name: settings.username }));
-    const unique = users.filter(
-      (user, index) => users.findIndex(({ keyspace }) => keyspace === user.keyspace) === index,
-    );
-    const content = { keyspaces, tenants, tenantIsolations, users: unique };
+    const files = derived(settings.username, (username) => {
+      // All services share one account.
+      const users = usersOf(clients).map((user) => ({ ...user, name: username }));
+      const unique = users.filter(
+        (user, index) => users.findIndex(({ keyspace }) => keyspace === user.keyspace) === index,
+      );
+      const content = { keyspaces, tenants, tenantIsolations, users: unique };
+      return stepFiles(access.dialect === Dialect.MySql ? mySqlSteps(content) : postgreSqlSteps(content, false));
+    });
     const migration = `${name}-migration`;
     allowJobEgress(migration, namespace, this.writer, options);
-    const { image, run, env, volumes, volumeMounts, dialect } = access;
-    const steps = dialect === Dialect.MySql ? mySqlSteps(content) : postgreSqlSteps(content, false);
+    const { image, run, env, volumes, volumeMounts } = access;
     const mounted = volumes.length === 0 ? {} : { volumes, volumeMounts };
     new DatabaseMigration(
       migration,
-      { namespace, files: stepFiles(steps), job: { image, script: applySteps(run), env, ...mounted } },
+      { namespace, files, job: { image, script: applySteps(run), env, ...mounted } },
       options,
     );
   }
 }
 
 function administrationOf(
-  { settings, namespace, image }: ExternalEngineArgs,
-  port: number,
+  { settings, namespace, image }: WithInputs<ExternalEngineArgs>,
+  port: pulumi.Input<number>,
 ): DatabaseAdministration | undefined {
   const {
     dialect,

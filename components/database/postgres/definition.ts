@@ -3,7 +3,7 @@ import { images } from "../../shared/images";
 import { cloudNativePgProblems } from "../cloudnative-pg/settings";
 import type { EngineDefinition } from "../definition";
 import { Dialect } from "../dialect";
-import type { EngineArgs } from "../engine";
+import type { EngineArgs, WithInputs } from "../engine";
 import { PostgresEngine } from "./engine";
 import { inClusterServer } from "./in-cluster";
 import type { RdsConnection } from "./rds/rds-postgres";
@@ -40,7 +40,12 @@ export const postgresDefinition: EngineDefinition<OwnArgs> = {
   ],
   requires: ({ rds }) => (rds === undefined ? ["issuer"] : []),
   create: (name, { postgres: settings = {}, rds, isMonitored = false, image = images.postgres, ...args }, options) => {
-    const filled: PostgresServerArgs = { ...args, ...applyDefaults(postgresDefaults, settings), settings, isMonitored };
+    const filled: WithInputs<PostgresServerArgs> = {
+      ...args,
+      ...applyDefaults(postgresDefaults, settings),
+      settings,
+      isMonitored,
+    };
     const { issuer } = args;
     const server = rds
       ? rdsServer(name, filled, rds, options)

@@ -13,6 +13,7 @@ import {
   databaseNames,
   type EngineArgs,
   usersOf,
+  type WithInputs,
 } from "../engine";
 import { allowJobEgress } from "../jobs";
 import { DatabaseMigration, stepFiles } from "../migration";
@@ -31,6 +32,7 @@ export interface PostgresEngineArgs extends EngineArgs {
 /** Databases and password logins on a PostgreSQL server, and the URLs that frameworks read. */
 export class PostgresEngine implements DatabaseEngineAccess {
   readonly dialect = Dialect.PostgreSql;
+  readonly cluster: pulumi.CustomResource | undefined;
   readonly writer: StoreEndpoint;
   readonly reader: StoreEndpoint;
   readonly administration: DatabaseAdministration;
@@ -39,10 +41,11 @@ export class PostgresEngine implements DatabaseEngineAccess {
 
   constructor(
     private readonly name: string,
-    private readonly args: PostgresEngineArgs,
+    private readonly args: WithInputs<PostgresEngineArgs>,
     private readonly options: pulumi.CustomResourceOptions,
   ) {
     const { server, namespace, image, clients } = args;
+    this.cluster = server.cluster;
     this.writer = server.writer;
     this.reader = server.reader;
     const { host, port } = server.writer;

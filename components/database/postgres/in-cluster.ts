@@ -5,23 +5,26 @@ import { trustSecretName } from "../../data/internal-authority";
 import { CloudNativePgServer, reloadLabels } from "../cloudnative-pg/server";
 import { adminUsername, createAdminSecret, type PostgresServer, type PostgresServerArgs } from "./server";
 import { postgresSize } from "./sizes";
+import type { WithInputs } from "../engine";
+import { derived } from "../../shared/inputs";
 
 /** A server on CloudNativePG, with a new password for its administrator. */
 export function inClusterServer(
   name: string,
-  args: PostgresServerArgs & { issuer: IssuerReference },
+  args: WithInputs<PostgresServerArgs & { issuer: IssuerReference }>,
   options: pulumi.CustomResourceOptions,
 ): PostgresServer {
   const password = new random.RandomPassword(`${name}-admin`, { length: 32, special: false }, options).result;
   const secretName = createAdminSecret(name, args.namespace, password, options, reloadLabels).metadata.name;
   const admin = { username: adminUsername, secretName };
-  const server = new CloudNativePgServer(name, { ...args, admin, capacity: postgresSize(args.size) }, options);
+  const server = new CloudNativePgServer(name, { ...args, admin, capacity: derived(args.size, postgresSize) }, options);
   return {
     writer: server.writer,
     reader: server.reader,
     adminSecretName: secretName,
     authority: { secretName: trustSecretName },
     adminAuthority: { secretName: server.authoritySecretName },
+    cluster: server.cluster,
     ready: [server.cluster],
   };
 }

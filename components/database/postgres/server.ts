@@ -19,9 +19,10 @@ export interface PostgresServerArgs extends EngineArgs {
 
 /** A running PostgreSQL, whoever runs it. It refuses connections without TLS. */
 export interface PostgresServer {
-  writer: StoreEndpoint & { port: number };
+  writer: StoreEndpoint;
   /** The writer itself, where there is no replica to read from. */
   reader: StoreEndpoint;
+  cluster?: pulumi.CustomResource;
   /**
    * Secret in the database's namespace with `username` and `password` of a login with CREATEROLE and CREATEDB. It needn't be a
    * superuser.

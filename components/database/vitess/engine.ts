@@ -40,7 +40,10 @@ import {
   type DatabaseEngineAccess,
   tenantPlaceholder,
   usersOf,
+  type WithInputs,
+  withKnown,
 } from "../engine";
+import { derived, text, withEntries } from "../../shared/inputs";
 
 const authoritySecretName = "stores-trust";
 
@@ -50,24 +53,25 @@ const authoritySecretName = "stores-trust";
  */
 export class VitessEngine implements DatabaseEngineAccess {
   readonly dialect = Dialect.MySql;
+  readonly cluster: VitessCluster;
   readonly writer: StoreEndpoint;
   readonly reader: StoreEndpoint;
   private secretNames: ReadonlyMap<string, pulumi.Output<string>> = new Map();
 
   constructor(
     private readonly name: string,
-    private readonly args: VitessEngineArgs,
+    private readonly args: WithInputs<VitessEngineArgs>,
     private readonly options: pulumi.CustomResourceOptions,
   ) {
-    const cluster = this.createCluster();
-    const after = { ...options, dependsOn: [cluster] };
+    this.cluster = this.createCluster();
+    const after = { ...options, dependsOn: [this.cluster] };
     this.createEntrances();
     this.createMigration(after);
     this.createWatch(after);
     restoreDrills(name, args, after);
     // A gateway serves writers and readers at the same host. The name of the database decides which one a connection is.
     this.writer = {
-      host: gatewayHost(args.namespace),
+      host: derived(args.namespace, gatewayHost),
       port: 3306,
       pods: { namespace: args.namespace, labels: componentLabels(name, "vtgate") },
     };
@@ -112,7 +116,9 @@ export class VitessEngine implements DatabaseEngineAccess {
       `${name}-gateway-certificate`,
       {
         metadata: { name: certificateSecretName, namespace },
-        spec: serverCertificateSpec(certificateSecretName, [gatewayHost(namespace)], args.issuer),
+        spec: withKnown(args, (known) =>
+          serverCertificateSpec(certificateSecretName, [gatewayHost(known.namespace)], known.issuer),
+        ),
       },
       options,
     );
@@ -136,17 +142,19 @@ export class VitessEngine implements DatabaseEngineAccess {
           name,
           namespace,
           // Migrations wait for the cluster, because they need a primary in each shard.
-          annotations: { ...recoveryAnnotations(args.recovery), "pulumi.com/waitFor": waitFor },
+          annotations: withEntries(derived(args.recovery, recoveryAnnotations), { "pulumi.com/waitFor": waitFor }),
         },
-        spec: vitessClusterSpec({
-          ...args,
-          keyspaces,
-          usersSecret: users.secret,
-          backupStorageAccount,
-          initScriptSecret: { name: initScript.metadata.name, key: "init_db.sql" },
-          certificateSecretName,
-          isProtected: args.protectData,
-        }),
+        spec: withKnown(args, (known) =>
+          vitessClusterSpec({
+            ...known,
+            keyspaces,
+            usersSecret: users.secret,
+            backupStorageAccount,
+            initScriptSecret: { name: initScript.metadata.name, key: "init_db.sql" },
+            certificateSecretName,
+            isProtected: args.protectData,
+          }),
+        ),
       },
       {
         ...options,
@@ -233,7 +241,7 @@ export class VitessEngine implements DatabaseEngineAccess {
       `${name}-gateway`,
       {
         namespace,
-        host: gatewayHost(namespace),
+        host: derived(namespace, gatewayHost),
         connectionsPerProxy: Math.max(1, ...args.clients.map(({ connectionsPerReplica }) => connectionsPerReplica)),
       },
       options,
@@ -264,7 +272,7 @@ export class VitessEngine implements DatabaseEngineAccess {
           image,
           userId: vitessUserId,
           script: vitessMigrationScript,
-          env: [{ name: "CONTROL", value: `${controlHost(namespace)}:15999` }],
+          env: [{ name: "CONTROL", value: text`${derived(namespace, controlHost)}:15999` }],
         },
       },
       options,
@@ -275,6 +283,10 @@ export class VitessEngine implements DatabaseEngineAccess {
     const { name, args } = this;
     const metadata = { name, namespace: args.namespace };
     new PodMonitor(`${name}-monitor`, { metadata, spec: monitorSpec(name) }, options);
-    new PrometheusRule(`${name}-alerts`, { metadata, spec: { groups: vitessAlerts(name, args) } }, options);
+    new PrometheusRule(
+      `${name}-alerts`,
+      { metadata, spec: { groups: withKnown(args, (known) => vitessAlerts(name, known)) } },
+      options,
+    );
   }
 }

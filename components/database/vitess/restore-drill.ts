@@ -15,13 +15,19 @@ import {
   targetEnvironment,
   targetScript,
 } from "./scratch-tablet";
+import { type WithInputs, withKnown } from "../engine";
+import { derived, text } from "../../shared/inputs";
 
 /**
  * Restores the newest backup of each shard every week, also of tenants' databases, and compares its tables and rows with a live
  * replica. The restored tablet takes no queries (`spare`) and is deleted afterwards. Each shard has its own pod, one after
  * another on the same volume, and a failed one doesn't stop the others.
  */
-export function restoreDrills(cluster: string, args: VitessEngineArgs, options: pulumi.CustomResourceOptions): void {
+export function restoreDrills(
+  cluster: string,
+  args: WithInputs<VitessEngineArgs>,
+  options: pulumi.CustomResourceOptions,
+): void {
   args.keyspaces.forEach((keyspace, index) => {
     const name = drillName(cluster, keyspace.name);
     // The shards of an unfinished resharding (`reshardTo`) have no complete backup yet.
@@ -30,7 +36,7 @@ export function restoreDrills(cluster: string, args: VitessEngineArgs, options: 
     // Tenants' databases have the same tables.
     const content = vitessContent(args.keyspaces, args.tenants).find((each) => each.keyspace === targets.databases[0]);
     const env = Object.entries({
-      CONTROL: `${controlHost(args.namespace)}:15999`,
+      CONTROL: text`${derived(args.namespace, controlHost)}:15999`,
       VTDATAROOT: scratchFolders.data,
       TABLES: Object.keys(content?.vschema.tables ?? {}).join(" "),
     }).map(([variable, value]) => ({ name: variable, value }));
@@ -39,7 +45,7 @@ export function restoreDrills(cluster: string, args: VitessEngineArgs, options: 
       {
         // The volume is bound only when the first drill uses it.
         metadata: { name, namespace: args.namespace, annotations: { "pulumi.com/skipAwait": "true" } },
-        spec: scratchClaim(args),
+        spec: withKnown(args, scratchClaim),
       },
       options,
     );
@@ -53,20 +59,22 @@ export function restoreDrills(cluster: string, args: VitessEngineArgs, options: 
           jobTemplate: {
             spec: {
               ...oneAfterAnother(targets.databases.length * targets.shards.length),
-              template: jobPod({
-                name,
-                image: args.image,
-                userId: vitessUserId,
-                script: drillScript,
-                env: [...environment, ...env],
-                podDeadlineSeconds: restoreSeconds,
-                sidecars: scratchSidecars(cluster, environment, args),
-                volumes: scratchVolumes(cluster, claim.metadata.name, args),
-                volumeMounts: [
-                  { name: "socket", mountPath: scratchFolders.socket },
-                  { name: "data", mountPath: scratchFolders.data, readOnly: true },
-                ],
-              }),
+              template: withKnown(args, (known) =>
+                jobPod({
+                  name,
+                  image: args.image,
+                  userId: vitessUserId,
+                  script: drillScript,
+                  env: [...environment, ...env],
+                  podDeadlineSeconds: restoreSeconds,
+                  sidecars: scratchSidecars(cluster, environment, known),
+                  volumes: scratchVolumes(cluster, claim.metadata.name, args),
+                  volumeMounts: [
+                    { name: "socket", mountPath: scratchFolders.socket },
+                    { name: "data", mountPath: scratchFolders.data, readOnly: true },
+                  ],
+                }),
+              ),
             },
           },
         },

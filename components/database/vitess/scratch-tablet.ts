@@ -5,6 +5,7 @@ import { restricted } from "../../service/pod";
 import type { VitessEngineArgs } from "./engine-args";
 import { topologyHost } from "./objects";
 import { resourceRequirements } from "../../service/size";
+import { text } from "../../shared/inputs";
 import { memoryOptions, vitessSize } from "./sizes";
 import { cellName } from "./topology";
 
@@ -93,14 +94,14 @@ export function scratchSidecars(
   const container = (
     name: string,
     start: string,
-    flags: Record<string, string>,
+    flags: Record<string, pulumi.Input<string>>,
     check: types.input.core.v1.Probe,
     further: types.input.core.v1.EnvVar[] = [],
   ): types.input.core.v1.Container => ({
     name,
     image,
     command: ["/bin/sh", "-ceu", targetScript + start, name],
-    args: Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`),
+    args: Object.entries(flags).map(([flag, value]) => text`--${flag}=${value}`),
     restartPolicy: "Always",
     env: [
       { name: "VTROOT", value: "/vt" },

@@ -1,7 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { type EngineArgs, usersOf } from "../engine";
+import { type EngineArgs, usersOf, type WithInputs } from "../engine";
 import { userNames } from "./access";
 import type { SecretSource } from "./vitess-cluster";
 
@@ -18,7 +18,7 @@ const nobody = { nobody: [{ MysqlNativePassword: `*${"0".repeat(40)}` }] };
 /** Creates a password for each service, which is the same for all of its users. */
 export function createUsers(
   name: string,
-  { clients, keyspaces, tenants, namespace, clientsNamespace, clientNamespaces }: EngineArgs,
+  { clients, keyspaces, tenants, namespace, clientsNamespace, clientNamespaces }: WithInputs<EngineArgs>,
   options: pulumi.CustomResourceOptions,
 ): VitessUsers {
   const secretNames = new Map<string, pulumi.Output<string>>();

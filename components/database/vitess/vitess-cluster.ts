@@ -85,7 +85,7 @@ export interface VitessClusterArgs {
     backup: {
       engine: "builtin";
       locations: {
-        s3: { bucket: string; region: string; endpoint?: string; authSecret?: SecretSource };
+        s3: { bucket: pulumi.Input<string>; region: string; endpoint?: string; authSecret?: SecretSource };
       }[];
       schedules: BackupSchedule[];
       /** Settings of the pod that lists backups. */
@@ -100,7 +100,11 @@ export interface VitessClusterArgs {
 }
 
 export class VitessCluster extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: VitessClusterArgs, options: pulumi.CustomResourceOptions) {
+  constructor(
+    name: string,
+    args: Omit<VitessClusterArgs, "spec"> & { spec: pulumi.Input<VitessClusterArgs["spec"]> },
+    options: pulumi.CustomResourceOptions,
+  ) {
     super(name, { apiVersion: "planetscale.com/v2", kind: "VitessCluster", ...args }, options);
   }
 }

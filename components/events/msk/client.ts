@@ -4,7 +4,7 @@ import { TriggerAuthentication } from "../trigger-authentication";
 
 export interface MskClientArgs {
   /** Namespace of the service. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** Name of the TriggerAuthentication. */
   authentication: string;
 }

@@ -15,7 +15,7 @@ export interface MskDeliveryArgs extends DeliveryRequest {
   /** ARN of the SNS topic that gets the alarms. Default: only CloudWatch shows them. */
   alarmTopicArn?: pulumi.Input<string> | undefined;
   /** Retention of the log of events that couldn't be written. */
-  logs: LogKeeping;
+  logs: pulumi.Input<LogKeeping>;
 }
 
 /** Firehose writes after so many seconds or mebibytes, whichever comes first. */

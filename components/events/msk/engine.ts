@@ -1,7 +1,7 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem } from "../../shared/arguments";
-import type { AwsPlacement } from "../../data/placement";
+import { type AwsPlacement, placementFields } from "../../data/placement";
 import {
   dataOptions,
   deletableAnnotations,
@@ -21,7 +21,6 @@ import { readersOf, readersPolicy } from "./readers";
 import { serverProperties, topicConfiguration } from "./settings";
 import { MskReplicator } from "./replicator";
 import { operatorName, operatorPatterns } from "../operator-rights";
-import type { TopicSettings } from "../topics";
 import type {
   ClientRequest,
   DeliveryRequest,
@@ -30,23 +29,25 @@ import type {
   LagSource,
   MirrorRequest,
   MskSource,
+  TopicArgs,
 } from "../engine";
+import { type DeepInput, derived, picked } from "../../shared/inputs";
 
 export interface MskEngineArgs extends ProtectionArgs {
-  namespace: string;
-  clientsNamespace: string;
+  namespace: pulumi.Input<string>;
+  clientsNamespace: pulumi.Input<string>;
   clientNamespaces?: Readonly<Record<string, string>>;
   brokers: BrokerSettings;
-  kafkaVersion?: string;
-  placement: AwsPlacement;
+  kafkaVersion?: pulumi.Input<string>;
+  placement: pulumi.Input<AwsPlacement>;
   /** Undefined if there is no copy of the data anywhere, because MSK has no backups. */
-  recovery: RecoveryObjectives | undefined;
+  recovery: DeepInput<RecoveryObjectives> | undefined;
   /** Whether other regions' buses copy its topics. */
   isShared: boolean;
   /** Whether Firehose reads its topics. */
   isArchived: boolean;
-  hasEventStores: boolean;
-  logs?: LogKeeping;
+  hasEventStores: pulumi.Input<boolean>;
+  logs?: pulumi.Input<LogKeeping>;
   /** Undefined: only CloudWatch shows the alarms. */
   alarmTopicArn?: pulumi.Input<string>;
 }
@@ -68,6 +69,8 @@ const instanceTypes: Record<BrokerSize, string> = {
 export class MskEngine extends pulumi.ComponentResource implements EventEngine {
   readonly clusterArn: pulumi.Output<string>;
   readonly source: MskSource;
+  readonly cluster: aws.msk.Cluster;
+  private readonly placement: AwsPlacement;
   private readonly bootstrapServers: pulumi.Output<string>;
   private readonly hosts: pulumi.Output<string>[];
   private readonly securityGroupId: pulumi.Output<string>;
@@ -81,7 +84,8 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
     options: pulumi.ComponentResourceOptions,
   ) {
     super("omega:index:MskEngine", name, {}, options);
-    const { brokers, placement, recovery } = args;
+    const { brokers } = args;
+    const placement = (this.placement = placementFields(args.placement));
     const readers = readersOf(args);
     const child = { parent: this };
     // Without its key the data can't be read.
@@ -147,12 +151,12 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
         // More would cost CloudWatch's price for each metric. Prometheus has the exporter's.
         enhancedMonitoring: "DEFAULT",
         loggingInfo: { brokerLogs: { cloudwatchLogs: { enabled: true, logGroup: logs.name } } },
-        tags: {
+        tags: derived(picked(args, "recovery", "hasEventStores"), ({ recovery, hasEventStores }) => ({
           ...(recovery === undefined ? {} : recoveryAnnotations(recovery)),
           ...deletableAnnotations(args),
           // Topics of MSK have no tags, so the cluster gets this one.
-          ...keptForEverAnnotations(args.hasEventStores ? "the event stores among its topics" : undefined),
-        },
+          ...keptForEverAnnotations(hasEventStores ? "the event stores among its topics" : undefined),
+        })),
       },
       { ...child, ...dataOptions(args), customTimeouts: { create: "90m", update: "180m" } },
     );
@@ -176,18 +180,19 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
       },
       child,
     );
+    this.cluster = cluster;
     this.registerOutputs({ clusterArn: this.clusterArn });
   }
 
-  createTopic(name: string, topic: TopicSettings, options: pulumi.CustomResourceOptions): void {
-    new aws.msk.Topic(
+  createTopic(name: string, topic: TopicArgs, options: pulumi.CustomResourceOptions): aws.msk.Topic {
+    return new aws.msk.Topic(
       name,
       {
         clusterArn: this.clusterArn,
         name: topic.name,
         partitionCount: topic.partitions,
         replicationFactor: this.args.brokers.replicationFactor,
-        configs: JSON.stringify(topicConfiguration(topic)),
+        configs: derived(topic.configuration, (configuration) => JSON.stringify(topicConfiguration({ configuration }))),
       },
       options,
     );
@@ -200,8 +205,8 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
   }
 
   createMonitor(name: string, options: pulumi.ComponentResourceOptions): void {
-    const { namespace, placement } = this.args;
-    const { region, cidrBlock } = placement;
+    const { namespace } = this.args;
+    const { region, cidrBlock } = this.placement;
     const { bootstrapServers } = this;
     // A pod that starts before its role is associated never gets the role.
     const after = pulumi.mergeOptions(options, { dependsOn: [this.exporterRole] });
@@ -210,8 +215,8 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
 
   createMirror(name: string, request: MirrorRequest, options: pulumi.ComponentResourceOptions): void {
     const { clusterArn, securityGroupId } = this;
-    const { placement, alarmTopicArn } = this.args;
-    const { subnetIds } = placement;
+    const { alarmTopicArn } = this.args;
+    const { subnetIds } = this.placement;
     new MskReplicator(name, { ...request, clusterArn, subnetIds, securityGroupId, alarmTopicArn }, options);
   }
 
@@ -222,7 +227,7 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
   }
 
   accessOf(client: EventClientPlan): EventAccess {
-    const { region, cidrBlock } = this.args.placement;
+    const { region, cidrBlock } = this.placement;
     return {
       endpoints: this.hosts.map((host) => ({ host, port: iamPort, startsWithTls: true, cidrBlock })),
       environment: {
@@ -238,7 +243,7 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
   }
 
   lagOf(client: EventClientPlan): LagSource {
-    const { region } = this.args.placement;
+    const { region } = this.placement;
     return {
       bootstrapServers: this.bootstrapServers,
       authentication: authenticationOf(client),

@@ -9,18 +9,19 @@ import { resourceRequirements } from "../../service/size";
 import { limitDisruption, podAccount } from "../../service/platform-pods";
 import { exporterMonitorSpec } from "../monitoring";
 import { images } from "../../shared/images";
+import { text } from "../../shared/inputs";
 
 /** Also the name of its ServiceAccount, which has an IAM role. */
 export const exporterName = "kafka-exporter";
 
 export interface KafkaExporterArgs {
   /** Name of a `DataNamespace`. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   bootstrapServers: pulumi.Input<string>;
   /** AWS region. */
-  region: string;
+  region: pulumi.Input<string>;
   /** IPv4 block of the brokers' VPC. */
-  cidrBlock: string;
+  cidrBlock: pulumi.Input<string>;
 }
 
 const port = 9308;
@@ -65,7 +66,12 @@ export class KafkaExporter extends pulumi.ComponentResource {
                   args: servers.apply((list) => [
                     ...list,
                     "--kafka.version=3.8.0",
-                    ...["--tls.enabled", "--sasl.enabled", "--sasl.mechanism=awsiam", `--sasl.aws-region=${region}`],
+                    ...[
+                      "--tls.enabled",
+                      "--sasl.enabled",
+                      "--sasl.mechanism=awsiam",
+                      text`--sasl.aws-region=${region}`,
+                    ],
                   ]),
                   ports: [{ name: "http-metrics", containerPort: port }],
                   resources: resourceRequirements({ cpu: "50m", memory: "128Mi" }),

@@ -19,6 +19,6 @@ export function lagReader(
     namespace: charts.keda.namespace,
     // Name in KEDA's chart.
     serviceAccount: "keda-operator",
-    statements: observerStatements(pulumi.output(`arn:aws:kafka:${region}:*:cluster/${bus}-cluster-*`)),
+    statements: observerStatements(pulumi.interpolate`arn:aws:kafka:${region}:*:cluster/${bus}-cluster-*`),
   };
 }

@@ -8,7 +8,7 @@ import { iamRole } from "../../foundation/iam-role";
 
 export interface MskReplicatorArgs extends MirrorRequest {
   clusterArn: pulumi.Input<string>;
-  subnetIds: pulumi.Input<string>[];
+  subnetIds: pulumi.Input<pulumi.Input<string>[]>;
   securityGroupId: pulumi.Input<string>;
   /** ARN of the SNS topic that gets the alarms. Default: only CloudWatch shows them. */
   alarmTopicArn?: pulumi.Input<string> | undefined;
@@ -141,8 +141,8 @@ export class MskReplicator extends pulumi.ComponentResource {
 
 const cluster = (
   mskClusterArn: pulumi.Input<string>,
-  subnetIds: pulumi.Input<string>[],
-  securityGroupsIds: pulumi.Input<string>[],
+  subnetIds: pulumi.Input<pulumi.Input<string>[]>,
+  securityGroupsIds: pulumi.Input<pulumi.Input<string>[]>,
 ) => ({ amazonMskCluster: { mskClusterArn }, vpcConfig: { subnetIds, securityGroupsIds } });
 
 /**

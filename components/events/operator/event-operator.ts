@@ -14,7 +14,7 @@ import { operatorName, operatorPlan } from "../operator-rights";
 export interface EventOperatorArgs {
   bus: EventBus;
   /** Name of the services' namespace, in which its jobs run. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** Subscriptions of all consumers. At least one. */
   subscriptions: Subscription[];
   /**
@@ -40,6 +40,8 @@ export interface EventOperatorArgs {
 export class EventOperator extends pulumi.ComponentResource {
   /** Connection for its pods. On MSK their ServiceAccount needs a role with its `awsStatements`, which the stack creates. */
   readonly connection: StoreConnection;
+  /** Undefined without an image. */
+  readonly cronJob: kubernetes.batch.v1.CronJob | undefined;
 
   constructor(name: string, args: EventOperatorArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:EventOperator", name, {}, options);
@@ -71,7 +73,7 @@ export class EventOperator extends pulumi.ComponentResource {
     );
     const sidecar = onlyReaching(name, metadata, store.endpoints.map(storeHost), child);
     if (image !== undefined) {
-      new kubernetes.batch.v1.CronJob(
+      this.cronJob = new kubernetes.batch.v1.CronJob(
         `${name}-job`,
         {
           metadata,

@@ -66,6 +66,7 @@ export const defaultRegistryReplicas: Replicas = { min: 2, max: 4 };
 export class SchemaRegistry extends pulumi.ComponentResource {
   /** Address of its API in the mesh. */
   readonly url: pulumi.Output<string>;
+  readonly service: AgenticService;
 
   constructor(name: string, args: SchemaRegistryArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:SchemaRegistry", name, {}, options);
@@ -123,6 +124,7 @@ export class SchemaRegistry extends pulumi.ComponentResource {
       },
       { parent: this, dependsOn: [service] },
     );
+    this.service = service;
     this.registerOutputs({ url: this.url });
   }
 }

@@ -20,7 +20,7 @@ const groupPrefix = "schema-registry.";
 export interface RegistryTopicsArgs extends ProtectionArgs {
   bus: EventBus;
   /** Name of the services' namespace. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
 }
 
 /**
@@ -34,6 +34,7 @@ export interface RegistryTopicsArgs extends ProtectionArgs {
  */
 export class RegistryTopics extends pulumi.ComponentResource {
   readonly connection: StoreConnection;
+  readonly user: KafkaUser;
 
   constructor(name: string, args: RegistryTopicsArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:RegistryTopics", name, {}, options);
@@ -42,7 +43,7 @@ export class RegistryTopics extends pulumi.ComponentResource {
     bus.createTopic(`${name}-journal`, keptForEver(topicNames.journal), kept);
     bus.createTopic(`${name}-snapshots`, keptForEver(topicNames.snapshots), kept);
     bus.createTopic(`${name}-events`, eventsTopic, kept);
-    new KafkaUser(
+    this.user = new KafkaUser(
       `${name}-user`,
       {
         metadata: {

@@ -5,15 +5,16 @@ import { applyDefaults } from "../../shared/arguments";
 import type { ClientQuotas, ClientRequest } from "../engine";
 import { type EventClientPlan, TopicRight } from "../event-plan";
 import { TriggerAuthentication } from "../trigger-authentication";
+import { type DeepInput, derived } from "../../shared/inputs";
 import { clusterLabel, secretPrefix, whenReady } from "./cluster";
 import { type Acl, type AclOperation, KafkaUser } from "./resources";
 
 export interface StrimziClientArgs extends ClientRequest {
   /** Namespace of the service. */
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** Namespace of all other services, which the user operator watches. */
-  usersNamespace: string;
-  quotas: ClientQuotas;
+  usersNamespace: pulumi.Input<string>;
+  quotas: DeepInput<ClientQuotas>;
   authoritySecretName: string;
 }
 
@@ -44,7 +45,7 @@ export class StrimziClient extends pulumi.ComponentResource {
         spec: {
           authentication: { type: "scram-sha-512", ...password?.authentication },
           authorization: { type: "simple", acls: aclsOf(client) },
-          quotas: kafkaQuotas(quotas),
+          quotas: derived(quotas, kafkaQuotas),
         },
       },
       { ...child, dependsOn: password?.secrets ?? [] },

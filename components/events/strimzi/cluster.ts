@@ -205,7 +205,7 @@ function regionListener({ certificateSecretName }: ListenerArgs, regions: Region
  * is always in it.
  */
 export function listenerPeers(
-  namespace: string,
+  namespace: pulumi.Input<string>,
   services: string[],
   asker: string,
   namespaces: Readonly<Record<string, string>> = {},

@@ -25,7 +25,6 @@ import type { RemoteStorage } from "./remote-storage";
 import { StrimziMirror } from "./mirror";
 import { Kafka, KafkaNodePool, KafkaRebalance, KafkaTopic } from "./resources";
 import { StrimziClient } from "./client";
-import type { TopicSettings } from "../topics";
 import {
   type ClientQuotas,
   type ClientRequest,
@@ -35,20 +34,22 @@ import {
   type LagSource,
   type MirrorRequest,
   type RegionalAccess,
+  type TopicArgs,
 } from "../engine";
+import { type DeepInput, derived, text, unwrapped } from "../../shared/inputs";
 
 export interface StrimziEngineArgs extends ProtectionArgs {
-  namespace: string;
-  clientsNamespace: string;
+  namespace: pulumi.Input<string>;
+  clientsNamespace: pulumi.Input<string>;
   clientNamespaces?: Readonly<Record<string, string>>;
-  clients: string[];
+  clients: DeepInput<string[]>;
   brokers: BrokerSettings;
-  kafkaVersion?: string;
-  quotas?: ClientQuotas;
-  issuer: IssuerReference;
-  regions?: RegionalAccess;
-  remoteStorage?: RemoteStorage;
-  recovery: RecoveryObjectives;
+  kafkaVersion?: pulumi.Input<string>;
+  quotas?: DeepInput<ClientQuotas>;
+  issuer: pulumi.Input<IssuerReference>;
+  regions?: DeepInput<RegionalAccess>;
+  remoteStorage?: pulumi.Input<RemoteStorage>;
+  recovery: DeepInput<RecoveryObjectives>;
 }
 
 /** Its key `ca.crt` has the certificate authority. */
@@ -59,9 +60,9 @@ const authoritySecretName = "stores-trust";
 
 /** Kafka in KRaft mode: three controllers and separate brokers, over all zones, balanced by Cruise Control. */
 export class StrimziEngine extends pulumi.ComponentResource implements EventEngine {
-  private readonly kafka: Kafka;
-  private readonly bootstrapHost: string;
-  private readonly brokersHost: string;
+  readonly kafka: Kafka;
+  private readonly bootstrapHost: pulumi.Input<string>;
+  private readonly brokersHost: pulumi.Input<string>;
 
   constructor(
     name: string,
@@ -74,31 +75,37 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
     const data = { ...child, ...dataOptions(args) };
     const metadata = (objectName: string) => ({ name: objectName, namespace, labels: clusterLabel });
 
-    const { privateKey, ...spec } = serverCertificateSpec(
-      certificateSecretName,
-      brokerNames(namespace, regions),
-      args.issuer,
+    const spec = derived({ namespace, regions }, (known) =>
+      unwrapped(args.issuer, (issuer) => {
+        const { privateKey, ...usual } = serverCertificateSpec(
+          certificateSecretName,
+          brokerNames(known.namespace, known.regions),
+          issuer,
+        );
+        // Kafka reads keys only in this form.
+        return { ...usual, privateKey: { ...privateKey, encoding: "PKCS8" as const } };
+      }),
     );
     const certificate = new Certificate(
       `${name}-certificate`,
-      // Kafka reads keys only in this form.
-      {
-        metadata: metadata(certificateSecretName),
-        spec: { ...spec, privateKey: { ...privateKey, encoding: "PKCS8" } },
-      },
+      { metadata: metadata(certificateSecretName), spec },
       child,
     );
-    const pools = [brokerPool(brokers, remoteStorage), controllerPool(brokers)].map(
-      (pool) =>
+
+    const pools = (["broker", "controller"] as const).map(
+      (role) =>
         new KafkaNodePool(
-          `${name}-${pool.role}s`,
+          `${name}-${role}s`,
           {
             metadata: {
-              ...metadata(pool.role),
+              ...metadata(role),
               // Brokers get the numbers from 0 on, however many there will be.
-              annotations: { "strimzi.io/next-node-ids": pool.role === "broker" ? "[0-99]" : "[100-199]" },
+              annotations: { "strimzi.io/next-node-ids": role === "broker" ? "[0-99]" : "[100-199]" },
             },
-            spec: nodePoolSpec(pool),
+            spec:
+              role === "broker"
+                ? unwrapped(remoteStorage, (storage) => nodePoolSpec(brokerPool(brokers, storage)))
+                : nodePoolSpec(controllerPool(brokers)),
           },
           data,
         ),
@@ -119,31 +126,35 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
       {
         metadata: {
           ...metadata(clusterName),
-          annotations: { ...whenReady, ...recoveryAnnotations(args.recovery) },
+          annotations: derived(args.recovery, (recovery) => ({ ...whenReady, ...recoveryAnnotations(recovery) })),
         },
-        spec: kafkaSpec({
-          brokers,
-          clientsNamespace,
-          certificateSecretName,
-          version: args.kafkaVersion ?? kafkaVersion,
-          peers: listenerPeers(clientsNamespace, args.clients, charts.keda.namespace, args.clientNamespaces),
-          regions,
-          remoteStorage,
-          rebalanceTemplate: `${clusterName}-rebalance`,
-        }),
+        spec: derived({ regions, clients: args.clients, version: args.kafkaVersion ?? kafkaVersion }, (known) =>
+          unwrapped(remoteStorage, (storage) =>
+            kafkaSpec({
+              brokers,
+              clientsNamespace,
+              certificateSecretName,
+              version: known.version,
+              peers: listenerPeers(clientsNamespace, known.clients, charts.keda.namespace, args.clientNamespaces),
+              regions: known.regions,
+              remoteStorage: storage,
+              rebalanceTemplate: `${clusterName}-rebalance`,
+            }),
+          ),
+        ),
       },
       // The first start pulls images and creates volumes, one broker after the other.
       { ...data, dependsOn: [certificate, ...pools, rebalance], customTimeouts: { create: "20m", update: "60m" } },
     );
-    const domain = `${namespace}.svc.cluster.local`;
-    this.bootstrapHost = `${clusterName}-kafka-bootstrap.${domain}`;
-    this.brokersHost = `${clusterName}-kafka-brokers.${domain}`;
+    const domain = text`${namespace}.svc.cluster.local`;
+    this.bootstrapHost = text`${clusterName}-kafka-bootstrap.${domain}`;
+    this.brokersHost = text`${clusterName}-kafka-brokers.${domain}`;
     this.registerOutputs({});
   }
 
-  createTopic(name: string, topic: TopicSettings, options: pulumi.CustomResourceOptions): void {
+  createTopic(name: string, topic: TopicArgs, options: pulumi.CustomResourceOptions): KafkaTopic {
     const { namespace, brokers } = this.args;
-    new KafkaTopic(
+    return new KafkaTopic(
       name,
       {
         metadata: {
@@ -155,7 +166,7 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
         spec: {
           partitions: topic.partitions,
           replicas: brokers.replicationFactor,
-          config: { ...topic.configuration, "min.insync.replicas": brokers.minInSyncReplicas },
+          config: derived(topic.configuration, (own) => ({ ...own, "min.insync.replicas": brokers.minInSyncReplicas })),
         },
       },
       { ...options, dependsOn: [this.kafka] },
@@ -230,7 +241,7 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
     return { bootstrapServers: this.bootstrapServers, authentication: `${secretPrefix}${service}` };
   }
 
-  private get bootstrapServers(): string {
-    return `${this.bootstrapHost}:${eventPorts.clients}`;
+  private get bootstrapServers(): pulumi.Input<string> {
+    return text`${this.bootstrapHost}:${eventPorts.clients}`;
   }
 }

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { Metadata } from "../../mesh/istio";
+import type { InputSpec } from "../../shared/inputs";
 import { type ContainerTemplate, type PodTemplate, strimziApiVersion } from "./resources";
 
 interface MirroredCluster {
@@ -51,7 +52,7 @@ export interface KafkaMirrorMaker2Args {
 }
 
 export class KafkaMirrorMaker2 extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: KafkaMirrorMaker2Args, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<KafkaMirrorMaker2Args>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: strimziApiVersion, kind: "KafkaMirrorMaker2", ...args }, options);
   }
 }

@@ -3,25 +3,26 @@ import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { resourceRequirements } from "../../service/size";
 import { type ClientQuotas, eventPorts, type MirrorRequest } from "../engine";
+import { type DeepInput, derived, isPending, picked, type Plain } from "../../shared/inputs";
 import { kafkaQuotas } from "./client";
 import { clusterLabel, heap, podTemplate, restrictedContainer, whenReady } from "./cluster";
 import { KafkaMirrorMaker2, type KafkaMirrorMaker2Args } from "./mirror-maker";
 import { type Acl, KafkaUser } from "./resources";
 
 export interface StrimziMirrorArgs extends MirrorRequest {
-  namespace: string;
+  namespace: pulumi.Input<string>;
   /** Namespace of the services, which has their users. */
-  clientsNamespace: string;
-  bootstrapServers: string;
+  clientsNamespace: pulumi.Input<string>;
+  bootstrapServers: pulumi.Input<string>;
   /** Secret in the bus's own namespace with the authority of its brokers' certificates as `ca.crt`. */
   authoritySecretName: string;
   replicationFactor: number;
   /** The brokers' version of Kafka. */
-  version: string;
+  version: pulumi.Input<string>;
   /**
    * Quotas of each service. A mirror gets the sum for all whose messages it copies: with less, copies would fall behind forever.
    */
-  quotas: ClientQuotas;
+  quotas: DeepInput<ClientQuotas>;
   /** Whether other regions copy from this bus. They have a user for that. */
   isRead: boolean;
 }
@@ -58,14 +59,16 @@ export class StrimziMirror extends pulumi.ComponentResource {
     // The user operator and MirrorMaker need the same password, each in its own namespace.
     const { result: password } = new random.RandomPassword(`${name}-password`, { length: 32, special: false }, child);
     const passwordSecretName = `${mirrorName}-password`;
-    const passwords = [clientsNamespace, namespace].map(
-      (each) =>
+    const passwords = Object.entries({ clients: clientsNamespace, brokers: namespace }).map(
+      ([whose, each]) =>
         new kubernetes.core.v1.Secret(
-          `${name}-password-${each}`,
+          `${name}-password-${isPending(each) ? whose : each}`,
           { metadata: { name: passwordSecretName, namespace: each }, stringData: { password } },
           child,
         ),
     );
+    const quotas = derived(picked(args, "quotas", "publishers"), (known) => mirrorQuotas({ ...known, sources }));
+    const copied = copiedBy(args);
     const secretKeyRef = { name: passwordSecretName, key: "password" };
     const metadata = (userName: string) => ({
       name: userName,
@@ -80,7 +83,7 @@ export class StrimziMirror extends pulumi.ComponentResource {
         spec: {
           authentication: { type: "scram-sha-512", password: { valueFrom: { secretKeyRef } } },
           authorization: { type: "simple", acls: mirrorAcls(sources.map(({ region }) => region)) },
-          quotas: mirrorQuotas(args),
+          quotas,
         },
       },
       { ...child, dependsOn: passwords },
@@ -92,8 +95,11 @@ export class StrimziMirror extends pulumi.ComponentResource {
           metadata: metadata(readerName),
           spec: {
             authentication: { type: "scram-sha-512" },
-            authorization: { type: "simple", acls: readerAcls(args.topics, args.groups) },
-            quotas: mirrorQuotas(args),
+            authorization: {
+              type: "simple",
+              acls: derived([args.topics, args.groups], (known) => readerAcls(...known)),
+            },
+            quotas,
           },
         },
         child,
@@ -102,7 +108,10 @@ export class StrimziMirror extends pulumi.ComponentResource {
     new KafkaMirrorMaker2(
       `${name}-maker`,
       // Pulumi doesn't wait for it: it isn't ready while a source is unreachable, and a lost region must not block this one.
-      { metadata: { name: mirrorName, namespace }, spec: mirrorSpec(args, passwordSecretName) },
+      {
+        metadata: { name: mirrorName, namespace },
+        spec: derived(copied, (known) => mirrorSpec(known, passwordSecretName)),
+      },
       { ...child, dependsOn: [user] },
     );
     new kubernetes.networking.v1.NetworkPolicy(
@@ -132,7 +141,7 @@ export function mirrorQuotas({
   quotas,
   publishers,
   sources,
-}: Pick<StrimziMirrorArgs, "quotas" | "publishers" | "sources">) {
+}: Plain<Pick<StrimziMirrorArgs, "quotas" | "publishers">> & Pick<StrimziMirrorArgs, "sources">) {
   const { producerByteRate, consumerByteRate } = kafkaQuotas(quotas);
   const users = Math.max(1, publishers) * sources.length;
   return { producerByteRate: users * producerByteRate, consumerByteRate: users * consumerByteRate };
@@ -164,7 +173,10 @@ export function readerAcls(topics: string[], groups: string[]): Acl[] {
   ];
 }
 
-function mirrorSpec(args: StrimziMirrorArgs, passwordSecretName: string): KafkaMirrorMaker2Args["spec"] {
+function mirrorSpec(
+  args: Plain<ReturnType<typeof copiedBy>>,
+  passwordSecretName: string,
+): KafkaMirrorMaker2Args["spec"] {
   const { region, sources, topics, groups, bootstrapServers, authoritySecretName, replicationFactor } = args;
   const authentication = (username: string, secretName: string) => ({
     type: "scram-sha-512" as const,
@@ -231,5 +243,19 @@ function mirrorSpec(args: StrimziMirrorArgs, passwordSecretName: string): KafkaM
     },
   };
 }
+
+const copiedBy = (args: StrimziMirrorArgs) => ({
+  ...picked(
+    args,
+    "region",
+    "topics",
+    "groups",
+    "bootstrapServers",
+    "authoritySecretName",
+    "replicationFactor",
+    "version",
+  ),
+  sources: args.sources.map(({ region, domain }) => ({ region, domain })),
+});
 
 const anyOf = (names: string[]): string => names.map((name) => name.replaceAll(".", "\\.")).join("|");

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { Metadata } from "../../mesh/istio";
+import type { InputSpec } from "../../shared/inputs";
 import type { TieredStorage } from "./remote-storage";
 
 /** Strimzi's custom resources, as far as this platform uses them. */
@@ -80,7 +81,7 @@ export interface KafkaArgs {
 }
 
 export class Kafka extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: KafkaArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<KafkaArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: strimziApiVersion, kind: "Kafka", ...args }, options);
   }
 }
@@ -108,7 +109,7 @@ export interface KafkaNodePoolArgs {
 }
 
 export class KafkaNodePool extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: KafkaNodePoolArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<KafkaNodePoolArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: strimziApiVersion, kind: "KafkaNodePool", ...args }, options);
   }
 }
@@ -119,7 +120,7 @@ export interface KafkaTopicArgs {
 }
 
 export class KafkaTopic extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: KafkaTopicArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<KafkaTopicArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: strimziApiVersion, kind: "KafkaTopic", ...args }, options);
   }
 }
@@ -148,7 +149,7 @@ export interface KafkaUserArgs {
 }
 
 export class KafkaUser extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: KafkaUserArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<KafkaUserArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: strimziApiVersion, kind: "KafkaUser", ...args }, options);
   }
 }
@@ -159,7 +160,7 @@ export interface KafkaRebalanceArgs {
 }
 
 export class KafkaRebalance extends kubernetes.apiextensions.CustomResource {
-  constructor(name: string, args: KafkaRebalanceArgs, options: pulumi.CustomResourceOptions) {
+  constructor(name: string, args: InputSpec<KafkaRebalanceArgs>, options: pulumi.CustomResourceOptions) {
     super(name, { apiVersion: strimziApiVersion, kind: "KafkaRebalance", ...args }, options);
   }
 }

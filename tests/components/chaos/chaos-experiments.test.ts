@@ -10,7 +10,7 @@ import { Experiment, experiments } from "../../../components/chaos/experiment";
 import { planProgram } from "../../../plan/plan";
 import { propsByName } from "../props";
 
-const args: ChaosExperimentsArgs = {
+const args: ChaosExperimentsArgs & { window: { cron: string; minutes: number } } = {
   namespace: "chaos",
   targetNamespace: "shop",
   targets: [{ service: "catalog", bulkhead: Bulkhead.Standard, entry: "cart", path: "/cart" }],

@@ -62,8 +62,17 @@ export function registered(program: () => unknown, isPreview = false): Promise<R
         }
         answer(error, response);
       });
-    await pulumi.runtime.runInPulumiStack(async () => void program());
+    // Thrown in the stack, an error would also be an unhandled rejection.
+    const errors: unknown[] = [];
+    await pulumi.runtime.runInPulumiStack(async () => {
+      try {
+        program();
+      } catch (error) {
+        errors.push(error);
+      }
+    });
     await pulumi.runtime.disconnect();
+    if (errors.length > 0) throw errors[0];
     return all.sort((left, right) => (left.urn < right.urn ? -1 : 1));
   });
 }

@@ -432,7 +432,7 @@ test("everything is reported at once, and nothing is made", async () => {
 
 test("a client of Aurora gets the authorities of the cluster and of the proxy, whatever its region does", async () => {
   for (const [args, cluster] of [[aurora, auroraCluster] as const, secondRegion]) {
-    const { region } = cluster.placement;
+    const { region } = cluster.placement as { region: string };
     const elsewhere = { ...args, clientNamespaces: { report: "shop-report" } };
     const { configMapName, environment } = await connectionOf("order", elsewhere, cluster);
     expect(environment).toMatchObject({ DATABASE_CA_FILE: "/etc/omega/database/ca.crt", DATABASE_REGION: args.region });

@@ -1,11 +1,12 @@
 import * as aws from "@pulumi/aws";
 import type * as pulumi from "@pulumi/pulumi";
 import { createAlarm } from "../../../foundation/alarm";
+import { derived, text } from "../../../shared/inputs";
 
 interface AlarmArgs {
   identifier: pulumi.Output<string>;
-  connectionBudget: number;
-  gibibytes: number;
+  connectionBudget: pulumi.Input<number>;
+  gibibytes: pulumi.Input<number>;
   alarmTopicArn: pulumi.Input<string> | undefined;
 }
 
@@ -22,16 +23,16 @@ export function createAlarms(name: string, args: AlarmArgs, options: pulumi.Cust
     },
     {
       section: "DatabaseConnectionsNearBudget",
-      description: `The database has four in five of the connections that services may have, which are ${connectionBudget}`,
+      description: text`The database has four in five of the connections that services may have, which are ${connectionBudget}`,
       metric: "DatabaseConnections",
-      limit: { most: Math.floor(0.8 * connectionBudget) },
+      limit: { most: derived(connectionBudget, (budget) => Math.floor(0.8 * budget)) },
     },
     {
       section: "DatabaseVolumeFilling",
       // RDS adds storage when a tenth is left, so it has failed to.
       description: "The database has less than 5% of its declared storage left",
       metric: "FreeStorageSpace",
-      limit: { least: Math.floor(0.05 * gibibytes * 2 ** 30) },
+      limit: { least: derived(gibibytes, (size) => Math.floor(0.05 * size * 2 ** 30)) },
     },
   ];
   const dimensions = { DBInstanceIdentifier: identifier };

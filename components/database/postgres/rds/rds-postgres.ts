@@ -5,44 +5,52 @@ import type { AwsPlacement } from "../../../data/placement";
 import { recoveryAnnotations } from "../../../data/recovery";
 import { keptLogs, type LogKeeping, retentionProblems } from "../../../foundation/log-retention";
 import { Size } from "../../../service/size";
-import { applyDefaults, type ArgumentProblem, assertNoProblems, boundsProblems } from "../../../shared/arguments";
+import {
+  applyDefaults,
+  type ArgumentProblem,
+  boundsProblems,
+  checked,
+  ifKnown,
+  ifUnwrapped,
+} from "../../../shared/arguments";
 import { dataOptions, deletableAnnotations, type ProtectionArgs } from "../../../shared/protection";
 import { instanceAuthority, regionProblems } from "../../amazon-rds/authorities";
 import { finalSnapshotName } from "../../amazon-rds/final-snapshot";
-import { type Night, windowsOf } from "../../amazon-rds/windows";
+import { type Night, windowFields } from "../../amazon-rds/windows";
 import { Dialect, dialectPort } from "../../dialect";
 import { adminUsername } from "../server";
 import { postgresBounds, postgresDefaults, type PostgresSettings } from "../settings";
 import { postgresSize } from "../sizes";
+import { type DeepInput, derived, field, type FieldInputs, text } from "../../../shared/inputs";
 import { createAlarms } from "./alarms";
 
 export interface RdsPostgresArgs
-  extends ProtectionArgs, Pick<PostgresSettings, "highAvailability" | "version" | "retentionDays"> {
+  extends ProtectionArgs, FieldInputs<Pick<PostgresSettings, "highAvailability" | "version" | "retentionDays">> {
   /** Name of the instance, unique in the account and region, e.g. `prod-us-east-postgres`. */
-  identifier: string;
-  placement: Omit<AwsPlacement, "clusterName">;
+  identifier: pulumi.Input<string>;
+  placement: pulumi.Input<Omit<AwsPlacement, "clusterName">>;
   /** Default small: 1 GiB of memory. */
-  size?: Size;
+  size?: pulumi.Input<Size>;
   /** RDS: instance class, with at least the memory of the size. Default: db.t4g.micro, db.t4g.medium or db.m7g.xlarge, by size. */
   instanceClass?: pulumi.Input<string>;
   /** Storage in GiB. RDS grows it by itself, up to four times this. It can't shrink. Default 20, from 20 to 16,384. */
-  gibibytes?: number;
+  gibibytes?: pulumi.Input<number>;
   /** ARN of the SNS topic that gets the alarms. Default: only CloudWatch shows them. */
   alarmTopicArn?: pulumi.Input<string>;
   /** Time of backups and maintenance. Default: at two o'clock, and on Sundays at four, in UTC. */
-  night?: Night;
+  night?: DeepInput<Night>;
   /** Retention of PostgreSQL's logs: errors, and slow statements with their values. */
-  logs?: LogKeeping;
+  logs?: pulumi.Input<LogKeeping>;
 }
 
 /** What the engine postgres needs to use an instance. */
 export interface RdsConnection {
   /** AWS region. */
-  region: string;
+  region: pulumi.Input<string>;
   host: pulumi.Output<string>;
   port: number;
   /** IPv4 block that contains the host. */
-  cidrBlock: string;
+  cidrBlock: pulumi.Input<string>;
   /** Password of the master user `omega_admin`. A secret. */
   adminPassword: pulumi.Output<string>;
 }
@@ -51,9 +59,12 @@ const defaults = { ...postgresDefaults, size: Size.Small, gibibytes: 20 };
 const port = dialectPort[Dialect.PostgreSql];
 
 export function rdsProblems(args: Pick<RdsPostgresArgs, "identifier" | "gibibytes">): ArgumentProblem[] {
-  const reason = `"${args.identifier}" must be a name for RDS: up to 63 lower-case letters, digits and single dashes`;
+  const reasonFor = (name: string) =>
+    `"${name}" must be a name for RDS: up to 63 lower-case letters, digits and single dashes`;
   return [
-    ...(/^(?=.{1,63}$)[a-z](-?[a-z0-9])*$/.test(args.identifier) ? [] : [{ path: "identifier", reason }]),
+    ...ifKnown(args.identifier, (name) =>
+      /^(?=.{1,63}$)[a-z](-?[a-z0-9])*$/.test(name) ? [] : [{ path: "identifier", reason: reasonFor(name) }],
+    ),
     ...boundsProblems("", args, { gibibytes: [20, 16_384] }),
   ];
 }
@@ -82,22 +93,18 @@ export class RdsPostgres extends pulumi.ComponentResource {
   readonly connection: RdsConnection;
 
   constructor(name: string, args: RdsPostgresArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:RdsPostgres", name, {}, options);
+    super("omega:index:RdsPostgres", name, {}, checked(`RdsPostgres "${name}"`, args, argumentProblems, options));
     const { identifier, placement, alarmTopicArn, protectData = true } = args;
     const { highAvailability, version, retentionDays, size, gibibytes } = applyDefaults(defaults, args);
-    assertNoProblems(`RdsPostgres "${name}"`, [
-      ...rdsProblems(args),
-      ...boundsProblems("", args, postgresBounds),
-      ...retentionProblems("logs.retentionDays", args.logs?.retentionDays),
-      ...regionProblems("placement.region", placement.region),
-    ]);
     const child = { parent: this };
     const kept = { ...child, ...dataOptions(args) };
-    const { region, cidrBlock, vpcId, subnetIds } = placement;
-    const { connectionBudget, instanceClass } = postgresSize(size);
+    const [region, cidrBlock] = [field(placement, "region"), field(placement, "cidrBlock")];
+    const [vpcId, subnetIds] = [field(placement, "vpcId"), field(placement, "subnetIds")];
+    const capacity = derived(size, postgresSize);
+    const [connectionBudget, instanceClass] = [field(capacity, "connectionBudget"), field(capacity, "instanceClass")];
     const key = new aws.kms.Key(
       `${name}-key`,
-      { description: `Database ${identifier}`, enableKeyRotation: true, deletionWindowInDays: 30 },
+      { description: text`Database ${identifier}`, enableKeyRotation: true, deletionWindowInDays: 30 },
       kept,
     );
     const subnets = new aws.rds.SubnetGroup(
@@ -119,8 +126,8 @@ export class RdsPostgres extends pulumi.ComponentResource {
       `${name}-parameters`,
       {
         // An upgrade needs the group of the new version while the old one is still in use.
-        name: `${identifier}-${version}`,
-        family: `postgres${version}`,
+        name: text`${identifier}-${version}`,
+        family: text`postgres${version}`,
         description: "TLS only; slow statements are logged",
         parameters: [
           // RDS reports a value that equals its default as pending-reboot: another method would show as drift.
@@ -132,25 +139,25 @@ export class RdsPostgres extends pulumi.ComponentResource {
     );
     const logs = new aws.cloudwatch.LogGroup(
       `${name}-logs`,
-      { name: `/aws/rds/instance/${identifier}/postgresql`, ...keptLogs(args.logs ?? {}) },
+      { name: text`/aws/rds/instance/${identifier}/postgresql`, ...keptLogs(args.logs ?? {}) },
       child,
     );
     const adminPassword = new random.RandomPassword(`${name}-master`, { length: 40, special: false }, child).result;
-    const windows = windowsOf(args.night ?? { place: 0 });
+    const windows = windowFields(args.night);
     this.instance = new aws.rds.Instance(
       `${name}-instance`,
       {
         identifier,
         engine: "postgres",
         // Without a minor version AWS chooses one, and its upgrades are no drift.
-        engineVersion: String(version),
+        engineVersion: text`${version}`,
         autoMinorVersionUpgrade: true,
         allowMajorVersionUpgrade: true,
         instanceClass: args.instanceClass ?? instanceClass,
         multiAz: highAvailability,
         storageType: "gp3",
         allocatedStorage: gibibytes,
-        maxAllocatedStorage: 4 * gibibytes,
+        maxAllocatedStorage: derived(gibibytes, (least) => 4 * least),
         storageEncrypted: true,
         kmsKeyId: key.arn,
         username: adminUsername,
@@ -168,7 +175,7 @@ export class RdsPostgres extends pulumi.ComponentResource {
         deleteAutomatedBackups: !protectData,
         deletionProtection: protectData,
         skipFinalSnapshot: false,
-        finalSnapshotIdentifier: key.keyId.apply((id) => finalSnapshotName(identifier, id)),
+        finalSnapshotIdentifier: derived([identifier, key.keyId], (known) => finalSnapshotName(...known)),
         // Otherwise a change waits for the maintenance window, and the update ends before it is done.
         applyImmediately: true,
         enabledCloudwatchLogsExports: ["postgresql"],
@@ -186,3 +193,10 @@ export class RdsPostgres extends pulumi.ComponentResource {
     this.registerOutputs({ host: this.connection.host });
   }
 }
+
+const argumentProblems = (args: RdsPostgresArgs): ArgumentProblem[] => [
+  ...rdsProblems(args),
+  ...boundsProblems("", args, postgresBounds),
+  ...retentionProblems("logs.retentionDays", args.logs),
+  ...ifUnwrapped(args.placement, ({ region }) => regionProblems("placement.region", region)),
+];

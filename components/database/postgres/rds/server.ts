@@ -5,18 +5,20 @@ import { regionAuthority } from "../../amazon-rds/authorities";
 import { publishAuthorities } from "../../authority";
 import { createAdminSecret, type PostgresServer, type PostgresServerArgs } from "../server";
 import type { RdsConnection } from "./rds-postgres";
+import type { WithInputs } from "../../engine";
+import { derived } from "../../../shared/inputs";
 
 /** What an RDS instance needs in the cluster: a way through the mesh, its CA, and the administrator's password. */
 export function rdsServer(
   name: string,
-  args: PostgresServerArgs,
+  args: WithInputs<PostgresServerArgs>,
   { region, host, port, cidrBlock, adminPassword }: RdsConnection,
   options: pulumi.CustomResourceOptions,
 ): PostgresServer {
   const { namespace, clientsNamespace } = args;
   const writer = { host, port, cidrBlock };
   new ExternalStore(`${name}-writer`, { namespace: clientsNamespace, endpoint: writer }, options);
-  const certificate = regionAuthority(region);
+  const certificate = derived(region, regionAuthority);
   const own = `${name}-admin-authority`;
   const { metadata } = new kubernetes.core.v1.ConfigMap(
     own,
