@@ -1,6 +1,6 @@
 import { zoneSpread } from "../../shared/helm";
 import { pluginFor } from "./backups";
-import { type CloudNativePgArgs, imagesByVersion, instancesOf } from "./settings";
+import { type CloudNativePgArgs, imagesByVersion, inRfc3339, instancesOf } from "./settings";
 
 /** Label that the operator gives a cluster's instances and jobs. */
 export const clusterLabels = (cluster: string): Record<string, string> => ({ "cnpg.io/cluster": cluster });
@@ -65,7 +65,8 @@ function bootstrap({ admin, settings: { restore } }: CloudNativePgArgs) {
   const owner = { database: "postgres", owner: admin.username, secret: { name: admin.secretName } };
   if (restore !== undefined) {
     const { targetTime } = restore;
-    return { recovery: { ...owner, source, recoveryTarget: targetTime === undefined ? undefined : { targetTime } } };
+    const recoveryTarget = targetTime === undefined ? undefined : { targetTime: inRfc3339(targetTime) };
+    return { recovery: { ...owner, source, recoveryTarget } };
   }
   // The operator's default, C, would sort Z before a, and know no capitals beyond ASCII.
   const locale = { localeProvider: "icu", icuLocale: "en-US", localeCType: "C.UTF-8", localeCollate: "C.UTF-8" };

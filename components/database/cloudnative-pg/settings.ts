@@ -80,6 +80,9 @@ function isEndpoint(text: string): boolean {
   return /^https?:\/\/[^/@?#\s]+\/?$/.test(text) && URL.canParse(text);
 }
 
+/** Pulumi passes a time that YAML has without quotes as Go prints it: `2026-03-01 09:30:00 +0000 UTC`. */
+export const inRfc3339 = (time: string): string => time.replace(/^(\S+) (\S+) ([+-]\d\d)(\d\d) \S+$/, "$1T$2$3:$4");
+
 /** With a time zone, because PostgreSQL would take its own. A day that the month lacks would become one of the next. */
 function isTime(text: string): boolean {
   const [, day] = /^(\d{4}-\d\d-\d\d)T\d\d:\d\d:\d\d(?:\.\d{1,6})?(?:Z|[+-]\d\d:\d\d)$/.exec(text) ?? [];
@@ -110,7 +113,7 @@ export function cloudNativePgProblems({ backups, restore }: CloudNativePgSetting
     const another = `is ${folder}, which restore reads: name an unused folder for the restored database's backups`;
     unless(backups?.folder !== folder, "backups.folder", another);
     const time = "must be a time with its zone, e.g. 2026-03-01T09:30:00Z";
-    unless(targetTime === undefined || isTime(targetTime), "restore.targetTime", time);
+    unless(targetTime === undefined || isTime(inRfc3339(targetTime)), "restore.targetTime", time);
   }
   return problems;
 }

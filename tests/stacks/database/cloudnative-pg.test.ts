@@ -75,6 +75,19 @@ test("production without backups gets a warning", () => {
 });
 
 const backups = { bucket: "backups" };
+
+test("a restore reads the old folder up to a time, also as Pulumi passes one without quotes", async () => {
+  const resources = await plan("rescue", {
+    backups,
+    restore: { folder: "prod", targetTime: "2026-03-01 09:30:00.5 +0000 UTC" },
+  });
+  expect(ofKind(resources, "Cluster")[0]?.props.spec).toMatchObject({
+    bootstrap: { recovery: { recoveryTarget: { targetTime: "2026-03-01T09:30:00.5+00:00" } } },
+    externalClusters: [{ plugin: { parameters: { serverName: "prod" } } }],
+    plugins: [{ parameters: { serverName: "rescue" } }],
+  });
+});
+
 test.each([
   [{ backups: { bucket: "s3://backups/app" } }, "database.postgres.backups.bucket"],
   [{ backups: { ...backups, endpoint: "minio:9000" } }, "database.postgres.backups.endpoint"],
