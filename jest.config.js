@@ -38,10 +38,10 @@ module.exports = {
       ...shared,
       displayName: "e2e",
       testMatch: ["<rootDir>/tests/e2e/**/*.test.ts"],
-      testPathIgnorePatterns: ["/tests/e2e/long/", "/tests/e2e/shop/"],
+      testPathIgnorePatterns: ["/tests/e2e/long/", "/tests/e2e/shop/", "/tests/e2e/week/"],
     },
-    // Its pods use two processors fully, and would starve a test beside them.
-    { ...shared, displayName: "shop", testMatch: ["<rootDir>/tests/e2e/shop/*.test.ts"] },
+    // Their pods use two processors fully, and would starve a test beside them.
+    { ...shared, displayName: "shop", testMatch: ["<rootDir>/tests/e2e/{shop,week}/*.test.ts"] },
     { ...shared, displayName: "long", testMatch: ["<rootDir>/tests/e2e/long/*.test.ts"] },
   ],
 };

@@ -1,0 +1,87 @@
+import type { IncomingMessage } from "node:http";
+import { request } from "node:https";
+import { text } from "node:stream/consumers";
+import { forwardService } from "../../../rehearsal/cluster/nodes/nodes";
+import { provideNodeTools } from "../../../rehearsal/cluster/nodes/tools";
+import { eventually, type Project } from "./project";
+
+interface Page {
+  greeting: string;
+  notes: { text: string; words: number | null }[];
+}
+
+/** A host behind a stack's gateway. Each request has a new connection. */
+export class Site {
+  private constructor(
+    private readonly port: number,
+    private readonly host: string,
+  ) {}
+
+  /** By a forwarded port of its own. */
+  static async of(project: Project, stack: string, host: string): Promise<Site> {
+    const path = "jsonpath={.items[*].status.loadBalancer.ingress[0].ip}";
+    const address = (await project.kubectl("--namespace", `${stack}-gateway`, "get", "services", "-o", path)).trim();
+    const target = { name: `visitors-${stack}`, address, port: 443 };
+    return new Site(await forwardService(project.cluster, target, await provideNodeTools()), host);
+  }
+
+  /** Another host of the same gateway. */
+  beside(host: string): Site {
+    return new Site(this.port, host);
+  }
+
+  async ask(method = "GET", headers: object = {}, body = ""): Promise<{ status: number; body: string }> {
+    const { port, host } = this;
+    const options = {
+      ...{ host: "127.0.0.1", port, method, headers: { host, ...headers }, agent: false },
+      // Only the cluster knows the certificate's CA.
+      ...{ servername: host, rejectUnauthorized: false, signal: AbortSignal.timeout(30_000) },
+    };
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      request(options, resolve).on("error", reject).end(body);
+    });
+    return { status: response.statusCode ?? 0, body: await text(response) };
+  }
+
+  /** The page of the template's application, which reads the database. */
+  async page(): Promise<Page> {
+    const { status, body } = await this.ask();
+    if (status !== 200) throw new Error(`${this.host} answers ${status}: ${body}`);
+    return JSON.parse(body) as Page;
+  }
+
+  /** Waits for the first answer of a new host, whose route reaches the proxies a moment after the update. */
+  opened(): Promise<unknown> {
+    return eventually(this.host, () => this.page().then(Boolean, () => false));
+  }
+
+  /** @returns the answer's status */
+  async addNote(note: string, token: string): Promise<number> {
+    return (await this.ask("POST", { authorization: `Bearer ${token}` }, note)).status;
+  }
+}
+
+/** Four requests a second to each site that they know. No request is repeated. */
+export class Visitors {
+  private readonly timers: NodeJS.Timeout[] = [];
+  private readonly answers: Promise<string | undefined>[] = [];
+
+  visit(site: Site): void {
+    const ask = () =>
+      site.page().then(
+        () => undefined,
+        (error: unknown) => `${new Date().toISOString()} ${String(error)}`,
+      );
+    this.timers.push(setInterval(() => this.answers.push(ask()), 250));
+  }
+
+  /** Of the requests since the last call. */
+  async report(): Promise<{ requests: number; failures: string[] }> {
+    const answers = await Promise.all(this.answers.splice(0));
+    return { requests: answers.length, failures: answers.filter((answer) => answer !== undefined) };
+  }
+
+  leave(): void {
+    for (const timer of this.timers.splice(0)) clearInterval(timer);
+  }
+}
