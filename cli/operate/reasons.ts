@@ -1,13 +1,14 @@
 import { stripVTControlCharacters } from "node:util";
+import { errorLine } from "../../plan/shared/error-line";
 import type { Event, Live, Pod } from "./kubectl";
 
 /** A program's own text, as one line that can't move the cursor. */
-const lastLine = (text = ""): string =>
-  stripVTControlCharacters(text.trim().split("\n").at(-1) ?? "")
+const oneLine = (text = ""): string =>
+  stripVTControlCharacters(errorLine(text))
     .replace(/\p{Cc}/gu, " ")
     .slice(0, 300);
 
-export const joined = (...parts: (string | undefined)[]): string => parts.map(lastLine).filter(Boolean).join(": ");
+export const joined = (...parts: (string | undefined)[]): string => parts.map(oneLine).filter(Boolean).join(": ");
 
 export const isReady = ({ status }: Live<Pod>): boolean =>
   status?.conditions?.some((each) => each.type === "Ready" && each.status === "True") === true;

@@ -1,3 +1,4 @@
+import { errorLine } from "../../../plan/shared/error-line";
 import { condition, isObject, listAt, numberAt, objectAt, stringAt, valueAt } from "./objects";
 import type { Properties } from "../../../plan/shared/properties";
 
@@ -157,8 +158,8 @@ function failureOf(status: Properties): string | undefined {
     .map((state) => objectAt(status, state, "terminated"))
     .find(({ reason }) => typeof reason === "string" && reason !== "Completed");
   if (ended === undefined) return undefined;
-  const lastLine = stringAt(ended, "message").trim().split("\n").at(-1) ?? "";
-  return `[${String(ended.reason)}] exit code ${numberAt(ended, "exitCode")}${lastLine === "" ? "" : `: ${lastLine}`}`;
+  const line = errorLine(stringAt(ended, "message"));
+  return `[${String(ended.reason)}] exit code ${numberAt(ended, "exitCode")}${line === "" ? "" : `: ${line}`}`;
 }
 
 /** `condition=Ready` and `condition=Ready=False` of `pulumi.com/waitFor`. */
