@@ -100,12 +100,18 @@ export class KubernetesApi {
   }
 
   /** Server-side apply would take three times as long for definitions, and refuses unknown fields. */
-  async createOrReplace(collection: string, object: KubernetesObject): Promise<void> {
+  async createOrReplace(collection: string, object: KubernetesObject, attempts = 5): Promise<void> {
     if ((await this.createIfMissing(collection, object)) === "created") return;
     const path = `${collection}/${object.metadata.name}`;
     const existing = await this.find<{ metadata: { resourceVersion: string } }>(path);
     const metadata = { ...object.metadata, resourceVersion: existing?.metadata.resourceVersion };
-    await this.request(path, { method: "PUT", body: { ...object, metadata } });
+    try {
+      await this.request(path, { method: "PUT", body: { ...object, metadata } });
+    } catch (error) {
+      // A controller has written its status in between.
+      if (!(error instanceof ApiError && error.code === 409) || attempts === 1) throw error;
+      await this.createOrReplace(collection, object, attempts - 1);
+    }
   }
 
   async delete(path: string): Promise<void> {
