@@ -40,11 +40,11 @@ export function readYaml(file: string): string {
  * @param name of the file, for errors
  * @throws YamlError if Pulumi would refuse it
  */
-export function parseYaml(name: string, text: string): PulumiYaml {
+export function parseYaml(name: string, text: string, { sortsKeys = true } = {}): PulumiYaml {
   const document = parseDocument(text, { schema: "failsafe" });
   const [error] = document.errors;
   if (error !== undefined) throw new YamlError(`${name} is no valid YAML: ${error.message}`);
-  const reader = new Reader(name);
+  const reader = new Reader(name, sortsKeys);
   const value = reader.read(document.contents, "");
   if (reader.errors.length > 0) {
     throw new YamlError([`${name} has values that Pulumi refuses:`, ...reader.errors].join("\n  "));
@@ -65,7 +65,10 @@ class Reader {
   private readonly size: Size = { nodes: 0, characters: 0 };
   private aliasedNodes = 0;
 
-  constructor(private readonly name: string) {}
+  constructor(
+    private readonly name: string,
+    private readonly sortsKeys: boolean,
+  ) {}
 
   read(node: unknown, path: string): unknown {
     const { nodes, characters } = this.size;
@@ -123,6 +126,7 @@ class Reader {
       if (!isRecord(source)) this.errors.push(`${path}: << must merge a map, or a list of maps`);
       else for (const [key, value] of Object.entries(source)) if (!entries.has(key)) entries.set(key, value);
     }
+    if (!this.sortsKeys) return Object.fromEntries(entries);
     return Object.fromEntries([...entries].sort(([one], [other]) => (one < other ? -1 : 1)));
   }
 

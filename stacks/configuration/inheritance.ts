@@ -91,7 +91,8 @@ const asPassed = (value: unknown): unknown =>
 
 function entriesOf(file: string): [string, unknown][] {
   try {
-    const { value } = parseYaml(basename(file), readYaml(file));
+    // Another order of keys would change the digests of existing stacks, and so restart their pods and run their jobs.
+    const { value } = parseYaml(basename(file), readYaml(file), { sortsKeys: false });
     const config = isRecord(value) && isRecord(value.config) ? value.config : {};
     return Object.entries(config).flatMap(([key, each]): [string, unknown][] =>
       key.startsWith(prefix) ? [[key.slice(prefix.length), each]] : [],
