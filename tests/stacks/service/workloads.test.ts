@@ -130,7 +130,10 @@ test("a job is its service's program once more: with what that reaches, and call
 
 describe("what is accepted and can't work", () => {
   const warningsOf = (services: object[], further: object = {}) =>
-    serviceWarnings(firstConfig(sectionsOf({ services, ...further })), { connectionsOf: () => [], linkedSecretsOf: () => ({}) });
+    serviceWarnings(firstConfig(sectionsOf({ services, ...further })), {
+      connectionsOf: () => [],
+      linkedSecretsOf: () => ({}),
+    });
   const web = { name: "web", image, dependencies: [{ service: "api" }], port: "none" };
 
   test("a variable that nobody gives, and nothing about one that is there", () => {
