@@ -56,7 +56,10 @@ export function manifestsOf(resources: PlannedResource[]): Manifests {
   for (const { resource, object } of planned) {
     const [file, title, reason] = [fileOf(object), titleOf(object), reasonAgainst(resource)];
     if (reason !== undefined) {
-      leftOut.push(`${title}: ${reason}`);
+      // Its name may be among the unknown values.
+      leftOut.push(
+        `${typeof object.metadata.name === "string" ? title : `${object.kind} ${resource.name}`}: ${reason}`,
+      );
       continue;
     }
     // A client-side apply copies the object into an annotation.
