@@ -1,8 +1,8 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { deletableAnnotations, type ProtectionArgs } from "../shared/protection";
+import { deletableAnnotations } from "../shared/protection";
 import { inNamespace, toDns, toPodIdentityAgent } from "../service/network-policy";
-import { derived, withEntries } from "../shared/inputs";
+import { derived, picked, withEntries } from "../shared/inputs";
 
 export enum PodSecurity {
   Restricted = "restricted",
@@ -10,7 +10,7 @@ export enum PodSecurity {
   Baseline = "baseline",
 }
 
-export interface DataNamespaceArgs extends ProtectionArgs {
+export interface DataNamespaceArgs {
   /** The namespace's own name. */
   name: pulumi.Input<string>;
   /** Further labels, e.g. environment and region. */
@@ -19,6 +19,8 @@ export interface DataNamespaceArgs extends ProtectionArgs {
   podSecurity?: pulumi.Input<PodSecurity>;
   /** Whether its pods reach hosts outside the cluster by HTTPS: object stores for backups, a cloud's API. Default false. */
   reachesOutside?: pulumi.Input<boolean>;
+  /** Whether the data of its stores is protected. With false an annotation tells policies that it may be deleted. Default true. */
+  protectData?: pulumi.Input<boolean>;
   /** Whether the namespace stays when it leaves the stack. Set it if it has protected stores, which would go with it. Default false. */
   retainOnDelete?: boolean;
 }
@@ -43,7 +45,7 @@ export class DataNamespace extends pulumi.ComponentResource {
       {
         metadata: {
           name: args.name,
-          annotations: deletableAnnotations(args),
+          annotations: derived(picked(args, "protectData"), deletableAnnotations),
           labels: withEntries(args.labels, {
             "pod-security.kubernetes.io/enforce": args.podSecurity ?? PodSecurity.Restricted,
           }),

@@ -1,3 +1,4 @@
+import type * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { assertNoProblems } from "../shared/arguments";
 import type { ArchivedTopic } from "./engine";
@@ -21,6 +22,9 @@ export interface ArchiveDeliveryArgs {
  * new ArchiveDelivery("delivery", { bus, archive: new EventArchive("archive"), topics: [{ name: "orders" }] });
  */
 export class ArchiveDelivery extends pulumi.ComponentResource {
+  /** By the topic's name. Empty on Strimzi. */
+  readonly streams: Record<string, aws.kinesis.FirehoseDeliveryStream>;
+
   constructor(name: string, args: ArchiveDeliveryArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:ArchiveDelivery", name, {}, options);
     const { bus, archive, topics } = args;
@@ -28,7 +32,7 @@ export class ArchiveDelivery extends pulumi.ComponentResource {
       `ArchiveDelivery "${name}"`,
       topics.length === 0 ? [{ path: "topics", reason: "must have at least one topic" }] : [],
     );
-    bus.createDelivery(name, { archive, topics }, { parent: this });
+    this.streams = bus.createDelivery(name, { archive, topics }, { parent: this }).streams ?? {};
     this.registerOutputs({});
   }
 }

@@ -1,3 +1,5 @@
+import type * as aws from "@pulumi/aws";
+import type * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { AwsStatement, SecretVariable, StoreEndpoint } from "../shared/store-connection";
 import type { DeepInput } from "../shared/inputs";
@@ -55,16 +57,30 @@ export interface MskSource {
   securityGroupIds: pulumi.Output<string>[];
 }
 
+export interface ClientChildren {
+  readonly user?: kubernetes.apiextensions.CustomResource;
+  readonly triggerAuthentication?: kubernetes.apiextensions.CustomResource;
+}
+
+export interface MirrorChildren {
+  readonly mirrorMaker?: kubernetes.apiextensions.CustomResource;
+  readonly replicators?: Record<string, aws.msk.Replicator>;
+}
+
+export interface DeliveryChildren {
+  readonly streams?: Record<string, aws.kinesis.FirehoseDeliveryStream>;
+}
+
 /** Interface of an engine. */
 export interface EventEngine {
   readonly source?: MskSource;
   createTopic(name: string, topic: TopicArgs, options: pulumi.CustomResourceOptions): pulumi.CustomResource;
-  createClient(name: string, request: ClientRequest, options: pulumi.ComponentResourceOptions): void;
+  createClient(name: string, request: ClientRequest, options: pulumi.ComponentResourceOptions): ClientChildren;
   /** Creates the metrics that the alerts need, in the bus's namespace. */
   createMonitor(name: string, options: pulumi.ComponentResourceOptions): void;
-  createMirror(name: string, request: MirrorRequest, options: pulumi.ComponentResourceOptions): void;
+  createMirror(name: string, request: MirrorRequest, options: pulumi.ComponentResourceOptions): MirrorChildren;
   /** Used by `ArchiveDelivery`. */
-  createDelivery(name: string, request: DeliveryRequest, options: pulumi.ComponentResourceOptions): void;
+  createDelivery(name: string, request: DeliveryRequest, options: pulumi.ComponentResourceOptions): DeliveryChildren;
   accessOf(client: EventClientPlan): EventAccess;
   lagOf(client: EventClientPlan): LagSource;
 }

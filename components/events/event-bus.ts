@@ -14,9 +14,12 @@ import type { EventAlertRulesArgs } from "./alert-rules";
 import { brokerProblems, type Brokers, brokerSettings } from "./brokers";
 import type {
   ClientQuotas,
+  ClientChildren,
   ClientRequest,
+  DeliveryChildren,
   DeliveryRequest,
   EventEngine,
+  MirrorChildren,
   MirrorRequest,
   MskSource,
   RegionalAccess,
@@ -151,8 +154,8 @@ export class EventBus extends pulumi.ComponentResource {
   }
 
   /** Used by `EventClient`. */
-  createClient(name: string, request: ClientRequest, options: pulumi.ComponentResourceOptions): void {
-    this.engine.createClient(name, request, options);
+  createClient(name: string, request: ClientRequest, options: pulumi.ComponentResourceOptions): ClientChildren {
+    return this.engine.createClient(name, request, options);
   }
 
   /** Used by `EventAlerts`. */
@@ -161,13 +164,13 @@ export class EventBus extends pulumi.ComponentResource {
   }
 
   /** Used by `EventMirror`. */
-  createMirror(name: string, request: MirrorRequest, options: pulumi.ComponentResourceOptions): void {
-    this.engine.createMirror(name, request, options);
+  createMirror(name: string, request: MirrorRequest, options: pulumi.ComponentResourceOptions): MirrorChildren {
+    return this.engine.createMirror(name, request, options);
   }
 
   /** Used by `ArchiveDelivery`. */
-  createDelivery(name: string, request: DeliveryRequest, options: pulumi.ComponentResourceOptions): void {
-    this.engine.createDelivery(name, request, options);
+  createDelivery(name: string, request: DeliveryRequest, options: pulumi.ComponentResourceOptions): DeliveryChildren {
+    return this.engine.createDelivery(name, request, options);
   }
 
   /** Connection for a service's `stores`. */

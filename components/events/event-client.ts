@@ -1,3 +1,4 @@
+import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { EventBus } from "./event-bus";
 import type { EventClientPlan } from "./event-plan";
@@ -19,10 +20,17 @@ export interface EventClientArgs {
  * for (const client of clients) new EventClient(client.service, { bus, client });
  */
 export class EventClient extends pulumi.ComponentResource {
+  /** The KafkaUser. Undefined on MSK, where the service's IAM role is its account. */
+  readonly user: kubernetes.apiextensions.CustomResource | undefined;
+  /** KEDA's login. Undefined without `isMeasured`. */
+  readonly triggerAuthentication: kubernetes.apiextensions.CustomResource | undefined;
+
   constructor(name: string, args: EventClientArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:EventClient", name, {}, options);
     const { bus, client, isMeasured = false } = args;
-    bus.createClient(name, { client, isMeasured }, { parent: this });
+    const children = bus.createClient(name, { client, isMeasured }, { parent: this });
+    this.user = children.user;
+    this.triggerAuthentication = children.triggerAuthentication;
     this.registerOutputs({});
   }
 }

@@ -1,3 +1,5 @@
+import type * as aws from "@pulumi/aws";
+import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifUnwrapped } from "../shared/arguments";
 import { unwrapped } from "../shared/inputs";
@@ -34,6 +36,11 @@ export interface EventMirrorArgs {
  * });
  */
 export class EventMirror extends pulumi.ComponentResource {
+  /** The KafkaMirrorMaker2. Undefined on MSK. */
+  readonly mirrorMaker: kubernetes.apiextensions.CustomResource | undefined;
+  /** By the source's region. Empty on Strimzi. */
+  readonly replicators: Record<string, aws.msk.Replicator>;
+
   constructor(name: string, args: EventMirrorArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:EventMirror", name, {}, checked(`EventMirror "${name}"`, args, mirrorProblems, options));
     const { bus, region, sources, plan } = args;
@@ -43,7 +50,9 @@ export class EventMirror extends pulumi.ComponentResource {
       plan,
       ({ clients }) => clients.filter((client) => Object.keys(client.publishes).length > 0).length,
     );
-    bus.createMirror(name, { region, sources, topics, groups, publishers }, { parent: this });
+    const children = bus.createMirror(name, { region, sources, topics, groups, publishers }, { parent: this });
+    this.mirrorMaker = children.mirrorMaker;
+    this.replicators = children.replicators ?? {};
     this.registerOutputs({});
   }
 }

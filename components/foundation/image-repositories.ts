@@ -1,17 +1,18 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
+import { derived, text } from "../shared/inputs";
 import { dataOptions, forceDestroy, type ProtectionArgs } from "../shared/protection";
 
 export interface ImageRepositoriesArgs extends ProtectionArgs {
   /** Stands before each name, e.g. `prod` for `prod/web`. Names are unique in their account and region. */
-  prefix: string;
+  prefix: pulumi.Input<string>;
   /** Names of the images. */
   repositories: string[];
   /** Ids of other AWS accounts that may pull, e.g. production's, to which images are promoted. Default: none. */
-  pullAccounts?: string[];
+  pullAccounts?: pulumi.Input<string>[];
   /** Newest images that each repository keeps, by default all. ECR deletes older ones even if pods still use them. From 1. */
-  keepImages?: number;
+  keepImages?: pulumi.Input<number>;
 }
 
 /**
@@ -26,32 +27,44 @@ export interface ImageRepositoriesArgs extends ProtectionArgs {
 export class ImageRepositories extends pulumi.ComponentResource {
   /** Host and prefix. An image is pushed to `<registry>/<name>`. */
   readonly registry: pulumi.Output<string>;
+  /** By the image's name. */
+  readonly repositories: Record<string, aws.ecr.Repository> = {};
 
   constructor(name: string, args: ImageRepositoriesArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:ImageRepositories", name, {}, options);
-    assertNoProblems(`ImageRepositories "${name}"`, repositoryProblems(args));
+    super(
+      "omega:index:ImageRepositories",
+      name,
+      {},
+      checked(`ImageRepositories "${name}"`, args, repositoryProblems, options),
+    );
     const { prefix, pullAccounts = [], keepImages } = args;
     const child = { parent: this };
     const urls = args.repositories.map((image) => {
-      const { name: repository, repositoryUrl } = new aws.ecr.Repository(
+      const created = new aws.ecr.Repository(
         `${name}-${image}`,
         {
-          name: `${prefix}/${image}`,
+          name: text`${prefix}/${image}`,
           imageTagMutability: "IMMUTABLE",
           imageScanningConfiguration: { scanOnPush: true },
           forceDelete: forceDestroy(args),
         },
         { ...child, ...dataOptions(args) },
       );
+      this.repositories[image] = created;
+      const { name: repository, repositoryUrl } = created;
       if (keepImages !== undefined) {
-        new aws.ecr.LifecyclePolicy(`${name}-${image}`, { repository, policy: expiry(keepImages) }, child);
+        new aws.ecr.LifecyclePolicy(`${name}-${image}`, { repository, policy: derived(keepImages, expiry) }, child);
       }
       if (pullAccounts.length > 0) {
-        new aws.ecr.RepositoryPolicy(`${name}-${image}`, { repository, policy: pullPolicy(pullAccounts) }, child);
+        new aws.ecr.RepositoryPolicy(
+          `${name}-${image}`,
+          { repository, policy: derived(pullAccounts, pullPolicy) },
+          child,
+        );
       }
       return repositoryUrl;
     });
-    this.registry = pulumi.all(urls).apply(([url = ""]) => `${url.split("/")[0]}/${prefix}`);
+    this.registry = pulumi.interpolate`${pulumi.all(urls).apply(([url = ""]) => url.split("/")[0])}/${prefix}`;
     this.registerOutputs({ registry: this.registry });
   }
 }
@@ -89,15 +102,19 @@ export function repositoryProblems(args: ImageRepositoriesArgs): ArgumentProblem
   const { prefix, repositories, pullAccounts = [], keepImages = 1 } = args;
   const unless = (isRight: boolean, at: string, reason: string) => (isRight ? [] : [{ path: at, reason }]);
   return [
-    ...unless(path.test(prefix), "prefix", `is "${prefix}", must be ${form}`),
+    ...ifKnown(prefix, (known) => unless(path.test(known), "prefix", `is "${known}", must be ${form}`)),
     ...unless(repositories.length > 0, "repositories", "must have at least one entry"),
     ...repositories.flatMap((image, index) => [
       ...unless(path.test(image), `repositories[${index}]`, `is "${image}", must be ${form}`),
       ...unless(repositories.indexOf(image) === index, `repositories[${index}]`, `has "${image}" twice: remove one`),
     ]),
     ...pullAccounts.flatMap((account, index) =>
-      unless(/^\d{12}$/.test(account), `pullAccounts[${index}]`, `is "${account}", must be 12 digits`),
+      ifKnown(account, (known) =>
+        unless(/^\d{12}$/.test(known), `pullAccounts[${index}]`, `is "${known}", must be 12 digits`),
+      ),
     ),
-    ...unless(Number.isInteger(keepImages) && keepImages >= 1, "keepImages", "must be a whole number from 1"),
+    ...ifKnown(keepImages, (known) =>
+      unless(Number.isInteger(known) && known >= 1, "keepImages", "must be a whole number from 1"),
+    ),
   ];
 }

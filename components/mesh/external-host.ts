@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import type { StoreConnection, StoreEndpoint } from "../shared/store-connection";
-import { type DeepInput, derived, isPending, picked, type Plain } from "../shared/inputs";
+import { type DeepInput, derived, isPending, picked, type Plain, unwrapped } from "../shared/inputs";
 import type { BreakerArgs } from "./breaker";
 import { Bulkhead, idleTimeouts, maxProxyConnections, Protocol } from "./bulkheads";
 import { ExternalStore } from "./external-store";
@@ -31,7 +31,7 @@ export interface ExternalHostArgs {
   /** TCP port. Required for `tcp`, and fixed for `http`. Default 443. */
   port?: pulumi.Input<number>;
   /** Services that declare the host. With `http` each has pools of its own. */
-  callers: Caller[];
+  callers: pulumi.Input<Caller[]>;
   breaker?: DeepInput<BreakerArgs>;
 }
 
@@ -90,7 +90,9 @@ export class ExternalHost extends pulumi.ComponentResource {
             ...trafficPolicy(Protocol.Http1, bulkhead, known.breaker, idleTimeouts.outside),
             tls: { mode: "SIMPLE" as const, sni: known.host, subjectAltNames: [known.host] },
           })),
-          subsets: bulkheadSubsets(Protocol.Http1, reachingBulkheads(callers, bulkhead), idleTimeouts.outside),
+          subsets: unwrapped(callers, (known) =>
+            bulkheadSubsets(Protocol.Http1, reachingBulkheads(known, bulkhead), idleTimeouts.outside),
+          ),
           exportTo: ["."],
         },
       },
@@ -104,7 +106,7 @@ export class ExternalHost extends pulumi.ComponentResource {
         spec: {
           hosts: [host],
           gateways: ["mesh"],
-          http: httpRoutes({ host, callers, bulkhead, faults: [] }),
+          http: unwrapped(callers, (known) => httpRoutes({ host, callers: known, bulkhead, faults: [] })),
           exportTo: ["."],
         },
       },

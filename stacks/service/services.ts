@@ -3,6 +3,7 @@ import {
   type AgenticServiceArgs,
   callersOf,
   ContractRegistry,
+  type Caller,
   ExternalHost,
   type ExternalHostArgs,
   gatewayCaller,
@@ -128,9 +129,11 @@ function buildExternalHosts({ homes }: RegionNamespaces, options: pulumi.Compone
   );
 }
 
+type CalledHost = Omit<ExternalHostArgs, "namespace" | "callers"> & { callers: Caller[] };
+
 /** Each outside host, once for every way to call it, with all services that do. */
-function externalHosts(services: Workload[]): Map<string, Omit<ExternalHostArgs, "namespace">> {
-  const hosts = new Map<string, Omit<ExternalHostArgs, "namespace">>();
+function externalHosts(services: Workload[]): Map<string, CalledHost> {
+  const hosts = new Map<string, CalledHost>();
   for (const { name: service, externalHosts: all } of services) {
     for (const { host, protocol, port } of all) {
       const external = { host, ...(protocol && { protocol }), ...(port && { port }) };

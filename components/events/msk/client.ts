@@ -11,13 +11,15 @@ export interface MskClientArgs {
 
 /** How KEDA signs in to MSK: with the IAM role that EKS gives KEDA's operator. */
 export class MskClient extends pulumi.ComponentResource {
+  readonly triggerAuthentication: TriggerAuthentication;
+
   constructor(name: string, args: MskClientArgs, options: pulumi.ComponentResourceOptions) {
     super("omega:index:MskClient", name, {}, options);
     const child = { parent: this };
     const metadata = { name: args.authentication, namespace: args.namespace };
     const data = { sasl: "oauthbearer", saslTokenProvider: "aws_msk_iam" };
     const parameters = new kubernetes.core.v1.ConfigMap(`${name}-scaling`, { metadata, data }, child);
-    new TriggerAuthentication(
+    this.triggerAuthentication = new TriggerAuthentication(
       `${name}-authentication`,
       {
         metadata,

@@ -29,6 +29,8 @@ const oldestMessage = "1970-01-01T00:00:00Z";
 
 /** A Firehose stream for each topic, which starts with the topic's oldest message, with its alarms. */
 export class MskDelivery extends pulumi.ComponentResource {
+  readonly streams: Record<string, aws.kinesis.FirehoseDeliveryStream> = {};
+
   constructor(name: string, args: MskDeliveryArgs, options: pulumi.ComponentResourceOptions) {
     super("omega:index:MskDelivery", name, {}, options);
     const { archive, topics, clusterArn, access, alarmTopicArn } = args;
@@ -92,7 +94,7 @@ export class MskDelivery extends pulumi.ComponentResource {
         child,
       );
       const folder = kind === TopicKind.EventStore ? archiveFolders.kept : archiveFolders.expiring;
-      const { name: streamName } = new aws.kinesis.FirehoseDeliveryStream(
+      const stream = new aws.kinesis.FirehoseDeliveryStream(
         `${name}-${topic}`,
         {
           destination: "extended_s3",
@@ -125,9 +127,10 @@ export class MskDelivery extends pulumi.ComponentResource {
         // A stream without permission to read gives up.
         { ...child, dependsOn: [policy, ...access, ...(resource === undefined ? [] : [resource])] },
       );
+      this.streams[topic] = stream;
       const ofStream = {
         ...({ section: "ArchiveBehind", namespace: "AWS/Firehose", alarmTopicArn } as const),
-        dimensions: { DeliveryStreamName: streamName },
+        dimensions: { DeliveryStreamName: stream.name },
       };
       createAlarm(
         `${name}-${topic}-late`,

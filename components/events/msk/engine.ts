@@ -22,11 +22,14 @@ import { serverProperties, topicConfiguration } from "./settings";
 import { MskReplicator } from "./replicator";
 import { operatorName, operatorPatterns } from "../operator-rights";
 import type {
+  ClientChildren,
   ClientRequest,
+  DeliveryChildren,
   DeliveryRequest,
   EventAccess,
   EventEngine,
   LagSource,
+  MirrorChildren,
   MirrorRequest,
   MskSource,
   TopicArgs,
@@ -198,10 +201,14 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
     );
   }
 
-  createClient(name: string, { client, isMeasured }: ClientRequest, options: pulumi.ComponentResourceOptions): void {
+  createClient(
+    name: string,
+    { client, isMeasured }: ClientRequest,
+    options: pulumi.ComponentResourceOptions,
+  ): ClientChildren {
     const { clientsNamespace, clientNamespaces = {} } = this.args;
     const namespace = clientNamespaces[client.service] ?? clientsNamespace;
-    if (isMeasured) new MskClient(name, { namespace, authentication: authenticationOf(client) }, options);
+    return isMeasured ? new MskClient(name, { namespace, authentication: authenticationOf(client) }, options) : {};
   }
 
   createMonitor(name: string, options: pulumi.ComponentResourceOptions): void {
@@ -213,17 +220,17 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
     new KafkaExporter(`${name}-exporter`, { namespace, bootstrapServers, region, cidrBlock }, after);
   }
 
-  createMirror(name: string, request: MirrorRequest, options: pulumi.ComponentResourceOptions): void {
+  createMirror(name: string, request: MirrorRequest, options: pulumi.ComponentResourceOptions): MirrorChildren {
     const { clusterArn, securityGroupId } = this;
     const { alarmTopicArn } = this.args;
     const { subnetIds } = this.placement;
-    new MskReplicator(name, { ...request, clusterArn, subnetIds, securityGroupId, alarmTopicArn }, options);
+    return new MskReplicator(name, { ...request, clusterArn, subnetIds, securityGroupId, alarmTopicArn }, options);
   }
 
-  createDelivery(name: string, request: DeliveryRequest, options: pulumi.ComponentResourceOptions): void {
+  createDelivery(name: string, request: DeliveryRequest, options: pulumi.ComponentResourceOptions): DeliveryChildren {
     const { clusterArn, access } = this;
     const { alarmTopicArn, logs = {} } = this.args;
-    new MskDelivery(name, { ...request, clusterArn, access, alarmTopicArn, logs }, options);
+    return new MskDelivery(name, { ...request, clusterArn, access, alarmTopicArn, logs }, options);
   }
 
   accessOf(client: EventClientPlan): EventAccess {

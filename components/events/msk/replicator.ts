@@ -19,6 +19,8 @@ const lateMilliseconds = 60_000;
 
 /** An MSK Replicator for each source, in the region that it writes to, with alarms. */
 export class MskReplicator extends pulumi.ComponentResource {
+  readonly replicators: Record<string, aws.msk.Replicator> = {};
+
   constructor(name: string, args: MskReplicatorArgs, options: pulumi.ComponentResourceOptions) {
     super("omega:index:MskReplicator", name, {}, options);
     const { region, sources, topics, groups, clusterArn, subnetIds, securityGroupId, alarmTopicArn } = args;
@@ -51,7 +53,7 @@ export class MskReplicator extends pulumi.ComponentResource {
         child,
       );
       const replicatorName = `${source.region}-to-${region}`;
-      const { replicationInfoList } = new aws.msk.Replicator(
+      const replicator = new aws.msk.Replicator(
         `${name}-${source.region}`,
         {
           replicatorName,
@@ -89,6 +91,8 @@ export class MskReplicator extends pulumi.ComponentResource {
           customTimeouts: { create: "90m", update: "90m", delete: "60m" },
         },
       );
+      this.replicators[source.region] = replicator;
+      const { replicationInfoList } = replicator;
       const ofReplicator = { namespace: "AWS/Kafka", alarmTopicArn } as const;
       const dimensions = { ReplicatorName: replicatorName };
       createAlarm(

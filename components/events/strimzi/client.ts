@@ -24,6 +24,9 @@ export interface StrimziClientArgs extends ClientRequest {
  * this component generates it.
  */
 export class StrimziClient extends pulumi.ComponentResource {
+  readonly user: KafkaUser;
+  readonly triggerAuthentication: TriggerAuthentication | undefined;
+
   constructor(name: string, args: StrimziClientArgs, options: pulumi.ComponentResourceOptions) {
     super("omega:index:StrimziClient", name, {}, options);
     const { client, isMeasured, namespace, usersNamespace, quotas, authoritySecretName } = args;
@@ -33,7 +36,7 @@ export class StrimziClient extends pulumi.ComponentResource {
       namespace === usersNamespace
         ? undefined
         : passwordIn(name, { ...args, secretName, given: `${secretName}-password` }, child);
-    const user = new KafkaUser(
+    this.user = new KafkaUser(
       `${name}-user`,
       {
         metadata: {
@@ -59,7 +62,7 @@ export class StrimziClient extends pulumi.ComponentResource {
         },
         child,
       );
-      new TriggerAuthentication(
+      this.triggerAuthentication = new TriggerAuthentication(
         `${name}-authentication`,
         {
           metadata: { name: secretName, namespace },
@@ -75,7 +78,7 @@ export class StrimziClient extends pulumi.ComponentResource {
             ],
           },
         },
-        { ...child, dependsOn: [user] },
+        { ...child, dependsOn: [this.user] },
       );
     }
     this.registerOutputs({});

@@ -26,12 +26,15 @@ import { StrimziMirror } from "./mirror";
 import { Kafka, KafkaNodePool, KafkaRebalance, KafkaTopic } from "./resources";
 import { StrimziClient } from "./client";
 import {
+  type ClientChildren,
   type ClientQuotas,
   type ClientRequest,
+  type DeliveryChildren,
   type EventAccess,
   type EventEngine,
   eventPorts,
   type LagSource,
+  type MirrorChildren,
   type MirrorRequest,
   type RegionalAccess,
   type TopicArgs,
@@ -173,10 +176,10 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
     );
   }
 
-  createClient(name: string, request: ClientRequest, options: pulumi.ComponentResourceOptions): void {
+  createClient(name: string, request: ClientRequest, options: pulumi.ComponentResourceOptions): ClientChildren {
     const { clientsNamespace, clientNamespaces = {}, quotas = {} } = this.args;
     const namespace = clientNamespaces[request.client.service] ?? clientsNamespace;
-    new StrimziClient(
+    return new StrimziClient(
       name,
       { ...request, namespace, usersNamespace: clientsNamespace, quotas, authoritySecretName },
       { ...options, dependsOn: [this.kafka] },
@@ -193,10 +196,10 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
     );
   }
 
-  createMirror(name: string, request: MirrorRequest, options: pulumi.ComponentResourceOptions): void {
+  createMirror(name: string, request: MirrorRequest, options: pulumi.ComponentResourceOptions): MirrorChildren {
     const { namespace, clientsNamespace, brokers, regions, quotas = {} } = this.args;
     const { bootstrapServers, kafka } = this;
-    new StrimziMirror(
+    return new StrimziMirror(
       name,
       {
         ...request,
@@ -213,8 +216,9 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
     );
   }
 
-  createDelivery(): void {
+  createDelivery(): DeliveryChildren {
     // The brokers move old segments to the archive by themselves.
+    return {};
   }
 
   accessOf({ service }: EventClientPlan): EventAccess {

@@ -51,6 +51,8 @@ const reportingConsumer = {
 
 /** MirrorMaker 2, in the region that it writes to. */
 export class StrimziMirror extends pulumi.ComponentResource {
+  readonly mirrorMaker: KafkaMirrorMaker2;
+
   constructor(name: string, args: StrimziMirrorArgs, options: pulumi.ComponentResourceOptions) {
     super("omega:index:StrimziMirror", name, {}, options);
     const { namespace, clientsNamespace, sources } = args;
@@ -105,7 +107,7 @@ export class StrimziMirror extends pulumi.ComponentResource {
         child,
       );
     }
-    new KafkaMirrorMaker2(
+    this.mirrorMaker = new KafkaMirrorMaker2(
       `${name}-maker`,
       // Pulumi doesn't wait for it: it isn't ready while a source is unreachable, and a lost region must not block this one.
       {
