@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { withQuickMocks } from "../../../plan/quick-mocks";
-import { mockCall, mockResource } from "../../../plan/tables/mocks";
+import { mockResource, tableOf } from "../../../plan/tables/mocks";
+import { callFunction } from "../../../plan/tables/resource";
 import type { Inputs } from "../service/made";
 
 export interface Registered {
@@ -29,13 +30,17 @@ export function revealed(value: unknown): unknown {
 export function registered(program: () => unknown, isPreview = false): Promise<Registered[]> {
   return withQuickMocks(async () => {
     const all: Registered[] = [];
+    // MSK lists as many brokers as its cluster was created with.
+    const created: { type: string; id: string; properties: Inputs }[] = [];
+    const existing = (type: string) => created.filter((each) => each.type === type);
     await pulumi.runtime.setMocks(
       {
         newResource: ({ type, name, inputs }) => {
           const { id, outputs } = mockResource(type, name, revealed(inputs) as Inputs);
+          created.push({ type, id, properties: outputs });
           return { id, state: outputs };
         },
-        call: ({ token, inputs }) => mockCall(token, inputs),
+        call: ({ token, inputs }) => callFunction(tableOf(token)!, token, inputs, { region: "us-east-1" }, existing),
       },
       "project",
       "stack",
