@@ -41,8 +41,8 @@ describe("the services of the dev stack", () => {
     const before = await uids();
     project.edit(
       "components/service/objects.ts",
-      '"app.kubernetes.io/name": contract.name }',
-      '"app.kubernetes.io/name": contract.name, "app.kubernetes.io/component": "api" }',
+      '"app.kubernetes.io/name": serviceName }',
+      '"app.kubernetes.io/name": serviceName, "app.kubernetes.io/component": "api" }',
     );
     // With its preview, which the server can't try while the old objects exist.
     expect(await succeeded(project.omega("up"))).toMatch(/Deployment catalog-deployment/);
@@ -105,8 +105,8 @@ describe("the CLI typed by hand in the repository's root, in a shell of `make en
     // Something to do, so that an update that does nothing at all isn't taken for one that keeps the URNs.
     const undo = project.edit(
       "components/service/objects.ts",
-      '"app.kubernetes.io/version": contract.version,',
-      '"app.kubernetes.io/version": contract.version, "app.kubernetes.io/part-of": "shop",',
+      '"app.kubernetes.io/version": version,',
+      '"app.kubernetes.io/version": version, "app.kubernetes.io/part-of": "shop",',
     );
     const { code, output } = await type(`${suggested("pulumi up")} --yes --skip-preview`);
     undo();

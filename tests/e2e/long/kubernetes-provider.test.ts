@@ -81,8 +81,8 @@ async function follow(environment: Record<string, string>): Promise<Course> {
     project.edit("Pulumi.dev.yaml", /version: 1\.0\.0/, "version: 1.0.1");
     project.edit(
       "components/service/objects.ts",
-      '"app.kubernetes.io/name": contract.name }',
-      '"app.kubernetes.io/name": contract.name, "app.kubernetes.io/component": "api" }',
+      '"app.kubernetes.io/name": serviceName }',
+      '"app.kubernetes.io/name": serviceName, "app.kubernetes.io/component": "api" }',
     );
     await run("a preview of changes and replacements", "preview");
     await run("their update", "up");
