@@ -34,7 +34,14 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const configOf = (text: string) => parseStackFile("any", text).config;
+/** The CLI puts a key's own `true` or `false` in quotes. Programs get such a value as a text either way. */
+const configOf = (text: string) =>
+  Object.fromEntries(
+    Object.entries(parseStackFile("any", text).config).map(([key, value]) => [
+      key,
+      typeof value === "boolean" ? String(value) : value,
+    ]),
+  );
 
 /** The CLI replaces each alias by a copy, so a later change of the anchor reaches nothing. */
 function aliasesIn(text: string): string[] {
