@@ -70,7 +70,7 @@ export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
   const { name, gatewayName, hosts, authentication, guests, previews, named, child } = gateway;
   const routes: RouteAccess[] = [...gateway.routes, ...guests.flatMap((guest) => guest.routes)];
   const targetRefs = [{ group: "gateway.networking.k8s.io", kind: "Gateway", name: gatewayName }];
-  // The routes alone decide whether there are rules.
+  // Only the routes decide whether there are rules.
   const allow = (
     suffix: string,
     rulesOf: (hosts: string[], issuer: string) => AuthorizationRule[],

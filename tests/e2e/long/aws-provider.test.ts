@@ -85,7 +85,7 @@ function otherText(text: string): string {
   return /\d/.test(text) ? text.replace(/\d(?=\D*$)/, (digit) => String((Number(digit) + 1) % 10)) : `${text}x`;
 }
 
-/** The provider plans no other value for them alone. */
+/** The provider refuses a change of only one of these inputs. */
 const fixed = [
   "eks/cluster computeConfig.enabled",
   "eks/cluster kubernetesNetworkConfig.elasticLoadBalancing.enabled",
