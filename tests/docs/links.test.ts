@@ -13,7 +13,11 @@ function filesOf(folder: string, ends: RegExp): string[] {
 
 const read = (path: string): string => readFileSync(join(projectRoot, path), "utf8");
 const rootPages = readdirSync(projectRoot).filter((name) => name.endsWith(".md"));
-const pages = [...rootPages, ...["docs", "policies", "examples"].flatMap((folder) => filesOf(folder, /\.md$/))];
+const pages = [
+  ...rootPages,
+  ...["docs", "policies", "examples"].flatMap((folder) => filesOf(folder, /\.md$/)),
+  "tests/README.md",
+];
 
 const withoutCode = (text: string): string => text.replace(/^ *```[^]*?^ *```/gm, "");
 
@@ -55,8 +59,8 @@ test("the pages that code, messages and settings name exist", () => {
   expect(named.filter(({ page }) => !existsSync(join(projectRoot, page)))).toEqual([]);
 });
 
-test("the tests that verification.md names exist", () => {
-  const named = [...read("docs/verification.md").matchAll(/`(tests\/[\w/-]+)`/g)].map(([, path = ""]) => path);
+test("the tests that tests/README.md names exist", () => {
+  const named = [...read("tests/README.md").matchAll(/`(tests\/[\w/-]+)`/g)].map(([, path = ""]) => path);
   const tests = filesOf("tests", /\.test\.ts$/).map((path) => relative("", path));
   expect(
     named.filter((path) => !tests.some((test) => test === `${path}.test.ts` || test.startsWith(`${path}/`))),
