@@ -59,7 +59,7 @@ export function planReport(
     ...(verdicts.length === 0 ? ["  no violation"] : [...violations, ...advice].map(lineOf)),
     ...unseen.map((line) => `  ${line}`),
     "",
-    "Outputs (docs/reuse.md lists the others)",
+    "Outputs (docs/extend.md lists the others)",
     ...Object.entries(outputs)
       .flatMap(ofPlatform)
       .flatMap(([name, value]) => (unreported.has(name) ? [] : outputLines(name, value))),

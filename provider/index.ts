@@ -2,7 +2,7 @@ import * as omega from "omega-platform";
 
 /**
  * Those whose arguments other languages can say: values, lists, maps, enumerations. Why the others aren't here is in
- * docs/reuse.md.
+ * README.md.
  */
 export const components = [
   omega.AgenticService,

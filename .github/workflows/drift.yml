@@ -1,4 +1,4 @@
-# Whether what exists is still what the program says; fails with the differences. What it needs is in docs/reuse.md.
+# Whether what exists is still what the program says; fails with the differences. What it needs is in .github/workflows.md.
 name: drift
 
 on:

@@ -1,4 +1,4 @@
-# Shows on a pull request what the teams' stacks in it would change, and updates them after the merge. What it needs is in docs/reuse.md.
+# Shows on a pull request what the teams' stacks in it would change, and updates them after the merge. What it needs is in .github/workflows.md.
 # Not run yet.
 name: team
 

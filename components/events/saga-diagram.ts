@@ -22,37 +22,3 @@ export function sagaDiagram({ service: coordinator, steps }: SagaDefinition): st
   const boxes = events.map((event, index) => `e${index}["${event}"]`);
   return ["flowchart TB", ...[...boxes, ...arrows].map((line) => `  ${line}`), ""].join("\n");
 }
-
-/** The page with a platform's sagas. */
-export function sagasPage(sagas: readonly SagaDefinition[]): string {
-  const sections = sagas.map((saga) => {
-    const rows = saga.steps.map(
-      ({ name, service, on = "", command, emits, fails = [], compensation, finalityReason }) => {
-        const undone = compensation === undefined ? `nothing: ${finalityReason ?? ""}` : compensation.type;
-        return `| ${[name, on, command?.type ?? "", service, emits, fails.join(", "), undone].join(" | ")} |`;
-      },
-    );
-    return [
-      `## ${saga.name}`,
-      "",
-      `Coordinated by \`${saga.service}\`.`,
-      "",
-      "| step | answers | by the command | done by | emits | or fails with | undone by |",
-      "| --- | --- | --- | --- | --- | --- | --- |",
-      ...rows,
-      "",
-      "```mermaid",
-      sagaDiagram(saga).trimEnd(),
-      "```",
-      "",
-    ].join("\n");
-  });
-  const head = [
-    "# Sagas",
-    "",
-    "`npm run sagas` writes this page from the configuration. In diagrams each arrow names the service that publishes the next event, and",
-    "dashed arrows undo steps.",
-    "",
-  ];
-  return [...head, ...sections].join("\n");
-}

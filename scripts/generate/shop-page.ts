@@ -2,16 +2,23 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
+import type { SagaDefinition } from "../../components/events/saga-definition";
+import { sagaDiagram } from "../../components/events/saga-diagram";
 import { callersOf } from "../../components/service/contract-graph";
 import { isDedicated, namespaceOf } from "../../stacks/configuration/isolation";
 import { markdownTable } from "./markdown-table";
 import { databaseSchema } from "../../stacks/schema/database";
 import { eventsSchema } from "../../stacks/schema/events";
+import { sagasSchema } from "../../stacks/schema/sagas";
 import { type Workload, sections } from "../../stacks/schema";
 
 const root = join(__dirname, "../..");
 
-export const shopPagePath = join(root, "docs/shop.md");
+export const shopPagePath = join(root, "examples/shop/README.md");
+
+const marker = "<!-- npm run shop writes the rest of this page from the stack files. -->\n";
+
+const withSagas = z.object({ config: z.object({ "omega:sagas": sagasSchema }) });
 
 const stackFile = z.object({
   config: z.object({
@@ -79,29 +86,48 @@ function regions(shop: Shop): string {
   const writer = aurora.writerRegion ?? aurora.primaryRegion;
   const copied = events.topics.filter(({ isCopied }) => isCopied).map(({ name }) => name);
   return markdownTable(
-    ["region", "database", "order of promotion", "events copied from it to the others"],
+    ["region", "database", "order of promotion", "topics replicated to the others"],
     shop["omega:regions"].map(({ name }) => [
       name,
-      name === writer ? "writes" : "reads its copy, forwards writes",
+      name === writer ? "writes" : "reads its replica, forwards writes",
       name === aurora.primaryRegion ? "–" : `${aurora.failoverOrder.indexOf(name) + 1}.`,
       events.regions.some(({ region }) => region === name) ? code(copied) : "–",
     ]),
   );
 }
 
-export function shopPage(shop: Shop): string {
-  return `# The shop
+export function sagaSection(saga: SagaDefinition): string {
+  const steps = markdownTable(
+    ["step", "follows", "command", "done by", "emits", "or fails with", "compensation"],
+    saga.steps.map(({ name, service, on = "", command, emits, fails = [], compensation, finalityReason = "" }) => [
+      name,
+      on,
+      command?.type ?? "",
+      service,
+      emits,
+      fails.join(", "),
+      compensation?.type ?? `none: ${finalityReason}`,
+    ]),
+  );
+  return `## The saga \`${saga.name}\`
 
-The services of the sample stack \`prod\`. \`npm run shop\` writes this page from Pulumi.prod.yaml. [\`make shop\`](tour.md)
-runs their code.
+The service \`${saga.service}\` coordinates it. Each arrow names the service that publishes the next event. Dashed arrows are compensations.
 
-Each datum has one owner, and only the owner writes it. Other services call the owner or consume its events. The configuration's check and
-the policy \`one-owner-per-datum\` enforce owners, the brokers' access rules enforce events, the mesh enforces calls, and the policy
-\`dedicated-isolation\` enforces isolation.
+${steps}
+
+\`\`\`mermaid
+${sagaDiagram(saga)}\`\`\`
+`;
+}
+
+function productionSections(shop: Shop): string {
+  return `## Who owns what
+
+These are the services of \`Pulumi.prod.yaml\`. Only the owner of a datum writes it. Other services call the owner or consume its events.
+The stack file's validation and the policy \`one-owner-per-datum\` enforce owners, Kafka's ACLs enforce events, the mesh enforces calls,
+and the policy \`dedicated-isolation\` enforces isolation.
 
 ${responsibilities(shop)}
-
-## Where they are
 
 ${places(shop)}
 
@@ -109,13 +135,20 @@ ${places(shop)}
 
 ${regions(shop)}
 
-Why so: [ADR 12](adr/0012-one-writer-and-dedicated-payment.md). What to do when one is lost: [disaster recovery](disaster-recovery.md#a-region-is-lost).
+[ADR 12](../../docs/adr/0012-one-writer-and-dedicated-payment.md) has the reasons, and
+[disaster recovery](../../docs/disaster-recovery.md#a-region-is-lost) the steps for a lost region.
 `;
 }
 
+const readStack = (name: string): unknown =>
+  parse(readFileSync(join(root, `Pulumi.${name}.yaml`), "utf8"), { merge: true });
+
+/** The page with its generated part as the stack files have it now. */
 export function currentShopPage(): string {
-  const parsed: unknown = parse(readFileSync(join(root, "Pulumi.prod.yaml"), "utf8"), { merge: true });
-  return shopPage(stackFile.parse(parsed).config);
+  const [written = ""] = readFileSync(shopPagePath, "utf8").split(marker);
+  const sagas = withSagas.parse(readStack("dev")).config["omega:sagas"];
+  const production = stackFile.parse(readStack("prod")).config;
+  return [`${written}${marker}`, ...sagas.map(sagaSection), productionSections(production)].join("\n");
 }
 
 if (require.main === module) writeFileSync(shopPagePath, currentShopPage());

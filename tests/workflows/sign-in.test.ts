@@ -48,7 +48,7 @@ function signIns(workflow: string): SignIn[] {
 }
 
 const all = readdirSync(join(projectRoot, ".github/workflows")).flatMap(signIns);
-const rows = ["docs/aws.md", "docs/reuse.md"].flatMap((page) =>
+const rows = ["docs/aws.md", ".github/workflows.md"].flatMap((page) =>
   readFileSync(join(projectRoot, page), "utf8")
     .split("\n")
     .filter((line) => line.startsWith("|")),

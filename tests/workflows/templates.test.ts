@@ -7,7 +7,7 @@ import { projectRoot } from "../../plan/shared/paths";
 import { setupFile, setupOf, templates, textOf, workflowFiles, workflowOf } from "./of-templates";
 
 const [pack, packConfig] = ["node_modules/omega-platform/policies", "omega-policies.json"];
-const manual = readFileSync(join(projectRoot, "docs/reuse.md"), "utf8").split("### Workflows of the templates")[1];
+const manual = readFileSync(join(projectRoot, "docs/ci.md"), "utf8");
 
 function scriptsOf(template: string): string[] {
   const jobs = ["preview", "deploy", "close"].flatMap((name) => Object.values(workflowOf(template, name).jobs));
@@ -78,7 +78,7 @@ describe.each(templates)("the workflows of the template %s", (template) => {
 
   test("need only settings that the manual names", () => {
     const settings = [...text.matchAll(/\b(?:vars|secrets)\.([A-Z_]+)/g)].map(([, name]) => `\`${name}\``);
-    expect(settings.filter((name) => !manual?.includes(name))).toEqual([]);
+    expect(settings.filter((name) => !manual.includes(name))).toEqual([]);
   });
 });
 

@@ -1,5 +1,5 @@
 # Removes the stack of a closed pull request, with its data.
-# Settings: node_modules/omega-platform/docs/reuse.md, "Workflows of the templates". Not run on GitHub yet.
+# Settings: node_modules/omega-platform/docs/ci.md. Not run on GitHub yet.
 name: close
 
 on:
