@@ -37,7 +37,13 @@ test.each(templates)("actionlint finds nothing in those of the template %s", asy
   const project = join(scratch, template);
   cpSync(join(projectRoot, "templates", template, ".github"), join(project, ".github"), { recursive: true });
   await succeeded(run("git", ["init", "--quiet", project]));
-  expect(await lint(...workflowFiles.map((file) => join(project, ".github", file)))).toEqual({ code: 0, output: "" });
+  const files = workflowFiles.map((file) => join(project, ".github", file));
+  if (template === "region") {
+    const production = join(project, ".github/workflows/production.yml");
+    cpSync(join(projectRoot, "templates/region/production/production.yml"), production);
+    files.push(production);
+  }
+  expect(await lint(...files)).toEqual({ code: 0, output: "" });
 });
 
 test("the teams' workflow finds the stacks that a push or a pull request changes", async () => {

@@ -18,7 +18,6 @@ test.each(stacks)("%s breaks no rule", (stack) => {
 });
 
 test("production that starts with one region breaks no rule", async () => {
-  // As docs/production.md says.
   const { config } = readStackFile(projectRoot, "prod");
   const { regions, ...events } = config["omega:events"] as Record<string, unknown>;
   const [first] = config["omega:regions"] as unknown[];

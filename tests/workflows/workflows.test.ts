@@ -46,7 +46,7 @@ function read(file: string): Workflow & { steps: Step[] } {
   return { ...workflow, steps: runs?.steps ?? Object.values(workflow.jobs).flatMap((job) => job.steps) };
 }
 
-describe.each([...files, ...ofTemplates])("%s", (file) => {
+describe.each([...files, ...ofTemplates, "../../templates/region/production/production.yml"])("%s", (file) => {
   const { steps } = read(file);
 
   test("uses actions at a commit, with inputs that they have", () => {

@@ -9,6 +9,9 @@ inputs:
   region:
     description: Region of the state's bucket and KMS key
     required: true
+  seconds:
+    description: How long the role's session lasts
+    default: "3600"
 
 runs:
   using: composite
@@ -26,6 +29,7 @@ runs:
       with:
         role-to-assume: ${{ inputs.role }}
         aws-region: ${{ inputs.region }}
+        role-duration-seconds: ${{ inputs.seconds }}
     - name: Sign in to the registry
       shell: bash
       env:

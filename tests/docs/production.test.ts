@@ -1,0 +1,60 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "yaml";
+import { projectRoot } from "../../plan/shared/paths";
+import { readStackFile, stackNames } from "../../plan/stack-file";
+import * as rules from "../../policies/rules";
+import { plannedFile } from "../stacks/planned";
+import type { Job } from "../workflows/of-templates";
+
+// What the checklist of production.md takes from the template region.
+const folder = join(projectRoot, "templates/region/production");
+const read = (...path: string[]): string => readFileSync(join(...path), "utf8");
+
+test("the stack files of production plan, and break no rule", async () => {
+  const packConfig = JSON.parse(read(folder, "../omega-policies.json")) as rules.PackConfig;
+  const shared = readStackFile(folder, "prod");
+  const { "omega:inherits": parent, ...own } = readStackFile(folder, "prod-us-east").config;
+  const { "omega:edgeClientKey": _, ...inherited } = shared.config;
+  expect(parent).toBe("prod");
+
+  const region = await plannedFile("region", { config: { ...inherited, ...own }, secrets: [] });
+  const edge = await plannedFile("edge", shared, true, () => ({ gateway: "gateway.example.com" }));
+  for (const { resources } of [region, edge]) {
+    expect(resources.length).toBeGreaterThan(10);
+    expect(rules.evaluate(resources, packConfig).map(({ message }) => message)).toEqual([]);
+  }
+});
+
+describe("the workflow of production", () => {
+  const text = read(folder, "production.yml");
+  const { jobs } = parse(text) as { jobs: Record<string, Job & { strategy: { matrix: { stack: string[] } } }> };
+
+  test("covers each stack, and the edge last", () => {
+    for (const { strategy } of Object.values(jobs)) {
+      expect(strategy.matrix.stack).toEqual(stackNames(folder).sort().reverse());
+    }
+  });
+
+  test("gives each event only its own role and token", () => {
+    const credentials = Object.values(jobs).map((job) => [
+      job.if,
+      job.environment,
+      ...(JSON.stringify(job).match(/\w+_(ROLE|(PREVIEW|DEPLOY)_TOKEN)/g) ?? []),
+    ]);
+    const noFork = "github.event.pull_request.head.repo.full_name == github.repository";
+    expect(credentials).toEqual([
+      [noFork, undefined, "PROD_PREVIEW_ROLE", "CLOUDFLARE_PREVIEW_TOKEN"],
+      ["github.event_name == 'push'", "prod", "PROD_DEPLOY_ROLE", "CLOUDFLARE_DEPLOY_TOKEN"],
+      ["github.event_name == 'schedule'", undefined, "PROD_DRIFT_ROLE", "CLOUDFLARE_PREVIEW_TOKEN"],
+    ]);
+  });
+
+  test("updates as the checklist does, and needs only settings that it names", () => {
+    const page = read(projectRoot, "docs/production.md");
+    const [flags = "no policy pack"] = /--policy-pack .*/.exec(jobs.update?.steps.at(-1)?.run ?? "") ?? [];
+    expect(page).toContain(`pulumi up --stack prod ${flags}\n`);
+    const settings = [...text.matchAll(/\b(?:vars|secrets)\.([A-Z_]+)/g)].map(([, name]) => `\`${name}\``);
+    expect(settings.filter((name) => !page.includes(name))).toEqual([]);
+  });
+});
