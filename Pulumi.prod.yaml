@@ -130,7 +130,7 @@ config:
     replicas: { min: 3, max: 100 }
   omega:events:
     engine: msk
-    # What must survive a region, stock first, is copied to all others. Yours: each region's cluster, as the output msk of its stack
+    # What must survive a region, stock first, is replicated to all others. Yours: each region's cluster, as the output msk of its stack
     # says after its first update. Leave this out until then. What it costs: ADR 12.
     regions:
       - region: us-east
@@ -161,7 +161,7 @@ config:
       - { name: payments, events: [payment.*], peak: { messagesPerSecond: 2000 } }
       - { name: inventory, events: [inventory.*], peak: { messagesPerSecond: 4000 } }
       - { name: shipments, events: [shipment.*], peak: { messagesPerSecond: 2000 } }
-  # One set of rows in all regions: us-east writes, the others read their copy and forward writes (ADR 12).
+  # One set of rows in all regions: us-east writes, the others read their replica and forward writes (ADR 12).
   omega:database:
     engine: aurora
     # What the services' pools need; large costs four times as much, idle or not.

@@ -111,7 +111,7 @@ config:
       dependencies:
         - { service: workspace, idempotent: true }
       database: { keyspace: documents }
-      # Who pays most waits for nobody: replicas, connections and places of its own.
+      # Who pays most waits for nobody: replicas, connections and concurrency limits of its own.
       tierPools: { enterprise: { replicas: { min: 2, max: 4 } } }
       routes:
         - { path: /documents }

@@ -46,7 +46,10 @@ const operation = (name: "up" | "preview" | "refresh" | "down", summary: string)
         variable: "OMEGA_NODES",
       },
       charts: {
-        ...text("<how>", "In your own cluster: recorded, or installed by Helm. Default: recorded"),
+        ...text(
+          "<how>",
+          "In your own cluster: installed (by Helm), or recorded (only their CRDs are applied). Default: recorded",
+        ),
         variable: "OMEGA_CHARTS",
       },
       ...builderOption,
@@ -117,7 +120,7 @@ const rehearse: Record<string, Command> = {
       (await import("./rehearse/config.js")).config(chosenStack(stack), further, flags),
   }),
   operate: command({
-    summary: "Stand in for operators here",
+    summary: "Emulate operators here",
     options: {},
     further: "<addresses>",
     isHidden: true,

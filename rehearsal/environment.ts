@@ -42,7 +42,7 @@ export const clusterTools = [
   "kubectl",
 ] as const satisfies ToolName[];
 
-/** Tools that `make up` needs. The language host is for the CLI in the user's shell. */
+/** Tools that `rehearse up` needs. The language host is for the CLI in the user's shell. */
 export const allTools: ToolName[] = ["pulumi", ...clusterTools, "pulumi-language-nodejs"];
 
 /**
@@ -160,14 +160,14 @@ const hasRealNodes = (paths: RehearsalPaths, stack: string): boolean =>
   readFileIfExists(clusterFile(paths, stack)) === realNodesHere;
 
 /**
- * Kubeconfig of the user's own cluster, by `make up KUBECONFIG=<file>`. One that the shell happens to have exported is
+ * Kubeconfig of the user's own cluster, by `rehearse up --kubeconfig <file>`. One that the shell happens to have exported is
  * ignored: a rehearsal must not reach a cluster by accident.
  */
 export function ownKubeconfig(): string | undefined {
   return process.env.OMEGA_KUBECONFIG || undefined;
 }
 
-/** Whether Helm installs charts in the user's own cluster, by `make up CHARTS=installed`. Default: releases are recorded. */
+/** Whether Helm installs charts in the user's own cluster, by `rehearse up --charts installed`. Default: releases are recorded. */
 function installsCharts(): boolean {
   const chosen = process.env.OMEGA_CHARTS || "recorded";
   if (chosen === "installed" || chosen === "recorded") return chosen === "installed";

@@ -209,7 +209,7 @@ function certificateErrors({
   const path = "gateway.acme.cloudflareToken";
   if (!isOpen(sources)) {
     const reason =
-      "is missing: without it the authority checks the hosts at port 80, which is open only with sources [internet]";
+      "is missing: without it the CA checks the hosts at port 80, which is open only with sources [internet]";
     return [{ path, reason }];
   }
   const issued = [...hosts, ...(previews?.certificateSecret === undefined ? previewHosts(previews) : [])];

@@ -15,7 +15,7 @@ export async function evacuate(stack: string, given: string | undefined): Promis
     `In this rehearsal ${region} gets no requests any more (a real account: pulumi up --stack ${stack}). Its health checks continue. Tenants with staysInRegion get 503.`,
     'If the region is lost, you still have to do this (docs/disaster-recovery.md, "A region is lost"):',
     ...databaseSteps(stack, region),
-    "  - events: read its copies in other regions, if customers wait for them",
+    "  - events: read its replicated topics in other regions, if customers wait for them",
     `Back: ${commandLine("readmit", { stack, region })}. Commit Pulumi.${stack}.yaml only if the real region must lose its traffic too.`,
   ]);
 }
@@ -47,7 +47,7 @@ async function change(
   try {
     await up(stack, true);
   } catch (error) {
-    throw new UserError(`${messageOf(error)}\n${name} has the change already. Once this is mended: ${again(stack)}`);
+    throw new UserError(`${messageOf(error)}\n${name} has the change already. Once this is fixed: ${again(stack)}`);
   }
   console.log(["", ...next(region)].join("\n"));
 }

@@ -8,7 +8,7 @@ const origins: Record<ExaminedTool["from"], string> = {
   nowhere: "unavailable: see the notes",
 };
 
-/** Output of `make doctor`: a row for each tool, the sizes of all, and why a better source isn't used. */
+/** Output of `doctor`: a row for each tool, the sizes of all, and why a better source isn't used. */
 export function examinationReport({ tools, diskMegabytes, memoryMegabytes }: Examination): string {
   const rows = tools.map(({ name, version, from, diskMegabytes: size }) => [
     name,

@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs";
 import { runOperators } from "../../rehearsal/operators";
 import { operatorsFolder } from "../../rehearsal/operators/start";
 
-/** What `make up NODES=real` starts beside the nodes. @param callers blocks of addresses of this process in their network */
+/** What `rehearse up --nodes real` starts beside the nodes. @param callers blocks of addresses of this process in their network */
 export async function operate(callers: string[]): Promise<void> {
   const folder = operatorsFolder(process.cwd());
   mkdirSync(folder, { recursive: true, mode: 0o700 });

@@ -23,7 +23,7 @@ function builtHere(charts: string[]): string {
 const patch = ({ name, namespace }: { name: string; namespace: string }): string =>
   `-n ${namespace} patch hpa ${name} --type merge -p '{"spec":{"maxReplicas":50}}'`;
 
-/** The end of `make up`: what runs, what is simulated, and what to try next. */
+/** The end of `rehearse up`: what runs, what is simulated, and what to try next. */
 export function summary(
   stack: string,
   stored: readonly StoredResource[],
@@ -46,7 +46,7 @@ export function summary(
         ]
       : []),
     ...(recorded.length > 0
-      ? [`what the charts ${recorded.join(", ")} contain, except their CRDs: a release is recorded`]
+      ? [`what the charts ${recorded.join(", ")} contain, except their CRDs: these charts aren't installed`]
       : []),
     ...ownKinds()
       .filter(({ type }) => hasSimulatedNodes && count(type) > 0)

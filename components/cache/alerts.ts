@@ -57,7 +57,7 @@ function lossAlerts(args: CacheAlertArgs): CacheAlert[] {
     for: "2m",
     severity: Page,
     summary: `${name}: no primary answers`,
-    description: "Nothing can be written, and every answer is made anew from the data.",
+    description: "Nothing can be written, and every read is a cache miss.",
   };
   if (replicas === 1) return [down];
   return [
@@ -69,7 +69,7 @@ function lossAlerts(args: CacheAlertArgs): CacheAlert[] {
       for: "10m",
       severity: Ticket,
       summary: `${name}: replicas are missing`,
-      description: `{{ $value }} of ${replicas - 1} replicas follow the primary: with none, its loss is that of the cache.`,
+      description: `{{ $value }} of ${replicas - 1} replicas follow the primary: without one there is no failover.`,
     },
     {
       alert: "CacheReplicaLagging",
@@ -77,7 +77,7 @@ function lossAlerts(args: CacheAlertArgs): CacheAlert[] {
       for: "5m",
       severity: Ticket,
       summary: `${name}: a replica lags`,
-      description: "{{ $value | humanize }} changes have not reached a replica: its readers see what is old.",
+      description: "{{ $value | humanize }} changes have not reached a replica: its readers get stale data.",
     },
   ];
 }
@@ -96,7 +96,7 @@ function memoryAlerts(args: CacheAlertArgs): CacheAlert[] {
     for: "10m",
     severity: Ticket,
     summary: `${name}: memory is nearly full`,
-    description: "{{ $value | humanizePercentage }} of what data may take is in use: soon writes are refused.",
+    description: "{{ $value | humanizePercentage }} of maxmemory is in use: writes will soon be refused.",
   };
   const refusing: CacheAlert = {
     alert: "CacheRefusesWrites",
@@ -104,7 +104,7 @@ function memoryAlerts(args: CacheAlertArgs): CacheAlert[] {
     for: "5m",
     severity: Ticket,
     summary: `${name}: writes are refused`,
-    description: "{{ $value | humanize }} writes a second are refused for want of memory.",
+    description: "{{ $value | humanize }} writes a second are refused: out of memory.",
   };
   if (evictionPolicy === EvictionPolicy.Never) return [full, refusing];
   const rate = (metric: string, offset = "") => `sum(rate(${series(metric)}[30m]${offset}))`;
@@ -121,9 +121,8 @@ function memoryAlerts(args: CacheAlertArgs): CacheAlert[] {
         `and ${rate("evicted_keys_total")} > 1.5 * ${rate("evicted_keys_total", yesterday)}`,
       for: "30m",
       severity: Ticket,
-      summary: `${name}: it drops entries that are still in use`,
-      description:
-        "{{ $value | humanizePercentage }} of the reads find something, fewer than yesterday, and more is evicted.",
+      summary: `${name}: it evicts entries that are still in use`,
+      description: "The hit rate is {{ $value | humanizePercentage }}, lower than yesterday, and evictions are rising.",
     },
   ];
 }

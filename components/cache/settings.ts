@@ -108,15 +108,15 @@ export interface RegionalCacheArgs {
    */
   snapshots?: DeepInput<Snapshots>;
   /**
-   * Objectives for the loss of the whole cache. Default: writes since the last snapshot, or without snapshots all data, and ten
+   * RPO and RTO for the loss of the whole cache. Default: writes since the last snapshot, or without snapshots all data, and ten
    * minutes until pods are there again; half an hour on ElastiCache.
    */
   recovery?: DeepInput<RecoveryObjectives>;
-  /** How long copies live. Services get these numbers in their environment. */
+  /** TTLs. Services get these numbers in their environment. */
   tiers?: DeepInput<TierSettings>;
   /** Default: no monitoring. ElastiCache's metrics are in CloudWatch. */
   monitoring?: DeepInput<CacheMonitoring>;
-  /** Issuer of the certificate. The clients' Secret `stores-trust` must contain its authority. Required for Dragonfly. */
+  /** Issuer of the certificate. The clients' Secret `stores-trust` must contain its CA. Required for Dragonfly. */
   issuer?: pulumi.Input<IssuerReference>;
   /** Where the cache is in AWS. Required for ElastiCache. */
   placement?: pulumi.Input<CachePlacement>;

@@ -17,22 +17,22 @@ import {
 export interface CertificateIssuerArgs {
   /** Name of the namespace whose certificates it issues. */
   namespace: pulumi.Input<string>;
-  /** A public authority. Default: a private one, which clients must be configured to trust. */
+  /** A public CA. Default: a private one, which clients must be configured to trust. */
   acme?: AcmeAuthority;
 }
 
 /**
- * A public authority. To prove that it controls a name, the platform either changes its DNS at Cloudflare or answers at its port
+ * A public CA. To prove that it controls a name, the platform either changes its DNS at Cloudflare or answers at its port
  * 80.
  */
 export interface AcmeAuthority {
   /** Address for mails about the certificate. */
   email: pulumi.Input<string>;
-  /** URL of the authority's ACME directory. Default: Let's Encrypt. */
+  /** URL of the CA's ACME directory. Default: Let's Encrypt. */
   server?: pulumi.Input<string>;
   /**
    * Secret in the gateway's namespace with a Cloudflare token, to prove that the hosts are yours. It needs the permissions DNS
-   * Edit and Zone Read. Default: the authority checks them at port 80.
+   * Edit and Zone Read. Default: the CA checks them at port 80 (HTTP-01).
    */
   cloudflareToken?: SecretKey;
   /** DNS zones whose records cloudflareToken edits. Default: all that it may edit. */

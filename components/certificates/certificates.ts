@@ -64,7 +64,7 @@ export interface IssuerArgs {
   };
 }
 
-/** How the platform proves to an authority that it controls a name. */
+/** How the platform proves to a CA that it controls a name. */
 export type AcmeSolver =
   | { selector?: { dnsZones: string[] }; dns01: { cloudflare: { apiTokenSecretRef: SecretKey } } }
   | { http01: { gatewayHTTPRoute: { serviceType: "ClusterIP"; parentRefs: GatewayReference[] } } };
@@ -76,7 +76,7 @@ interface GatewayReference {
   sectionName: string;
 }
 
-/** Labels of the pods that answer an authority's HTTP request. They have no proxy. */
+/** Labels of the pods that answer a CA's HTTP-01 challenge. They have no proxy. */
 export const solverLabels = { "acme.cert-manager.io/http01-solver": "true" };
 export const solverPort = 8089;
 
@@ -140,7 +140,7 @@ export function clientCertificateSpec(
 }
 
 /**
- * Certificate of a private authority, valid for ten years. Renewals keep its key, so that clients needn't read the new
+ * Certificate of a private CA, valid for ten years. Renewals keep its key, so that clients needn't read the new
  * certificate, and cert-manager needn't reissue those below it. With a new key clients would refuse servers for weeks:
  * https://cert-manager.io/docs/configuration/ca/
  */

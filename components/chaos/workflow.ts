@@ -57,7 +57,7 @@ export function workflowMinutes(experiments: number, experimentMinutes: number):
   return experiments * (experimentMinutes + gateMinutes);
 }
 
-/** Starts the workflow when the window opens: never a second one beside it, and never late because a controller was away. */
+/** Starts the workflow when the window opens: never a second one beside it, and never late because a controller was down. */
 export function scheduleSpec(args: WorkflowArgs): ScheduleSpec {
   return {
     type: "Workflow",

@@ -1,7 +1,7 @@
 import { type ArgumentProblem, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import type { DeepInput } from "../shared/inputs";
 
-/** Recovery objectives for the loss of a store. */
+/** RPO and RTO for the loss of a store. */
 export interface RecoveryObjectives {
   /** Recovery point: seconds of the newest writes that may be lost, from 0 to 86,400. */
   pointSeconds: number;

@@ -30,7 +30,7 @@ interface AdministratorLogin extends Pick<DatabaseAdministration, "dialect" | "n
   secretName: pulumi.Input<string>;
   /** PostgreSQL's database to connect to first. Default postgres. */
   database?: string;
-  /** Default: public authorities. */
+  /** Default: public CAs. */
   authority?: AuthoritySource;
 }
 
@@ -70,7 +70,7 @@ const volumeOf = ({ secretName, configMapName }: AuthoritySource) =>
     ? { configMap: { name: configMapName } }
     : { secret: { secretName, items: [{ key: "ca.crt", path: "ca.crt" }] } };
 
-/** File with the public authorities, in each client's image. */
+/** File with the public CAs, in each client's image. */
 const publicAuthorities: Record<Dialect, string> = {
   [Dialect.MySql]: "/etc/pki/tls/certs/ca-bundle.crt",
   [Dialect.PostgreSql]: "system",

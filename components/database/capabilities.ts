@@ -68,7 +68,7 @@ export interface Capabilities {
   /** The best consistency of reads, by preference. */
   consistency: Record<ReadPreference, Consistency>;
   tenantIsolations: readonly KeyspaceIsolation[];
-  /** Objectives for the loss of a zone, a pod or a primary. */
+  /** RPO and RTO for the loss of a zone, a pod or a primary. */
   recoveryInRegion: RecoveryObjectives;
 }
 

@@ -46,10 +46,10 @@ export interface ShardedDatabaseArgs extends ProtectionArgs {
   /** Requests a minute of each tier's tenants. Connections are shared in this proportion. Default: free, pro and enterprise. */
   tiers?: TierLimit[];
   /**
-   * Issuer of the gateways' certificate. The clients' Secret `stores-trust` must contain its authority. Required for Vitess.
+   * Issuer of the gateways' certificate. The clients' Secret `stores-trust` must contain its CA. Required for Vitess.
    */
   issuer?: pulumi.Input<IssuerReference>;
-  /** Objectives for the loss of the whole database. Default: what the engine's backups or other regions allow. */
+  /** RPO and RTO for the loss of the whole database. Default: what the engine's backups or other regions allow. */
   recovery?: pulumi.Input<RecoveryObjectives>;
   /** Address at which docs/runbooks.md is served. */
   runbooksUrl?: pulumi.Input<string>;

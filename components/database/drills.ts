@@ -79,6 +79,6 @@ export function drillAlert(database: string, { keyspaces, namespace, drillDays }
     for: "15m",
     labels: ticket,
     summary: "No backup was restored lately: {{ $labels.cronjob }}",
-    description: `{{ $labels.cronjob }} has had no good run for ${drillDays} days, or it isn't there.`,
+    description: `{{ $labels.cronjob }} has had no successful run for ${drillDays} days, or it isn't there.`,
   };
 }

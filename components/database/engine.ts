@@ -32,7 +32,7 @@ export interface DatabaseClient {
    * some time. Default strong.
    */
   consistency?: Consistency;
-  /** Which copy answers reads: the primary, a replica, or the nearest copy. Default primary. */
+  /** Which instance answers reads: the primary, a replica, or the nearest one. Default primary. */
   reads?: ReadPreference;
   /** Most connections of one replica. Default 5, from 1 to 500. */
   connectionsPerReplica?: number;

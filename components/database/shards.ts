@@ -37,7 +37,7 @@ export function reshardErrors(previous: readonly Partitions[], wanted: readonly 
     const at = `keyspaces[${index}]`;
     if (shards === before.shards) {
       if (before.reshardTo === undefined || reshardTo === undefined || reshardTo === before.reshardTo) return [];
-      const reason = `was ${before.reshardTo}: finish that resharding, or take it back by leaving reshardTo out, before another`;
+      const reason = `was ${before.reshardTo}: finish that resharding, or roll it back by leaving reshardTo out, before another`;
       return [{ path: `${at}.reshardTo`, reason }];
     }
     if (shards === before.reshardTo) {

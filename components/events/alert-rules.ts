@@ -10,7 +10,7 @@ export interface EventAlertRulesArgs {
   hasOwnBrokers: boolean;
   /** Consumer groups that must always have a member. Default none. */
   groups?: string[];
-  /** Regions whose topics MirrorMaker copies here. Default none. */
+  /** Regions whose topics MirrorMaker replicates here. Default none. */
   mirroredRegions?: string[];
   runbooksUrl: string;
 }
@@ -56,7 +56,7 @@ const consumers = (groups: string[]): Alert[] => [
     for: "1m",
     labels: ticket,
     summary: "{{ $labels.topic }} is not empty",
-    description: "{{ $value | humanize }} messages in {{ $labels.topic }} failed three times and wait for somebody.",
+    description: "{{ $value | humanize }} messages in {{ $labels.topic }} failed three times and need attention.",
   },
 ];
 
@@ -69,7 +69,7 @@ const consumerMissing = (groups: string[]): Alert => ({
     .join(" or ")}) and on () kafka_brokers`,
   for: "15m",
   labels: ticket,
-  summary: "Nobody reads as {{ $labels.consumergroup }}",
+  summary: "{{ $labels.consumergroup }} has no consumers",
   description: "For 15 minutes no consumer has been in the group {{ $labels.consumergroup }}: its messages wait.",
 });
 
@@ -84,9 +84,8 @@ function partitions({ namespace, minInSyncReplicas, hasOwnBrokers }: EventAlertR
       expr: "sum by (topic) (kafka_topic_partition_under_replicated_partition) > 0",
       for: "15m",
       labels: ticket,
-      summary: "{{ $labels.topic }} lacks copies",
-      description:
-        "{{ $value }} partitions of {{ $labels.topic }} have had fewer copies than they should for 15 minutes.",
+      summary: "{{ $labels.topic }} is under-replicated",
+      description: "{{ $value }} partitions of {{ $labels.topic }} have been under-replicated for 15 minutes.",
     },
     {
       alert: "KafkaPartitionsNotWritable",
@@ -95,8 +94,8 @@ function partitions({ namespace, minInSyncReplicas, hasOwnBrokers }: EventAlertR
       labels: page,
       summary: "{{ $labels.topic }} can't be written to",
       description:
-        `{{ $value }} partitions of {{ $labels.topic }} have fewer than ${minInSyncReplicas} copies in step: producers that ` +
-        "want their messages kept are refused.",
+        `{{ $value }} partitions of {{ $labels.topic }} have fewer than ${minInSyncReplicas} in-sync replicas: producers with ` +
+        "acks=all are refused.",
     },
     {
       alert: "KafkaNotScraped",
@@ -126,7 +125,7 @@ const mirrorStopped = (regions: string[]): Alert => ({
   ].join(" or ")})`,
   for: "10m",
   labels: ticket,
-  summary: "Topics of {{ $labels.source }} are not copied",
+  summary: "Topics of {{ $labels.source }} aren't replicated",
   description: "For ten minutes MirrorMaker has not reached {{ $labels.source }}, or some of its tasks have failed.",
 });
 
@@ -174,7 +173,7 @@ function ownBrokers({ namespace, mirroredRegions = [] }: EventAlertRulesArgs): A
       expr: "max by (topic) (kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_max) > 60000",
       for: "10m",
       labels: ticket,
-      summary: "The copy of {{ $labels.topic }} is behind",
+      summary: "Replication of {{ $labels.topic }} lags",
       description:
         "Messages of {{ $labels.topic }} arrive {{ $value | humanize }} ms after they were written in their own region.",
     },

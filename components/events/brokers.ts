@@ -24,9 +24,9 @@ export interface Brokers {
   gibibytes?: number;
   /** strimzi: StorageClass of the volumes. Default: the cluster's default. */
   storageClassName?: pulumi.Input<string>;
-  /** Copies of each partition. With msk always 3. Default 3, from 2 to 60. */
+  /** Replicas of each partition. With msk always 3. Default 3, from 2 to 60. */
   replicationFactor?: number;
-  /** Copies that must have a message before it is confirmed to the producer. With msk always 2. Default 2, from 1 to 60. */
+  /** In-sync replicas that must have a message before it is acknowledged to the producer. With msk always 2. Default 2, from 1 to 60. */
   minInSyncReplicas?: number;
 }
 
@@ -68,7 +68,7 @@ export function brokerProblems(brokers: Brokers): ArgumentProblem[] {
   const problems = boundsProblems("", brokers, brokerBounds);
   if (problems.length > 0) return problems;
   if (replicationFactor > replicas) {
-    const reason = `is ${replicationFactor}, must be at most ${replicas}: a broker holds one copy of a partition`;
+    const reason = `is ${replicationFactor}, must be at most ${replicas}: a broker holds one replica of a partition`;
     problems.push({ path: "replicationFactor", reason });
   }
   if (minInSyncReplicas >= replicationFactor) {

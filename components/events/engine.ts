@@ -10,7 +10,7 @@ import type { TopicKind, TopicSettings } from "./topics";
 /** TCP ports that brokers in the cluster listen on. */
 export const eventPorts = { clients: 9093, regions: 9094 };
 
-/** How other regions' buses, which copy this one's topics, reach its brokers. */
+/** How other regions' buses, which replicate this one's topics, reach its brokers. */
 export interface RegionalAccess {
   /** Domain of the brokers' load balancers: `bootstrap.<domain>` and `broker-<id>.<domain>`. */
   domain: string;
@@ -87,7 +87,7 @@ export interface EventEngine {
 
 /** The bus of another region. */
 export interface RegionalBus {
-  /** Name of the region. On Strimzi copies of its topics are `<region>.<topic>` here; MSK has aliases of its own. */
+  /** Name of the region. On Strimzi its replicated topics are `<region>.<topic>` here; MSK has aliases of its own. */
   region: string;
   /** Strimzi: `regions.domain` of that bus. */
   domain?: pulumi.Input<string>;

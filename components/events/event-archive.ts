@@ -24,7 +24,7 @@ export interface EventArchiveArgs extends ProtectionArgs {
    * moment of the last 35 days, and events since then must be handled again.
    */
   expiryDays?: pulumi.Input<number>;
-  /** Objectives for its loss. Default: an hour of events, and four hours until they can be read again. */
+  /** RPO and RTO for its loss. Default: an hour of events, and four hours until they can be read again. */
   recovery?: DeepInput<RecoveryObjectives>;
 }
 

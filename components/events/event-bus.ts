@@ -55,7 +55,7 @@ export interface EventBusArgs extends ProtectionArgs {
   kafkaVersion?: pulumi.Input<string>;
   /** strimzi: throughput of each service at each broker. More is delayed. */
   quotas?: DeepInput<ClientQuotas>;
-  /** Issuer of the brokers' certificates. The clients' Secret `stores-trust` must contain its authority. Required for Strimzi. */
+  /** Issuer of the brokers' certificates. The clients' Secret `stores-trust` must contain its CA. Required for Strimzi. */
   issuer?: pulumi.Input<IssuerReference>;
   /** Strimzi only: access for other regions. Default none. */
   regions?: DeepInput<RegionalAccess>;
@@ -66,12 +66,12 @@ export interface EventBusArgs extends ProtectionArgs {
   remoteStorage?: pulumi.Input<RemoteStorage>;
   /** Where the bus is in AWS. Required for MSK. */
   placement?: pulumi.Input<AwsPlacement>;
-  /** MSK only: whether other regions' buses copy its topics. Default false. */
+  /** MSK only: whether other regions' buses replicate its topics. Default false. */
   isShared?: boolean;
   /** MSK only: whether `ArchiveDelivery` reads its topics. Default false. */
   isArchived?: boolean;
   /**
-   * MSK only: ARN of the SNS topic that gets the alarms on copies and archive. Default: only CloudWatch shows them.
+   * MSK only: ARN of the SNS topic that gets the alarms on replication and archive. Default: only CloudWatch shows them.
    */
   alarmTopicArn?: pulumi.Input<string>;
   /** MSK only: retention of the brokers' logs, and of Firehose's errors. */
@@ -79,8 +79,8 @@ export interface EventBusArgs extends ProtectionArgs {
   /** MSK only: whether any topic is an event store. A tag says so to policies. Default false. */
   hasEventStores?: pulumi.Input<boolean>;
   /**
-   * Objectives for the loss of the whole bus. Default: a day of messages and four hours. On Strimzi the brokers' volumes outlive
-   * the bus, but not their region. Copies in other regions allow less. MSK has no backups, so there is no default if `isArchived`
+   * RPO and RTO for the loss of the whole bus. Default: a day of messages and four hours. On Strimzi the brokers' volumes outlive
+   * the bus, but not their region. Replication to other regions allows less. MSK has no backups, so there is no default if `isArchived`
    * and `isShared` are both false, and policies refuse that.
    */
   recovery?: DeepInput<RecoveryObjectives>;
@@ -108,7 +108,7 @@ export class EventBus extends pulumi.ComponentResource {
   };
   /** Whether old events of event stores move to an object store. */
   readonly isTiered: boolean;
-  /** MSK only: data with which other regions' buses copy from it. */
+  /** MSK only: data with which other regions' buses replicate it. */
   readonly source: MskSource | undefined;
   /** With the engine Strimzi. */
   readonly kafka: kubernetes.apiextensions.CustomResource | undefined;

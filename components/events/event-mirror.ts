@@ -12,18 +12,18 @@ export interface EventMirrorArgs {
   /** Name of this bus's region. */
   region: string;
   /**
-   * Buses whose topics are copied here, at least one. On Strimzi the bus's namespace needs the Secret `mirror-<region>`. Its
-   * `password` is that of the other bus's user `mirror-reader`, and its `ca.crt` the authority of the other brokers'
+   * Buses whose topics are replicated here, at least one. On Strimzi the bus's namespace needs the Secret `mirror-<region>`. Its
+   * `password` is that of the other bus's user `mirror-reader`, and its `ca.crt` the CA of the other brokers'
    * certificates.
    */
   sources: RegionalBus[];
-  /** Topics to copy. Retries and dead letters aren't copied. */
+  /** Topics to replicate. Retries and dead letters are left out. */
   plan: pulumi.Input<EventPlan>;
 }
 
 /**
- * Copies of other regions' topics, for the case that a region is lost. Each region pulls, so an unreachable one delays no other.
- * Copies aren't copied again.
+ * Replication of other regions' topics, for the case that a region is lost. Each region pulls, so an unreachable one delays no other.
+ * Replicated topics aren't replicated again.
  *
  * @example
  * import { EventMirror } from "omega-platform";

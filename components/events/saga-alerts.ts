@@ -57,7 +57,7 @@ export function sagaAlertGroup(
       expr: `absent(${series})`,
       for: "15m",
       labels: { severity: Severity.Ticket },
-      summary: `Nobody says how old the oldest open saga ${name} is`,
+      summary: `The age of the oldest open saga ${name} isn't reported`,
       description: `No replica of ${saga.service} reports ${oldestOpenMetric} of ${name}: one that is stuck would not be seen.`,
     },
     {

@@ -1,7 +1,7 @@
 export interface KubeconfigArgs {
   clusterName: string;
   endpoint: string;
-  /** The cluster's certificate authority, PEM in base64. */
+  /** The cluster's CA certificate, PEM in base64. */
   certificateAuthority: string;
   /** AWS region. */
   region: string;

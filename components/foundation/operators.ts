@@ -37,7 +37,7 @@ export interface OperatorsArgs {
   kedaRoleArn?: pulumi.Input<string>;
   /** Default false: only where experiments run. */
   chaosMesh?: boolean;
-  /** Default false: only where a service has a `release`. */
+  /** Default false: only where a service has a canary `release`. */
   argoRollouts?: boolean;
   /** Kafka's operator, and what drains its nodes, which needs cert-manager. Default false: only where there is an event bus on it. */
   strimzi?: boolean;

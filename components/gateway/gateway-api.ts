@@ -41,7 +41,7 @@ export interface KubernetesGatewayArgs {
     /** The Service in front of the gateway's pods. With an address Istio creates neither pods nor a Service. */
     addresses: { type: "Hostname"; value: pulumi.Input<string> }[];
     listeners: Listener[];
-    /** Authority of the certificates that callers must have. */
+    /** CA of the certificates that callers must have. */
     tls?: { frontend: { default: { validation: { caCertificateRefs: ObjectReference[] } } } };
   };
 }

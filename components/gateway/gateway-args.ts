@@ -30,7 +30,7 @@ export interface GatewayArgs {
    */
   edgeHost?: pulumi.Input<string>;
   /**
-   * Certificate authority in PEM. The gateway then accepts only callers with a certificate from it, such as the edge. Default:
+   * CA certificate in PEM, for mTLS: the gateway accepts only callers with a certificate from it, such as the edge. Default:
    * callers need none.
    */
   clientAuthority?: pulumi.Input<string>;

@@ -19,7 +19,7 @@ export const plainListenerName = "http";
 /** Tells policies why its load balancer has no `loadBalancerSourceRanges`. */
 export const openAnnotation = { "omega-policies/open": "the gateway's sources are the internet" };
 
-/** Plain HTTP is open to everybody, because it only redirects, and answers the authority that issues the certificate. */
+/** Plain HTTP is open to everybody, because it only redirects, and answers the CA that issues the certificate. */
 export const plainRule = (hosts: readonly string[]): AuthorizationRule => ({
   to: [{ operation: { hosts: hosts.flatMap(hostsOf), ports: [String(plainPort)], paths: ["/*"] } }],
 });

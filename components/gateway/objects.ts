@@ -53,7 +53,7 @@ export function createCertificate({ name, gatewayName, hosts, issuer, named, chi
   };
 }
 
-/** The authority whose certificates callers must have. */
+/** The CA whose certificates callers must have. */
 export function createClientAuthority(gateway: GatewayObjects): ObjectReference | undefined {
   const { name, clientAuthority, named, child } = gateway;
   if (clientAuthority === undefined) return undefined;

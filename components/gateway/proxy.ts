@@ -97,7 +97,7 @@ export function gatewayPodSpec(args: GatewayPodArgs): types.input.core.v1.PodSpe
       {
         name: "istio-proxy",
         image: "auto",
-        // Without a tag Kubernetes would pull it at each start, and no gateway could start while the registry is away.
+        // Without a tag Kubernetes would pull it at each start, and no gateway could start while the registry is down.
         imagePullPolicy: "IfNotPresent",
         ports: [
           { name: "https", containerPort: tlsPort },

@@ -18,7 +18,7 @@ export interface RedisAddress {
   tls?: pulumi.Input<boolean>;
   /** Secret with its password. Default: no password. */
   passwordSecret?: SecretKey;
-  /** Secret whose key `ca.crt` has the authority of its certificate. Default: public authorities. */
+  /** Secret whose key `ca.crt` has the CA of its certificate. Default: public CAs. */
   authoritySecretName?: pulumi.Input<string>;
   /** Labels of its pods, if they are in the cluster. Then no other address is reachable at its port. */
   podLabels?: Record<string, string>;
@@ -95,7 +95,7 @@ export function limiterPodSpec(args: LimiterPodArgs): types.input.core.v1.PodSpe
   };
 }
 
-/** Only the authority, without the key that may be beside it. */
+/** Only the CA certificate, without the key that may be beside it. */
 function authorityMount({ authoritySecretName }: RedisAddress): Pick<StoreAccess, "volumes" | "volumeMounts"> {
   if (authoritySecretName === undefined) return { volumes: [], volumeMounts: [] };
   const name = "authority";

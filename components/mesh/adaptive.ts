@@ -6,7 +6,7 @@ export interface AdaptiveArgs {
   /** true: refuses a part of the requests while less than 95 % succeed. Default false. */
   admissionControl?: boolean;
   /**
-   * true: finds out how many requests at once keep the latency low, and refuses more. In a measurement it refused 17 % of the
+   * true: finds the concurrency limit that keeps the latency low, and refuses more requests. In a measurement it refused 17 % of the
    * requests to a healthy service. Default false.
    */
   adaptiveConcurrency?: boolean;

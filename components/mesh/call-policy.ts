@@ -8,12 +8,12 @@ export interface CallPolicyArgs {
   bulkhead: Bulkhead;
   /** Milliseconds for queue, all tries and the answer. Default 2,000 critical, 5,000 standard, 60,000 background. */
   timeoutMilliseconds?: number;
-  /** How often a failed call is repeated. Default 2, from 0 to 5. */
+  /** Most retries of a failed call. Default 2, from 0 to 5. */
   retries?: number;
-  /** Milliseconds for each try. Default: equal parts of the timeout if idempotent, otherwise all of it. From 10 to 600,000. */
+  /** Timeout in milliseconds for each try. Default: equal parts of the timeout if idempotent, otherwise all of it. From 10 to 600,000. */
   perTryMilliseconds?: number;
   /**
-   * true: the call has the same effect if it arrives twice. Only then it is repeated after a timeout or an error. Default false.
+   * true: the call has the same effect if it arrives twice. Only then is it retried after a timeout or an error. Default false.
    */
   idempotent?: boolean;
 }

@@ -10,7 +10,7 @@ export interface ExternalStoreArgs {
 
 /**
  * A database, cache or broker outside the cluster. Clients encrypt by themselves, and proxies only see connections. They
- * distinguish hosts at one port by the name in the TLS greeting. Without it they use the address that their DNS gives to each
+ * distinguish hosts at one port by SNI. Without it they use the address that their DNS gives to each
  * host (`ISTIO_META_DNS_CAPTURE`, istiod's `PILOT_ENABLE_IP_AUTOALLOCATE`).
  *
  * @example

@@ -151,7 +151,7 @@ function newNamespace(name: string, args: MeshNamespaceArgs, parent: pulumi.Reso
   return new kubernetes.core.v1.Namespace(name, { metadata }, { parent, retainOnDelete });
 }
 
-/** It is read under the name of the one that would be created. So a stack that has created it lets go of it, and doesn't delete it. */
+/** It is read under the name of the one that would be created. So a stack that has created it retains it, and doesn't delete it. */
 function existingNamespace(
   name: string,
   args: MeshNamespaceArgs,

@@ -35,7 +35,7 @@ export interface ServiceTrafficArgs {
   dependencies?: DeepInput<string[]>;
   /** Namespaces of services that are in another one, by name. Default none. */
   dependencyNamespaces?: DeepInput<Record<string, string>>;
-  /** Hosts outside the mesh that it calls, each an `ExternalHost` of its namespace. Default none. */
+  /** Egress: external hosts that it calls, each an `ExternalHost` of its namespace. Default none. */
   externalHosts?: pulumi.Input<pulumi.Input<string>[]>;
   /** Databases, caches and brokers that it connects to. Default none. */
   stores?: StoreConnection[];

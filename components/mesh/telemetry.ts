@@ -73,7 +73,7 @@ export function meshTelemetryConfig(namespace: string) {
   };
 }
 
-/** One series for each callee, class and statistic, in each proxy. Alerts, dashboards and `make improve` need no more. */
+/** One series for each callee, class and statistic, in each proxy. Alerts, dashboards and `improve` need no more. */
 const clusterStatistics =
   "cluster\\.outbound\\|.*;\\.(outlier_detection\\.ejections_active|membership_(healthy|total)|" +
   "upstream_rq_(active|pending_active|pending_overflow|retry|retry_success|retry_overflow))";

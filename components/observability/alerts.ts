@@ -26,7 +26,7 @@ const resilience: Alert[] = [
     labels: ticket,
     summary: "{{ $labels.service }}: a circuit breaker is open",
     description:
-      "A caller's proxy leaves out {{ $value }} of the endpoints of {{ $labels.service }}: they failed in a row.",
+      "A caller's proxy has ejected {{ $value }} endpoints of {{ $labels.service }} after consecutive failures.",
   },
   {
     alert: "BulkheadSaturated",
@@ -53,7 +53,7 @@ const resilience: Alert[] = [
     expr: `${byCallee("sum", "rate(envoy_cluster_upstream_rq_retry_overflow[5m])")} > 0`,
     for: "5m",
     labels: ticket,
-    summary: "{{ $labels.service }}: retries are given up",
+    summary: "{{ $labels.service }}: the retry budget is exhausted",
     description:
       "{{ $value | humanize }} retries a second to {{ $labels.service }} are not made: more calls fail than may be retried.",
   },
@@ -74,7 +74,7 @@ const resilience: Alert[] = [
     labels: ticket,
     summary: "{{ $labels.horizontalpodautoscaler }} can't scale out any further",
     description:
-      "{{ $labels.horizontalpodautoscaler }} in {{ $labels.namespace }} has its most replicas: {{ $value }}.",
+      "{{ $labels.horizontalpodautoscaler }} in {{ $labels.namespace }} is at its maximum of replicas: {{ $value }}.",
   },
   {
     alert: "ReleaseTakenBack",
@@ -82,7 +82,7 @@ const resilience: Alert[] = [
     expr: `max by (namespace, service) (${releasesIn("Abort|Timeout")}) == 1`,
     for: "1m",
     labels: ticket,
-    summary: "{{ $labels.service }}: the new version was taken back",
+    summary: "{{ $labels.service }}: the canary was rolled back",
     description:
       "{{ $labels.service }} in {{ $labels.namespace }} runs its old version, and the stack file names the new one.",
   },
@@ -153,8 +153,7 @@ const platform: Alert[] = [
     for: "10m",
     labels: ticket,
     summary: "{{ $labels.service }} has no metrics",
-    description:
-      "No pod of {{ $labels.service }} in {{ $labels.namespace }} is scraped: it has an objective, unwatched.",
+    description: "No pod of {{ $labels.service }} in {{ $labels.namespace }} is scraped, so its SLO isn't monitored.",
   },
   {
     alert: "AlertInputMissing",
@@ -174,7 +173,7 @@ const platform: Alert[] = [
     for: "15m",
     labels: ticket,
     summary: "{{ $labels.job }} loses traces or logs",
-    description: "{{ $value | humanize }} spans or log records a second can't be handed over by {{ $labels.job }}.",
+    description: "{{ $value | humanize }} spans or log records a second can't be exported by {{ $labels.job }}.",
   },
 ];
 

@@ -38,7 +38,7 @@ const texts: Record<Indicator, { alert: string; wrong: string }> = {
   [Indicator.Latency]: { alert: "LatencyBudgetBurn", wrong: "are too slow" },
 };
 
-/** An alert for each indicator and burn rate. Each covers all services with an objective. */
+/** An alert for each indicator and burn rate. Each covers all services with an SLO. */
 export function burnRateAlerts(): BurnRateAlert[] {
   return Object.values(Indicator).flatMap((indicator) => {
     const { bad, budget, ratio } = indicators[indicator];
@@ -52,7 +52,7 @@ export function burnRateAlerts(): BurnRateAlert[] {
       summary: `{{ $labels.service }}: too many requests ${wrong}`,
       description:
         `{{ $value | humanizePercentage }} of the requests to {{ $labels.service }} in {{ $labels.namespace }} ${wrong}, ` +
-        `over ${long} and over ${short}: its error budget is spent at ${factor} times the rate that it allows, or faster.`,
+        `over ${long} and over ${short}: its SLO's error budget burns at ${factor} times the allowed rate, or faster.`,
     }));
   });
 }

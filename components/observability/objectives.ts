@@ -17,7 +17,7 @@ export interface ServiceObjective {
   latencyPercent?: number;
 }
 
-/** Bounds of Envoy's default histogram buckets, in milliseconds. Objectives between two of them can't be measured. */
+/** Bounds of Envoy's default histogram buckets, in milliseconds. SLOs between two of them can't be measured. */
 export const latencyBounds = [1, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000, 30_000, 60_000];
 
 /** Below 95 % the fastest alert, at 14.4 times the budget, would need more than 100 % failed requests. */
@@ -51,7 +51,7 @@ export function objectiveProblems(objectives: readonly ServiceObjective[]): Argu
     }
     const first = objectives.findIndex((other) => other.service === service && other.namespace === namespace);
     if (first !== index) {
-      problems.push({ path, reason: `"${service}" in "${namespace}" has an objective already: objectives[${first}]` });
+      problems.push({ path, reason: `"${service}" in "${namespace}" has an SLO already: objectives[${first}]` });
     }
     return problems;
   });

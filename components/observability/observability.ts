@@ -19,20 +19,20 @@ export interface ObservabilityArgs extends MeshTelemetryArgs {
   namespace: pulumi.Input<string>;
   /** Namespace of the mesh's control plane. Default `istio-system`. */
   meshRootNamespace?: pulumi.Input<string>;
-  /** Objectives of services. Services without one are measured, but get no alerts on their error budget. */
+  /** SLOs of services. Services without one are measured, but get no alerts on their error budget. */
   objectives: DeepInput<ServiceObjective[]>;
   /** Where traces and logs are sent, with OTLP over gRPC and TLS. Metrics stay in Prometheus. */
   backend: pulumi.Input<TelemetryBackend>;
   /** Image of the OpenTelemetry Collector, at 0.154 or later. Default: its distribution for Kubernetes. */
   collectorImage?: pulumi.Input<string>;
-  /** URL at which you serve docs/runbooks.md. Alerts link to it. Default: alerts name its path in the repository. */
+  /** URL at which you serve docs/runbooks.md. Alerts link to it. Default: alerts name only its path. */
   runbooksUrl?: pulumi.Input<string>;
   /** Who gets alerts. Default: nobody. Default none. */
   receivers?: AlertReceiver[];
 }
 
 /**
- * A region's monitoring: metrics of all proxies, services and the control plane; objectives with alerts on their error budgets;
+ * A region's monitoring: metrics of all proxies, services and the control plane; SLOs with alerts on their error budgets;
  * alerts on breakers, bulkheads, degradation and the platform; dashboards; traces of some requests; and the logs of all
  * containers.
  *

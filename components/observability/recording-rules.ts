@@ -132,7 +132,7 @@ const windowRules: RecordingRule[] = Object.values(indicators).flatMap(({ bad, r
   })),
 );
 
-/** Rules for objectives beside a region's own ones, e.g. in another stack. */
+/** Rules for SLOs beside a region's own ones, e.g. in another stack. */
 export const objectiveGroups = (objectives: readonly ServiceObjective[]): RuleGroup[] =>
   recordingGroups(objectives).filter(({ name }) => name === "omega-objectives");
 

@@ -6,8 +6,8 @@ import { fewestBadRequests } from "./burn-rate";
 import { evaluationSeconds, indicators } from "./recording-rules";
 
 /**
- * How long Prometheus may be away during a release. A restart of it takes some minutes. After that nobody knows whether the new
- * version is good, so it goes back.
+ * How long Prometheus may be down during a canary. A restart of it takes some minutes. After that nobody knows whether the new
+ * version is good, so it is rolled back.
  */
 const silentMinutes = 10;
 
@@ -20,7 +20,7 @@ export interface ReleaseAnalysisArgs {
 const fewestRestarts = 3;
 
 /**
- * Queries with which Argo Rollouts judges a new version: whether more requests to the service fail than its objective allows, and
+ * Queries with which Argo Rollouts judges a new version: whether more requests to the service fail than its SLO allows, and
  * whether a pod of it crashes again and again. Needs an `Observability`. A cluster needs it once.
  *
  * @example

@@ -37,7 +37,7 @@ export interface AgenticServiceArgs extends WorkloadArgs {
   /** Whether an update that would delete its volumes is refused. Default true. */
   protectData?: boolean;
   /**
-   * Class of the service: how many calls it takes at once, and whose pods are evicted last. Use critical for what users can't do
+   * Class of the service: its concurrency limit, and whose pods are evicted last. Use critical for what users can't do
    * without. Default standard.
    */
   bulkhead?: pulumi.Input<Bulkhead>;
@@ -53,8 +53,8 @@ export interface AgenticServiceArgs extends WorkloadArgs {
    */
   rolloutSeconds?: pulumi.Input<number>;
   /**
-   * Gives a new version a growing share of the replicas, and returns to the old one if more requests fail than the service's
-   * objective allows. Needs Argo Rollouts and a `ReleaseAnalysis`. Default: a new version replaces the old one as soon as it is
+   * Canary release: gives a new version a growing share of the replicas, and rolls back if more requests fail than the service's
+   * SLO allows. Needs Argo Rollouts and a `ReleaseAnalysis`. Default: a new version replaces the old one as soon as it is
    * ready.
    */
   release?: DeepInput<ReleaseArgs>;

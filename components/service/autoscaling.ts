@@ -52,7 +52,7 @@ export interface ConsumerLag {
    * One replica is added for each this many unread messages, up to the number of partitions. Default 100, from 1 to 1,000,000.
    */
   messagesPerReplica?: pulumi.Input<number>;
-  /** TriggerAuthentication in the namespace, with credentials and the authority. Default: no TLS and no credentials. */
+  /** TriggerAuthentication in the namespace, with credentials and the CA. Default: no TLS and no credentials. */
   authentication?: pulumi.Input<string>;
   /** AWS region of brokers with IAM sign-in. Default: another kind of sign-in. */
   awsRegion?: pulumi.Input<string>;

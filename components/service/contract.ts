@@ -15,7 +15,7 @@ export interface ServiceDependency extends CallPolicyArgs {
   deadlineMilliseconds?: number;
 }
 
-/** A host outside the mesh that a service calls. With the protocols `tls` and `tcp` proxies only see connections, not calls. */
+/** An external host that a service calls. With the protocols `tls` and `tcp` proxies only see connections, not calls. */
 export interface ExternalDependency extends CallPolicyArgs {
   /** Host name, e.g. api.stripe.com. */
   host: string;
@@ -71,7 +71,7 @@ export interface ServiceContract {
   consumes: string[];
   /** Services that it calls and waits for. */
   dependencies: ServiceDependency[];
-  /** Hosts outside the mesh that it calls. It can't reach any others. Default none. */
+  /** Egress: external hosts that it calls. It can't reach any others. Default none. */
   externalHosts?: ExternalDependency[];
   health?: HealthCheck;
   /** Path of its metrics for Prometheus. Default `/metrics` on the service's port. */

@@ -88,7 +88,7 @@ export const proxyAnnotations = {
     holdApplicationUntilProxyStarts: true,
     terminationDrainDuration: `${terminationDrainSeconds}s`,
     proxyMetadata: {
-      // Each host outside gets an address of its own in the proxy's DNS, which distinguishes hosts at one port.
+      // Each external host gets an address of its own in the proxy's DNS, which distinguishes hosts at one port.
       ISTIO_META_DNS_CAPTURE: "true",
       // Proxies end silent TCP connections after an hour, and a pool's next query would fail. Databases end them by themselves.
       ISTIO_META_IDLE_TIMEOUT: "24h",

@@ -18,7 +18,7 @@ export const releaseDefaults = { steps: [5, 25, 50], minutes: 5 };
 export const releaseBounds = { minutes: [1, 1440] } as const;
 export const stepBounds = [1, 99] as const;
 
-/** Name of the ClusterAnalysisTemplate that decides on releases, see `ReleaseAnalysis`. */
+/** Name of the ClusterAnalysisTemplate that decides on canaries, see `ReleaseAnalysis`. */
 export const releaseAnalysis = "omega-release";
 
 interface ReleasedService {

@@ -36,11 +36,11 @@ export interface ServiceJobArgs extends WorkloadArgs {
   runsOnce?: boolean;
   /** Seconds after which the job is stopped and has failed. Default 600, from 1 to 86,400. */
   timeoutSeconds?: pulumi.Input<number>;
-  /** How often it runs again after a failure. Default 2, from 0 to 10. */
+  /** Most retries after a failure. Default 2, from 0 to 10. */
   retries?: pulumi.Input<number>;
   /** Names of the services that it calls. Default none. */
   dependencies?: DeepInput<string[]>;
-  /** Hosts outside the mesh that it calls, each an `ExternalHost` of its namespace. Default none. */
+  /** Egress: external hosts that it calls, each an `ExternalHost` of its namespace. Default none. */
   externalHosts?: pulumi.Input<pulumi.Input<string>[]>;
 }
 

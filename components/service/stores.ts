@@ -29,7 +29,7 @@ export function storeAccess(stores: StoreConnection[], secrets: SecretVariable[]
     volumes: [
       ...trusting.map(({ name, authoritySecretName }) => ({
         name: volumeName(name),
-        // Only the authority's certificate, without its key.
+        // Only the CA's certificate, without its key.
         secret: {
           secretName: authoritySecretName,
           items: [{ key: "ca.crt", path: "ca.crt" }],

@@ -11,7 +11,7 @@ export interface StoreEndpoint {
   /** IPv4 block with its addresses, if it has no pods in this cluster. Default: any address. */
   cidrBlock?: pulumi.Input<string>;
   /**
-   * Whether a client's first bytes are a TLS greeting with the host's name, by which proxies can distinguish hosts at one
+   * Whether a client's first bytes are a TLS ClientHello with SNI, by which proxies can distinguish hosts at one
    * port. Default false, as for protocols that begin in plain text and change to TLS (MySQL, PostgreSQL).
    */
   startsWithTls?: boolean;
@@ -43,7 +43,7 @@ export interface StoreConnection {
   /** Environment variables. No secrets. */
   environment: Record<string, pulumi.Input<string>>;
   secrets: SecretVariable[];
-  /** Secret whose key `ca.crt` has the authority of the store's certificate. Default: public authorities. */
+  /** Secret whose key `ca.crt` has the CA of the store's certificate. Default: public CAs. */
   authoritySecretName?: pulumi.Input<string>;
   /** ConfigMap whose keys become files in `/etc/omega/<name>`. Running pods see changes. Default none. */
   configMapName?: pulumi.Input<string>;

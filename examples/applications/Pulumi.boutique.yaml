@@ -61,7 +61,7 @@ config:
       configuration:
         # One text with everything in it, as StackExchange.Redis reads it.
         REDIS_ADDR: $(CACHE_HOST):$(CACHE_PORT),user=$(CACHE_USERNAME),password=$(CACHE_PASSWORD),ssl=true
-        # Where .NET looks for certificate authorities: the cache's is the platform's own.
+        # Where .NET looks for CAs: the cache's is the platform's own.
         SSL_CERT_FILE: $(CACHE_CA_FILE)
 
     - name: recommendationservice

@@ -10,7 +10,7 @@ config:
     hosts: [store.example.com]
     sources: [10.0.0.0/8]
   omega:cache: {}
-  # For the orders. The catalogue's MySQL is another host outside.
+  # For the orders. The catalogue's MySQL is another external host.
   omega:database:
     engine: external
     keyspaces: [{ name: orders }]

@@ -132,7 +132,7 @@ function checkRoutes(workload: Resource, resources: readonly Resource[]): Findin
             equal(namespace, namespaceOf(workload)) === true;
           const path = `spec.rules[${index}].backendRefs[${position}]`;
           return isIt
-            ? [{ resource, path, reason: `routes requests from outside to ${displayName(objectName(workload))}` }]
+            ? [{ resource, path, reason: `routes external requests to ${displayName(objectName(workload))}` }]
             : [];
         }),
       ),
@@ -153,7 +153,7 @@ function checkGateways(workload: Resource, resources: readonly Resource[]): Find
           list(at(from, "source", "principals")).flatMap((principal, place): Finding[] => {
             const isGateway = gateways.some((namespace) => textOf(principal).includes(`/ns/${namespace}/`));
             const path = `spec.rules[${index}].from[${position}].source.principals[${place}]`;
-            return isGateway ? [{ resource, path, reason: "is a gateway, which forwards requests from outside" }] : [];
+            return isGateway ? [{ resource, path, reason: "is a gateway, which forwards external requests" }] : [];
           }),
         ),
       ),

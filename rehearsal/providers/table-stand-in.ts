@@ -176,6 +176,6 @@ export class TableStandIn implements StandIn {
 
 export function createTableStandIn(packageName: string): StandIn {
   const table = tables.find((candidate) => candidate.package === packageName);
-  if (!table) throw new Error(`the rehearsal has no stand-in for package ${packageName}`);
+  if (!table) throw new Error(`the rehearsal can't simulate package ${packageName}`);
   return new TableStandIn(table);
 }

@@ -30,7 +30,7 @@ function connected(client: object | undefined): Promise<void> {
   return new Promise((resolve, reject) => {
     if (!isClient(client)) return resolve();
     client.waitForReady(Date.now() + connectMilliseconds, (cause) =>
-      cause === undefined ? resolve() : reject(new Error("the program can't connect to the engine", { cause })),
+      cause === undefined ? resolve() : reject(new Error("the program can't connect to Pulumi's engine", { cause })),
     );
   });
 }

@@ -102,7 +102,7 @@ const again = "The next run settles what was under way and goes on from there.";
 function engineMessage(failure: unknown): string {
   const text = failure instanceof Error ? failure.message : String(failure);
   const killed = /was killed with (SIG\w+)/.exec(text);
-  if (killed) return `the engine was killed (${killed[1]}). ${again}`;
+  if (killed) return `Pulumi's engine was killed (${killed[1]}). ${again}`;
   const [, afterStandardError] = text.split("\n stderr: ");
   const [standardError = text] = (afterStandardError ?? text).split(
     /\n err\?: |^(?:Previewing|Updating|Refreshing|Destroying)\b/m,

@@ -84,7 +84,7 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
       if (isKept) observation.kept.push({ type: change.type, name: change.name });
       if (!preview && process.env.OMEGA_QUIET !== "true")
         log(
-          `${isKept ? "let go of" : (verbs[step.op] ?? step.op)} ${change.type} ${change.name}${secondsSince(started.get(step.urn))}${listed(change.properties)}`,
+          `${isKept ? "retain" : (verbs[step.op] ?? step.op)} ${change.type} ${change.name}${secondsSince(started.get(step.urn))}${listed(change.properties)}`,
         );
     }
     if (resOpFailedEvent) {

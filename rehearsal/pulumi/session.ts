@@ -53,7 +53,7 @@ export const languageHostFolder = (paths: RehearsalPaths): string => join(paths.
 
 /** Variables with which the CLI uses the rehearsal. */
 export function engineEnvironment(paths: RehearsalPaths, tools: EngineTools): Record<string, string> {
-  // In a shell with `make env`, the old language host would keep the policy pack from starting.
+  // In a shell with `rehearse env`, the old language host would keep the policy pack from starting.
   const PATH = (process.env.PATH ?? "").split(":").filter((folder) => folder !== languageHostFolder(paths));
   return {
     PATH: [join(paths.pulumiHome, "bin"), ...PATH].join(":"),

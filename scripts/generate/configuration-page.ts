@@ -55,7 +55,7 @@ export function configurationPage(): string {
   const secrets = Object.entries(secretKeys).map(([key, description]) => [`\`omega:${key}\``, description]);
   return [
     "# Configuration",
-    "Keys of `Pulumi.<stack>.yaml`, each with the prefix `omega:`. `[]` is each entry of a list, `<name>` each name of a map. Written by `npm run configuration`.",
+    "Keys of `Pulumi.<stack>.yaml`, each with the prefix `omega:`. `[]` is each entry of a list, `<name>` each name of a map. Generated from the schema.",
     table(scalars.flatMap(({ key, section }) => rowsOf(key, section))),
     ...chapters,
     "## Secrets",

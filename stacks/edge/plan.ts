@@ -334,7 +334,7 @@ export function edgeErrors(
 }
 
 /**
- * The gateway must trust the edge's own authority, or it would refuse the edge. Without one it accepts all customers of
+ * The gateway must trust the edge's own CA, or it would refuse the edge. Without one it accepts all customers of
  * Cloudflare.
  */
 function trustErrors(

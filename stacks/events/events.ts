@@ -79,10 +79,10 @@ export function eventsErrors(sections: PlatformSections, previous: DataLayout): 
       report(`services[${index}].consumerLag`, `"${name}" consumes nothing that it could fall behind on`);
     }
     if (name === operatorName) {
-      report(`services[${index}].name`, `"${name}" is the bus's own name for who looks after dead letters`);
+      report(`services[${index}].name`, `"${name}" is reserved for the job that handles dead letters`);
     }
     if (events.regions.length > 0 && ["mirror", "mirror-reader"].includes(name)) {
-      report(`services[${index}].name`, `"${name}" is the bus's own name for what copies topics between regions`);
+      report(`services[${index}].name`, `"${name}" is reserved for the replication of topics between regions`);
     }
   });
   topics.forEach((topic, index) => {

@@ -3,7 +3,7 @@ import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { EventsSection, PlatformSections, RegionSection } from "../schema";
 
-/** Rules of the regions that copy topics from each other. */
+/** Rules of the regions that replicate each other's topics. */
 export function regionErrors(
   { engine, regions, topics }: EventsSection,
   sections: PlatformSections,
@@ -28,7 +28,7 @@ export function regionErrors(
         ? [
             {
               path: `${path}.region`,
-              reason: `"${region}" is also the name of a topic, and copies and retry topics would get the same names: rename the topic`,
+              reason: `"${region}" is also the name of a topic, and replicated topics and retry topics would get the same names: rename the topic`,
             },
           ]
         : []),
@@ -45,13 +45,13 @@ export function regionErrors(
 const blockOf = ({ regions }: Pick<PlatformSections, "regions">, region: string): string | undefined =>
   regions.find(({ name }) => name === region)?.cidrBlock;
 
-/** Whether this region's topics are copied to another one. */
+/** Whether this region's topics are replicated to another one. */
 export function isCopied({ regions }: EventsSection, region: string): boolean {
   return regions.length > 1 && regions.some((each) => each.region === region);
 }
 
 /**
- * Topics that other regions copy, with their subscriptions. Entities' topics are always copied, others unless they say otherwise.
+ * Topics that other regions replicate, with their subscriptions. Entities' topics always are, others unless they say otherwise.
  */
 export function copiedPlan({ topics }: EventsSection, plan: EventPlan): EventPlan {
   const left = new Set(topics.filter(({ isCopied: copies }) => !copies).map(({ name }) => name));
@@ -75,7 +75,7 @@ export function keptElsewhereErrors(events: EventsSection, sections: PlatformSec
   return [
     {
       path: "events.engine",
-      reason: `${reason}: add the section eventArchive, or copy topics to other regions with events.regions`,
+      reason: `${reason}: add the section eventArchive, or replicate topics to other regions with events.regions`,
     },
   ];
 }
@@ -94,7 +94,7 @@ export function regionalAccess(
   return { regions: { domain, sources, annotations } };
 }
 
-/** The other regions, if this one copies topics. */
+/** The other regions, if this one replicates topics. */
 export function sourcesOf({ regions }: EventsSection, config: PlatformConfig, { name }: RegionSection): RegionalBus[] {
   if (!regions.some(({ region }) => region === name)) return [];
   return regions

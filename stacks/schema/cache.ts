@@ -20,7 +20,7 @@ const tiersSchema = argumentsOf("TierSettings", {
   generationSeconds: tier("generationSeconds"),
 })
   .prefault({})
-  .describe("How long copies live in browsers, at the edge, in the region's cache and in services");
+  .describe("TTLs in browsers, at the edge, in the region's cache and in services");
 
 export const cacheSchema = argumentsOf("RegionalCacheArgs", {
   engine: z
@@ -42,7 +42,7 @@ export const cacheSchema = argumentsOf("RegionalCacheArgs", {
   protectData: z.boolean().default(false),
   tiers: tiersSchema,
 }).describe(
-  "The region's cache, and how long browsers, edge, store and services keep copies. The counters of the gateway's rate limits get a store of their own beside it",
+  "The region's cache, and the TTLs of browsers, edge, store and services. The counters of the gateway's rate limits get a store of their own beside it",
 );
 
 export const serviceCacheSchema = argumentsOf("CacheUse", {

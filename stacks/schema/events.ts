@@ -20,7 +20,10 @@ const topicSchema = argumentsOf("TopicDeclaration", {
   partitions: whole(topicBounds.partitions).exactOptional(),
   retentionHours: whole(topicBounds.retentionHours).exactOptional().meta({ default: topicDefaults.retentionHours }),
   maxMessageBytes: whole(topicBounds.maxMessageBytes).default(topicDefaults.maxMessageBytes),
-  isCopied: z.boolean().default(true).describe("false: the other regions of events.regions get no copy of this topic"),
+  isCopied: z
+    .boolean()
+    .default(true)
+    .describe("false: this topic isn't replicated to the other regions of events.regions"),
   compression: z.enum(Compression).default(topicDefaults.compression),
 });
 
@@ -72,11 +75,14 @@ export const eventsSchema = argumentsOf("EventBusArgs", {
     .array(topicSchema)
     .min(1)
     .describe("Topics. Services declare with publishes and consumes which events they use"),
-  regions: z.array(regionSchema).default([]).describe("Regions that copy each other's topics. Default: no copies"),
+  regions: z
+    .array(regionSchema)
+    .default([])
+    .describe("Regions that replicate each other's topics. Default: no replication"),
   alarmTopics: snsTopics
     .default({})
     .describe(
-      "msk: ARN of the SNS topic that gets alarms about copies and the archive, by region. Default: foundation.alarmEmail gets them",
+      "msk: ARN of the SNS topic that gets alarms about replication and the archive, by region. Default: foundation.alarmEmail gets them",
     ),
   redrive: z
     .strictObject({

@@ -77,9 +77,7 @@ export const gatewaySchema = argumentsOf("GatewayArgs", {
     zones: z.array(z.string()).min(1).exactOptional(),
   })
     .exactOptional()
-    .describe(
-      "Public authority that issues the gateway's certificate. Default: a private authority, for development only",
-    ),
+    .describe("Public CA that issues the gateway's certificate. Default: a private CA, for development only"),
   previews: z
     .strictObject({
       domain: z
@@ -153,4 +151,4 @@ export const gatewaySchema = argumentsOf("GatewayArgs", {
     })
     .prefault(gatewayDefaults.replicas),
   size: z.enum(Size).default(gatewayDefaults.size),
-}).describe("Where requests from outside enter a region. Default: services can't be reached from outside");
+}).describe("Ingress: where external requests enter a region. Default: services can't be reached from outside");

@@ -25,7 +25,7 @@ const jobSchema = argumentsOf("ServiceJobArgs", {
   ...workloadKeys,
   // If the job doesn't set a key, the one of the service in `like` holds.
   dependencies: workloadKeys.dependencies.unwrap().exactOptional().describe("Services that it calls"),
-  externalHosts: workloadKeys.externalHosts.unwrap().exactOptional().describe("Hosts outside the mesh that it calls"),
+  externalHosts: workloadKeys.externalHosts.unwrap().exactOptional().describe("Egress: external hosts that it calls"),
   size: workloadKeys.size
     .unwrap()
     .exactOptional()

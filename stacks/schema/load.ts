@@ -36,9 +36,7 @@ const loadSchema = z
       .record(
         z.string(),
         z.strictObject({
-          requestsPercent: share
-            .exactOptional()
-            .describe("Percentage of the requests from outside that the service gets"),
+          requestsPercent: share.exactOptional().describe("Percentage of the external requests that the service gets"),
           cpuMilliseconds: amount
             .exactOptional()
             .describe("CPU time in milliseconds for a request. Default: load.cpuMilliseconds"),
@@ -84,5 +82,5 @@ const decisionSchema = z
   })
   .describe("Texts for the decision record that the command assess writes");
 
-/** Sections that describe a stack to `make assess`. */
+/** Sections that describe a stack to the command `assess`. */
 export const assessmentSections = { load: loadSchema.optional(), decision: decisionSchema.optional() };

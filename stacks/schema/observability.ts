@@ -11,7 +11,7 @@ export const objectiveSchema = argumentsOf("ServiceObjective", {
   latencyPercent: within(objectiveBounds).default(objectiveDefaults.latencyPercent),
 })
   .prefault({})
-  .describe("What the service promises over any 30 days. Alerts fire if it uses up its error budget too fast");
+  .describe("The service's SLO, over any 30 days. Alerts fire if it uses up its error budget too fast");
 
 export const observabilitySchema = argumentsOf("ObservabilityArgs", {
   backend: argumentsOf("TelemetryBackend", {
@@ -36,4 +36,4 @@ export const observabilitySchema = argumentsOf("ObservabilityArgs", {
     )
     .default([]),
   runbooksUrl: z.url().exactOptional(),
-}).describe("Metrics, objectives, alerts, dashboards, traces and logs. Default: nothing is monitored");
+}).describe("Metrics, SLOs, alerts, dashboards, traces and logs. Default: nothing is monitored");

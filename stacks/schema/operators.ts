@@ -32,7 +32,7 @@ export const operatorsSchema = z
     metricsServer: installed("metrics-server, which autoscalers need"),
     keda: installed("KEDA, which scales services by consumerLag"),
     chaosMesh: required("Chaos Mesh, which the section chaos needs"),
-    argoRollouts: required("Argo Rollouts, which services with a release need"),
+    argoRollouts: required("Argo Rollouts, which canary releases need"),
     strimzi: required("Strimzi, which events.engine strimzi needs"),
     dragonfly: required("Dragonfly's operator, which cache.engine dragonfly needs"),
     cloudNativePg: required("CloudNativePG, which database.engine postgres needs on other clusters than EKS"),

@@ -41,7 +41,7 @@ const callSchema = {
   bulkhead: z.enum(Bulkhead).default(Bulkhead.Standard),
   timeoutMilliseconds: whole(callBounds.timeoutMilliseconds)
     .exactOptional()
-    .describe(`Milliseconds for a call with all retries. Default: ${timeouts.join(", ")}`),
+    .describe(`Timeout in milliseconds for a call with all retries. Default: ${timeouts.join(", ")}`),
   retries: whole(callBounds.retries).default(callDefaults.retries),
   perTryMilliseconds: whole(callBounds.perTryMilliseconds).exactOptional(),
   idempotent: z.boolean().default(callDefaults.idempotent),
@@ -155,7 +155,7 @@ export const workloadKeys = {
     )
     .default([])
     .describe(
-      "Hosts outside the mesh that it calls. It can't reach others, unless egress is public. Classes, timeouts and retries apply to http only",
+      "Egress: external hosts that it calls. It can't reach others, unless egress is public. Classes, timeouts and retries apply to http only",
     ),
   egress: z.enum(Egress).exactOptional().meta({ default: Egress.Declared }),
   links: z
@@ -223,7 +223,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
   routes: z
     .array(routeSchema)
     .default([])
-    .describe("Requests from outside that the gateway passes to the service. Default: none"),
+    .describe("External requests that the gateway passes to the service. Default: none"),
   health: healthSchema,
   replicas: replicas
     .prefault({ ...defaultReplicas })
@@ -303,7 +303,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
   })
     .exactOptional()
     .describe(
-      "Releases new versions step by step, and takes them back if more requests fail than the objective allows. release: {} is enough. Default: a new version replaces the old one at once",
+      "Canary release, with automatic rollback if more requests fail than the SLO allows. release: {} is enough. Default: a rolling update",
     ),
   tierPools: z
     .strictObject({ free: tierPool, pro: tierPool, enterprise: tierPool })

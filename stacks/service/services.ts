@@ -30,7 +30,7 @@ import { serviceWarnings } from "./warnings";
 import { foreignCallers, foreignNodes } from "../teams/calls";
 import { type ServiceContext, workloadArgs } from "./workloads";
 
-/** Creates the services of a region, the outside hosts that they call, and their published contracts. */
+/** Creates the services of a region, the external hosts that they call, and their published contracts. */
 export function buildServices(
   config: PlatformConfig,
   namespaces: RegionNamespaces,
@@ -131,7 +131,7 @@ function buildExternalHosts({ homes }: RegionNamespaces, options: pulumi.Compone
 
 type CalledHost = Omit<ExternalHostArgs, "namespace" | "callers"> & { callers: Caller[] };
 
-/** Each outside host, once for every way to call it, with all services that do. */
+/** Each external host, once for every way to call it, with all services that do. */
 function externalHosts(services: Workload[]): Map<string, CalledHost> {
   const hosts = new Map<string, CalledHost>();
   for (const { name: service, externalHosts: all } of services) {

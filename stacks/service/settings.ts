@@ -85,7 +85,7 @@ function telemetryOf({ observability, relatedStacks }: PlatformConfig) {
   };
 }
 
-/** For each class of requests: its places, and the longest timeout of its callers. */
+/** For each class of requests: its concurrency limit, and the longest timeout of its callers. */
 function acceptedBy(service: Workload, config: PlatformConfig) {
   const { services } = config;
   const { name, bulkhead, pool } = service;

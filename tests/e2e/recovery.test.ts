@@ -43,7 +43,7 @@ describe("an update that is killed again and again", () => {
     const { outcome } = await resume([deployment, last], "catalog-deployment");
     kill(project.process(engine));
     const { code, output } = await outcome;
-    expect(output).toContain("the engine was killed (SIGKILL)");
+    expect(output).toContain("engine was killed (SIGKILL)");
     expect(code).toBe(1);
   });
 

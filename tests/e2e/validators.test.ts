@@ -83,7 +83,7 @@ describe("kube-score", () => {
       check: "container-image-pull-policy",
       objects: /./,
       reason:
-        "an image is pinned by its digest or its version, and a pod must be able to restart while the registry is away",
+        "an image is pinned by its digest or its version, and a pod must be able to restart while the registry is down",
     },
     {
       check: "container-security-context-user-group-id",

@@ -94,7 +94,7 @@ test.each<[object, string[]]>([
   [
     { sources: ["203.0.113.0/24"] },
     [
-      "gateway.acme.cloudflareToken: is missing: without it the authority checks the hosts at port 80, which is open only with sources [internet]",
+      "gateway.acme.cloudflareToken: is missing: without it the CA checks the hosts at port 80, which is open only with sources [internet]",
     ],
   ],
   [

@@ -30,7 +30,7 @@ export interface DragonflyEngineArgs extends CacheEngineArgs {
 const port = 6379;
 /** Connections from one proxy whose service declares no number. */
 const maxConnections = 100;
-/** Secret in the clients' namespace with the certificate authority. */
+/** Secret in the clients' namespace with the CA certificate. */
 const authoritySecretName = "stores-trust";
 const userName = "default";
 /**

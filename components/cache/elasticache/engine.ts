@@ -14,7 +14,7 @@ export interface CachePlacement {
   vpcId: pulumi.Input<string>;
   /** IPv4 block of the VPC. Nothing outside of it reaches the cache. */
   cidrBlock: pulumi.Input<string>;
-  /** Subnets in at least two zones. Each gets a copy. */
+  /** Subnets in at least two zones. Each gets a replica. */
   subnetIds: pulumi.Input<pulumi.Input<string>[]>;
   /** Most ECPUs a second. One ECPU reads or writes 1 KB. Default 100,000, from 1000 to 15,000,000. */
   ecpuPerSecond?: pulumi.Input<number>;
@@ -37,7 +37,7 @@ export const accessString = "on ~* &* +@all -@dangerous +info";
 export const defaultEcpuPerSecond = 100_000;
 export const ecpuBounds = [1000, 15_000_000] as const;
 
-/** A cache that AWS runs: it grows and shrinks by itself, with copies in all zones of its subnets. */
+/** A cache that AWS runs: it grows and shrinks by itself, with replicas in all zones of its subnets. */
 export class ElastiCacheEngine extends pulumi.ComponentResource {
   readonly server: CacheServer;
   readonly cache: aws.elasticache.ServerlessCache;

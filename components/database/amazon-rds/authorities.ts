@@ -12,14 +12,18 @@ const all = (certificates.match(/-----BEGIN[^]+?-----END CERTIFICATE-----/g) ?? 
   name: /CN=(.*)/.exec(new X509Certificate(text).subject)?.[1] ?? "",
 }));
 
-/** The authority that instances are given. It has another certificate in each region. */
+/** The CA that instances are given. It has another certificate in each region. */
 export const instanceAuthority = "rds-ca-rsa2048-g1";
 
 export function regionProblems(path: string, input: pulumi.Input<string>): ArgumentProblem[] {
-  const file = "components/database/amazon-rds/authorities.pem";
   return ifKnown(input, (region) =>
     regionAuthority(region) === ""
-      ? [{ path, reason: `is ${region}, whose authority of Amazon RDS isn't in ${file}: add it` }]
+      ? [
+          {
+            path,
+            reason: `is ${region}, for which the platform has no CA certificate of Amazon RDS (authorities.pem): choose another region`,
+          },
+        ]
       : [],
   );
 }

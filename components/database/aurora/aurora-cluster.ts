@@ -57,7 +57,7 @@ export interface AuroraClusterArgs extends ProtectionArgs {
    * support. A region that joins a Global Database needs the version that it has now.
    */
   engineVersion?: pulumi.Input<string>;
-  /** Objectives for the loss of the cluster, or of the region where there are others. */
+  /** RPO and RTO for the loss of the cluster, or of the region where there are others. */
   recovery: DeepInput<RecoveryObjectives>;
   /** ARN of the SNS topic that gets the alarms. Default: only CloudWatch shows them. */
   alarmTopicArn?: pulumi.Input<string>;

@@ -62,7 +62,7 @@ function replicaAlerts(own: string, args: AlertArgs): Alert[] {
       expr: `${streaming} == 0`,
       for: "1m",
       labels: page,
-      summary: `PostgreSQL in ${args.namespace} confirms no write`,
+      summary: `PostgreSQL in ${args.namespace} can't commit`,
       description: "No replica follows the primary, and each commit waits for one.",
     },
     {
@@ -93,7 +93,7 @@ function backupAlerts(own: string, { namespace }: AlertArgs): Alert[] {
       expr: `absent(time() - ${newest} < ${2 * 86_400})`,
       for: "30m",
       labels: page,
-      summary: `PostgreSQL in ${namespace} lacks a young backup`,
+      summary: `PostgreSQL in ${namespace} has no recent backup`,
       description: "No base backup has ended in the last two days: a restore takes longer, or is impossible.",
     },
   ];

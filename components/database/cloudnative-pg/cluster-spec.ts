@@ -38,7 +38,7 @@ export function clusterSpec(cluster: string, args: CloudNativePgArgs) {
         shared_buffers: `${megabytes / 4}MB`,
         effective_cache_size: `${(megabytes * 3) / 4}MB`,
         archive_timeout: `${archiveSeconds}s`,
-        // A replica that is away must not fill the primary's volume.
+        // A replica that is down must not fill the primary's volume.
         max_slot_wal_keep_size: `${gibibytes * 256}MB`,
       },
       pg_hba: ["hostnossl all all all reject"],

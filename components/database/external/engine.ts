@@ -41,8 +41,8 @@ export interface ExternalSettings {
   /** Password of this user, in a Secret of the services' namespace. */
   password: SecretKeyReference;
   /**
-   * Secret with the certificate authority of the database in ca.crt. It must be in the namespaces of the services and of the
-   * database. Default: public authorities.
+   * Secret with the database's CA certificate in ca.crt. It must be in the namespaces of the services and of the
+   * database. Default: public CAs.
    */
   authoritySecretName?: pulumi.Input<string>;
   /** Most connections of all services together that the database accepts. From 1 to 100,000. */

@@ -45,7 +45,7 @@ export interface MskEngineArgs extends ProtectionArgs {
   placement: pulumi.Input<AwsPlacement>;
   /** Undefined if there is no copy of the data anywhere, because MSK has no backups. */
   recovery: DeepInput<RecoveryObjectives> | undefined;
-  /** Whether other regions' buses copy its topics. */
+  /** Whether other regions' buses replicate its topics. */
   isShared: boolean;
   /** Whether Firehose reads its topics. */
   isArchived: boolean;

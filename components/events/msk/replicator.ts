@@ -14,7 +14,7 @@ export interface MskReplicatorArgs extends MirrorRequest {
   alarmTopicArn?: pulumi.Input<string> | undefined;
 }
 
-/** Lag of copies at which the alarm fires, as on Strimzi. */
+/** Replication lag at which the alarm fires, as on Strimzi. */
 const lateMilliseconds = 60_000;
 
 /** An MSK Replicator for each source, in the region that it writes to, with alarms. */
@@ -101,7 +101,7 @@ export class MskReplicator extends pulumi.ComponentResource {
           ...ofReplicator,
           dimensions,
           section: "MirrorBehind",
-          description: `Copies from ${source.region} come to ${region} more than ${lateMilliseconds} ms late`,
+          description: `Replication from ${source.region} to ${region} lags by more than ${lateMilliseconds} ms`,
           metric: "ReplicationLatency",
           limit: { most: lateMilliseconds },
         },
@@ -113,7 +113,7 @@ export class MskReplicator extends pulumi.ComponentResource {
           ...ofReplicator,
           dimensions,
           section: "MirrorStopped",
-          description: `Messages from ${source.region} can't be copied to ${region}`,
+          description: `Messages from ${source.region} can't be replicated to ${region}`,
           metric: "ReplicatorFailure",
           limit: { most: 0 },
         },
@@ -130,7 +130,7 @@ export class MskReplicator extends pulumi.ComponentResource {
           {
             ...ofReplicator,
             section: "MirrorStopped",
-            description: `What copies from ${source.region} to ${region} can't reach the brokers of ${place}`,
+            description: `The replicator from ${source.region} to ${region} can't reach the brokers of ${place}`,
             metric: "KafkaClusterPingSuccessCount",
             dimensions: { ...dimensions, ClusterAlias: alias },
             limit: { least: 1 },

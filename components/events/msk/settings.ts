@@ -5,7 +5,7 @@ import type { TopicSettings } from "../topics";
  * https://docs.aws.amazon.com/msk/latest/developerguide/msk-configuration-express-read-write.html
  */
 const brokerSettings = {
-  // A year, as on Strimzi. A group that was away for longer starts its event stores from the beginning.
+  // A year, as on Strimzi. A group that was inactive for longer starts its event stores from the beginning.
   "offsets.retention.minutes": "525600",
   // Kafka's own default. Express brokers have a day, so they would refuse copies of older events from other regions.
   "log.message.timestamp.before.max.ms": "9223372036854775807",

@@ -144,7 +144,7 @@ export interface RegistryDatabase {
   password: Omit<SecretVariable, "variable">;
 }
 
-/** For platforms without a Kafka that the registry can use: any PostgreSQL with TLS and a certificate of a public authority. */
+/** For platforms without a Kafka that the registry can use: any PostgreSQL with TLS and a certificate from a public CA. */
 export function databaseConnection({
   host,
   port = 5432,

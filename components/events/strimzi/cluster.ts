@@ -129,7 +129,7 @@ export function kafkaSpec(args: ClusterSpecArgs): KafkaSpec {
         "share.coordinator.state.topic.replication.factor": replicationFactor,
         "share.coordinator.state.topic.min.isr": minInSyncReplicas,
         "log.retention.hours": 168,
-        // A year. A group that was away for longer starts its event stores from the beginning.
+        // A year. A group that was inactive for longer starts its event stores from the beginning.
         "offsets.retention.minutes": 525_600,
         ...(remoteStorage === undefined
           ? {}

@@ -55,10 +55,10 @@ export interface StrimziEngineArgs extends ProtectionArgs {
   recovery: DeepInput<RecoveryObjectives>;
 }
 
-/** Its key `ca.crt` has the certificate authority. */
+/** Its key `ca.crt` has the CA certificate. */
 const certificateSecretName = `${clusterName}-brokers`;
 
-/** Secret in the services' namespace with the certificate authority. */
+/** Secret in the services' namespace with the CA certificate. */
 const authoritySecretName = "stores-trust";
 
 /** Kafka in KRaft mode: three controllers and separate brokers, over all zones, balanced by Cruise Control. */

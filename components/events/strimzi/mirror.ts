@@ -14,7 +14,7 @@ export interface StrimziMirrorArgs extends MirrorRequest {
   /** Namespace of the services, which has their users. */
   clientsNamespace: pulumi.Input<string>;
   bootstrapServers: pulumi.Input<string>;
-  /** Secret in the bus's own namespace with the authority of its brokers' certificates as `ca.crt`. */
+  /** Secret in the bus's own namespace with the CA of its brokers' certificates as `ca.crt`. */
   authoritySecretName: string;
   replicationFactor: number;
   /** The brokers' version of Kafka. */
@@ -23,7 +23,7 @@ export interface StrimziMirrorArgs extends MirrorRequest {
    * Quotas of each service. A mirror gets the sum for all whose messages it copies: with less, copies would fall behind forever.
    */
   quotas: DeepInput<ClientQuotas>;
-  /** Whether other regions copy from this bus. They have a user for that. */
+  /** Whether other regions replicate this bus. They have a user for that. */
   isRead: boolean;
 }
 

@@ -26,7 +26,7 @@ export function certManagerValues(
       kind: "ControllerConfiguration",
       gatewayAPI: { enabled: isGatewayApiInstalled },
     },
-    // While its webhook is away no certificate can be made or changed: it gets one replica more.
+    // While its webhook is down no certificate can be made or changed: it gets one replica more.
     webhook: component("webhook", 3, 64),
     cainjector: component("cainjector", 2, 256),
     startupapicheck: { resources: resources("10m", 64) },
@@ -188,7 +188,7 @@ export function dragonflyValues({ highlyAvailable, isMonitored, priorityClassNam
   };
 }
 
-/** Of all namespaces. No database fails over while it is away. The chart restricts its containers, and keeps its CRDs. */
+/** Of all namespaces. No database fails over while it is down. The chart restricts its containers, and keeps its CRDs. */
 export function cloudNativePgValues({ highlyAvailable, isMonitored, priorityClassName }: ValuesArgs) {
   return {
     replicaCount: highlyAvailable ? 2 : 1,

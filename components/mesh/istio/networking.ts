@@ -125,7 +125,7 @@ export interface VirtualServiceArgs {
   };
 }
 
-/** Matches the host name in the TLS greeting of a connection that the proxy passes through. */
+/** Matches the SNI of a connection that the proxy passes through. */
 interface TlsRoute {
   match: { port: number; sniHosts: pulumi.Input<string>[] }[];
   route: { destination: { host: pulumi.Input<string>; port: { number: number } } }[];

@@ -93,7 +93,7 @@ const prefixOf = (stack: string): string => `${stack}+`;
 export const closeAddresses = (paths: RehearsalPaths, stack: string): Promise<void> =>
   stopForwarding(join(paths.controlPlanes, realCluster), prefixOf(stack));
 
-/** A command that calls the first route. The gateway's certificate is from an authority that only the cluster knows. */
+/** A command that calls the first route. The gateway's certificate is from a CA that only the cluster knows. */
 function requestThrough(port: number, plan: readonly PlannedResource[]): string {
   const routes = ofKind(plan, "HTTPRoute").map(({ props }) => (props as unknown as Route).spec);
   const { hostnames = [], rules = [] } = routes.find((route) => route.hostnames !== undefined) ?? {};

@@ -363,7 +363,7 @@ export function containerdCommands(folder: string, { packages }: Pick<NodeTools,
   });
 }
 
-/** Ends everything on the nodes, and removes their networks and control groups. Their files stay. */
+/** Ends everything on the nodes, and removes their networks and cgroups. Their files stay. */
 export async function removeNodes(folder: string, processes: ProcessGroup): Promise<void> {
   const network = new Network(folder);
   if (!network.exists()) return;

@@ -104,7 +104,7 @@ export async function provideImages(
     if (build !== undefined && (isOwn || !(await answers(registryOf(name))))) {
       const why = isOwn
         ? ""
-        : `, because ${registryOf(name)} can't be reached. Its program may be another version, or a stand-in`;
+        : `, because ${registryOf(name)} can't be reached. Its program may be another version, or an emulator`;
       log(`${name} is made here${why}`);
       built.push(await build());
       continue;

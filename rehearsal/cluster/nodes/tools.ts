@@ -29,7 +29,7 @@ const ofCharts = [
   "valkey",
 ] as const satisfies ToolName[];
 
-/** All tools that `make up NODES=real` may need besides the usual ones. */
+/** All tools that `rehearse up --nodes real` may need besides the usual ones. */
 export const toolsOfNodes: readonly ToolName[] = [...toolsOfEachNode, ...ofCharts];
 
 export async function provideNodeTools(screen?: Partial<Screen>): Promise<NodeTools> {

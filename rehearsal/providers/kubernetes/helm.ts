@@ -194,7 +194,7 @@ export class HelmReleases {
     // releases that bring them, which run at the same time.
     const groups = new Set(installed.map((name) => name.slice(name.indexOf(".") + 1)));
     await applyStages(this.client, stagesOfGroups(groups, hasRealNodes()));
-    operation.report(`recorded, with ${installed.length} new or changed kinds; nothing else inside it is rehearsed`);
+    operation.report(`not installed, except ${installed.length} new or changed CRDs`);
   }
 }
 

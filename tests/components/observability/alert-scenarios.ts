@@ -184,7 +184,7 @@ export const scenarios: Scenario[] = [
     almost: "BulkheadOverflow",
   },
   {
-    name: "retries are given up",
+    name: "the retry budget is exhausted",
     changes: { [retryOverflow]: counter([1, 20]) },
     minutes: 20,
     fires: ["RetryBudgetExhausted"],

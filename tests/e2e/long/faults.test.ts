@@ -103,7 +103,7 @@ describe("an engine that is killed ten times on its way", () => {
       const { code, output } = await outcome;
       points.push(project.known());
       if (code !== 1) throw new Error(`run ${run + 1} was not killed (OMEGA_SEED=${seed}):\n${output}`);
-      expect(output).toContain("the engine was killed (SIGKILL)");
+      expect(output).toContain("engine was killed (SIGKILL)");
       await until(() => project.processes("").length === 0);
     }
     console.log(`killed with so many of ${all} resources in the state: ${points.join(", ")}`);

@@ -60,7 +60,7 @@ function comparable({ metadata: { labels, annotations }, status, data, ...item }
 
 /** `update Deployment catalog-deployment: spec.template…` for each step that an output tells of. */
 function stepsOf(output: string): string[] {
-  const told = output.match(/^ {2}(create|update|replace|delete|drifted|gone|let go of|failed)\b.*$/gm) ?? [];
+  const told = output.match(/^ {2}(create|update|replace|delete|drifted|gone|retain|failed)\b.*$/gm) ?? [];
   return told.map((line) => line.trim().replace(/ \(\d+\.\d s\)/, "")).sort();
 }
 

@@ -24,7 +24,7 @@ function failure(op: "create" | "update", message: string): EngineEvent[] {
   ];
 }
 
-test("what is let go of and not deleted is told apart from what is deleted", () => {
+test("what is retained and not deleted is told apart from what is deleted", () => {
   const written: string[] = [];
   const { observe, observation } = observer((line) => written.push(line), false, {}, 0);
   const at = { sequence: 1, timestamp: 1 };
@@ -34,7 +34,7 @@ test("what is let go of and not deleted is told apart from what is deleted", () 
     observe({ ...at, resOutputsEvent: { metadata } });
   }
   expect(observation.kept).toEqual([{ type: "Secret", name: "shop-registry-true" }]);
-  expect(written).toEqual(["let go of Secret shop-registry-true", "delete Secret shop-registry-false"]);
+  expect(written).toEqual(["retain Secret shop-registry-true", "delete Secret shop-registry-false"]);
 });
 
 test("that protected data is not deleted is said with the way to do so on purpose", () => {

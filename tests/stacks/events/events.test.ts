@@ -61,7 +61,7 @@ test.each<[string, object, string[]]>([
   [
     "more copies than brokers, and as many confirmed as there are",
     { ...dev, events: { topics: [orders], brokers: { replicationFactor: 4 } } },
-    ["events.brokers.replicationFactor: is 4, must be at most 3: a broker holds one copy of a partition"],
+    ["events.brokers.replicationFactor: is 4, must be at most 3: a broker holds one replica of a partition"],
   ],
   [
     "all copies confirmed",
@@ -119,7 +119,7 @@ test.each<[string, object, string[]]>([
       services: [...services, service("mirror")],
     },
     [
-      'services[3].name: "mirror" is the bus\'s own name for what copies topics between regions',
+      'services[3].name: "mirror" is reserved for the replication of topics between regions',
       "events.regions[0].region: must be one of us-east, eu-west",
       "events.regions[1].domain: is missing: engine strimzi needs it",
       'events.regions[2].region: "us-east" is already in regions[1]: remove one of them',
@@ -140,7 +140,7 @@ test.each<[string, object, string[]]>([
       events: { topics: [orders], regions: [{ region: "orders", domain: "kafka.orders.example" }] },
     },
     [
-      'events.regions[0].region: "orders" is also the name of a topic, and copies and retry topics would get the same names: rename the topic',
+      'events.regions[0].region: "orders" is also the name of a topic, and replicated topics and retry topics would get the same names: rename the topic',
     ],
   ],
   [
@@ -240,7 +240,9 @@ test.each<[string, object, string | undefined]>([
   expect(errorsOf({ ...prod, events: { engine: "msk", topics: [orders] }, ...change })).toEqual(
     lost === undefined
       ? []
-      : [`events.engine: ${reason}: add the section eventArchive, or copy topics to other regions with events.regions`],
+      : [
+          `events.engine: ${reason}: add the section eventArchive, or replicate topics to other regions with events.regions`,
+        ],
   );
 });
 
