@@ -21,14 +21,11 @@ test("types are those of the components' own tokens, so that remote ones get the
   expect(Object.values(resources).every(({ isComponent }) => isComponent)).toBe(true);
 });
 
-test("package, policies and provider have one version", () => {
+test("package, library, policies and provider have one version", () => {
   const versionOf = (folder: string) =>
     (JSON.parse(readFileSync(join(projectRoot, folder, "package.json"), "utf8")) as Schema).version;
   const version = versionOf(".");
-  expect([versionOf("policies"), versionOf("provider"), (JSON.parse(committed()) as Schema).version]).toEqual([
-    version,
-    version,
-    version,
-  ]);
+  const others = [...["policies", "provider", "runtime"].map(versionOf), (JSON.parse(committed()) as Schema).version];
+  expect(others).toEqual(others.map(() => version));
   expect(readFileSync(join(projectRoot, "CHANGELOG.md"), "utf8")).toContain(`## [${version}]`);
 });
