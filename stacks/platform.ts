@@ -1,6 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { PlatformConfig } from "./configuration/platform-config";
 import { buildEdge, type EdgeOutputs } from "./edge/edge";
+import { cachedPathsOf } from "./edge/plan";
+import { buildPurges } from "./edge/purges";
 import { buildGlobal, type GatewayAddresses } from "./global";
 import type { LinkContext, PlatformArgs, PlatformProviders } from "./links/link";
 import { withPatches } from "./patches/patches";
@@ -67,11 +69,18 @@ function buildInRegion(config: PlatformConfig, args: PlatformArgs): Outputs {
   const isOneOfSeveral = config.scope === Scope.Region;
   const region = isOneOfSeveral ? config.regions.find(({ name }) => name === config.region) : config.regions[0];
   if (region === undefined) throw new pulumi.RunError(`region: ${String(config.region)} is not one of the regions`);
-  const built = buildRegion(config, region, args);
+  const { outputs, services } = buildRegion(config, region, args);
+  const ofEdge: Partial<EdgeOutputs> = isOneOfSeveral ? {} : buildOwnEdge(config, outputs);
+  const releaseStore = ofEdge.releaseStore ?? config.relatedStacks.releaseStore;
+  if (releaseStore === undefined) return { ...outputs, ...ofEdge };
+  buildPurges(config, services, releaseStore, { region: region.name, cachedPaths: cachedPathsOf(config) });
+  return { ...outputs, ...ofEdge, releaseStore };
+}
+
+function buildOwnEdge(config: PlatformConfig, { gateway }: RegionOutputs): Partial<EdgeOutputs> {
   const { edge, cloudflareAccountId: accountId } = config;
-  if (isOneOfSeveral || edge === undefined || accountId === undefined) return built;
-  const { gateway } = built;
+  if (edge === undefined || accountId === undefined) return {};
   if (gateway === undefined)
     throw new pulumi.RunError("gateway: is missing: the edge sends requests to the gateways, so it needs this section");
-  return { ...built, ...buildEdge(edge, config, accountId, () => gateway) };
+  return buildEdge(edge, config, accountId, () => gateway);
 }

@@ -21,6 +21,7 @@ import type { ConfigurationError } from "./configuration/configuration-error";
 import { poolWarnings } from "./database/database";
 import { backupWarnings } from "./database/postgres";
 import { dialectWarnings } from "./database/dialects";
+import { readStaticFiles } from "./edge/file-folder";
 import { edgeWarnings } from "./edge/plan";
 import { eventsWarnings } from "./events/events";
 import { resolveWorkloads } from "./configuration/images";
@@ -70,6 +71,8 @@ export function readConfiguration(
   const { sections, errors: found } = validate(together, given, previous, relatedStacks);
   const ofServices = readSecrets(own, readStack(projectDirectory, stackOfFile()), chain.ancestors, sections);
   errors.push(...resolved.explain(found), ...ofServices.errors);
+  const folder = readStaticFiles(together, projectDirectory);
+  errors.push(...folder.errors);
   if (sections === undefined || errors.length + chain.errors.length > 0) {
     throw refusal([...chain.errors, ...errors.map(chain.asWritten)], projectDirectory);
   }
@@ -104,6 +107,7 @@ export function readConfiguration(
     ...sections,
     secrets,
     ...ofServices.values,
+    staticFiles: folder.files,
     previous,
     relatedStacks,
     foreign: foreignServices(sections.services, relatedStacks),

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import {
+  type AgenticService,
   ChaosExperiments,
   monitoringNamespace,
   type MskSource,
@@ -69,7 +70,11 @@ export interface RegionOutputs extends PreviewsOutputs {
 }
 
 /** Creates everything in one region. */
-export function buildRegion(config: PlatformConfig, region: RegionSection, args: PlatformArgs): RegionOutputs {
+export function buildRegion(
+  config: PlatformConfig,
+  region: RegionSection,
+  args: PlatformArgs,
+): { outputs: RegionOutputs; services: Record<string, AgenticService> } {
   const regional = regionCluster(config, region);
   const { name: cluster, options, withCloudObjects, defaults, cloud } = regional;
   const after = (...dependsOn: pulumi.Resource[]) => ({ ...options, dependsOn });
@@ -146,7 +151,7 @@ export function buildRegion(config: PlatformConfig, region: RegionSection, args:
   const msk = stores.events?.bus.source;
   const isWorker = (service: string) => config.services.some(({ name, port }) => name === service && port === noPort);
   const reasons = config.scope === Scope.Services ? operatorReasons(config) : [];
-  return {
+  const outputs: RegionOutputs = {
     outputsVersion,
     region: region.name,
     cluster,
@@ -176,4 +181,5 @@ export function buildRegion(config: PlatformConfig, region: RegionSection, args:
     ...(config.sagas.length === 0 ? {} : { sagas }),
     [layoutOutput]: { ...stores.layout, ...leaving },
   };
+  return { outputs, services };
 }

@@ -4,6 +4,7 @@ import { GuestRoutes, PrometheusRule } from "../components";
 import { objectiveGroups } from "../components/observability/recording-rules";
 import type { JoinedRegion, PlatformConfig } from "./configuration/platform-config";
 import type { Contracts } from "./configuration/stack-outputs";
+import { buildPurges } from "./edge/purges";
 import { clusterProvider } from "./foundation/cluster";
 import { routesOf } from "./gateway";
 import type { PlatformArgs } from "./links/link";
@@ -84,6 +85,12 @@ export function buildTeamStack(
   const context = { providers: { kubernetes: provider }, namespace: namespaceName };
   const linked = withLinks(stores, args, config, { context, namespaces, options });
   const built = buildServices(config, namespaces, linked, undefined, { ...options, dependsOn: [shared, ...secrets] });
+  const { releaseStore } = config.relatedStacks;
+  if (releaseStore !== undefined) {
+    const granted = platform.teams[joined.team]?.routes ?? [];
+    const cachedPaths = granted.flatMap(({ path, isCached }) => (isCached === true ? [path] : []));
+    buildPurges(config, built, releaseStore, { region: platform.region, team: joined.team, cachedPaths });
+  }
   const routes = routesOf(services);
   if (platform.gateway !== undefined && routes.length > 0) {
     const after = { ...options, dependsOn: [shared, ...Object.values(built)] };

@@ -3,7 +3,7 @@ import { CacheProfile, cacheTiers, tierBounds, type TierSettings } from "../cach
 import type { PlatformZone } from "../shared/platform-zone";
 import { nearestCloudflareRegion } from "./cloudflare-region";
 import { type EdgeRegionSettings, originHost, regionProblems } from "./region";
-import type { EdgeRoute, EdgeSettings, TokenSettings } from "./worker/bindings";
+import type { EdgeRoute, EdgeSettings, FileSettings, TokenSettings } from "./worker/bindings";
 import { isForwarded } from "./worker/requests";
 
 /** Settings of the Worker. */
@@ -28,6 +28,13 @@ export interface EdgeBehaviour {
    * The Worker answers paths that start with this, with a slash at both ends, from the bucket of static assets. Default /assets/.
    */
   assetsPath?: string;
+  /** Serves a folder that the stack file's `edge.files` has uploaded to that bucket. Default none. */
+  files?: FileSettings;
+  /**
+   * Whether a finished rollout of a service expires its cached answers. The stacks of regions and teams with cached routes then
+   * need a Cloudflare token. Default false.
+   */
+  purgeOnDeploy?: boolean;
   /**
    * Milliseconds without an answer after which the second region gets the request too. The third gets it after twice as many
    * more, the fourth after three times as many more. Default 1000, from 50 to 60,000.
@@ -113,6 +120,8 @@ export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "vers
     flagTokens,
     drained,
     assetsPath,
+    files: behaviour.files,
+    purgeOnDeploy: behaviour.purgeOnDeploy,
     flagsHost,
     regions: regions.map(({ name, latitude, longitude }) => ({
       name,
@@ -165,6 +174,7 @@ export function edgeProblems(behaviour: EdgeBehaviour): ArgumentProblem[] {
         ? []
         : [{ path: `flagTokens[${index}]`, reason: "must be a SHA-256: 64 of 0-9 and a-f; never the token itself" }],
     ),
+    ...filesProblems(behaviour),
     ...(/^\/([\w.~-]+\/)+$/.test(assetsPath)
       ? []
       : [{ path: "assetsPath", reason: `"${assetsPath}" must be a path with a slash at both ends` }]),
@@ -174,6 +184,21 @@ export function edgeProblems(behaviour: EdgeBehaviour): ArgumentProblem[] {
       deadlineMilliseconds: [regionMilliseconds, behaviourBounds.deadlineMilliseconds[1]],
       apiSeconds: [0, edge.seconds],
     }),
+  ];
+}
+
+export const keepDaysBounds = [1, 365] as const;
+
+function filesProblems({ files, routes = [] }: EdgeBehaviour): ArgumentProblem[] {
+  if (files === undefined) return [];
+  const path = "files.path";
+  const isTaken = routes.some((route) => [route.path, `${route.path}/`].includes(files.path));
+  return [
+    ...(/^\/([\w.~-]+\/)*$/.test(files.path)
+      ? []
+      : [{ path, reason: `"${files.path}" must be a path with a slash at both ends` }]),
+    ...(isTaken ? [{ path, reason: `"${files.path}" is a route's path too: choose another one, e.g. /static/` }] : []),
+    ...wholeNumberProblems("files.keepDays", files.keepDays, ...keepDaysBounds),
   ];
 }
 

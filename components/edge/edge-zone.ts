@@ -24,6 +24,8 @@ export interface EdgeZoneArgs {
   originHosts: DeepInput<string[]>;
   /** Host of the static assets' bucket. Default: it has none. */
   assetsHost?: pulumi.Input<string>;
+  /** Whether assetsHost follows each object's own Cache-Control. Default false: all objects are cached for a year. */
+  respectsAssetHeaders?: boolean;
   /** Hosts for machines, such as the flags' host: neither challenged nor limited by address. Default none. */
   machineHosts?: DeepInput<string[]>;
   /**
@@ -120,6 +122,7 @@ export class EdgeZone extends pulumi.ComponentResource {
       origins,
       machines,
       assets: assetsHost,
+      respectsAssetHeaders: args.respectsAssetHeaders,
       workers: workersDomain,
     };
     const rules = {
@@ -133,7 +136,9 @@ export class EdgeZone extends pulumi.ComponentResource {
       ),
       http_request_late_transform: derived(hosts, headerRules),
       http_response_headers_transform:
-        assetsHost === undefined ? undefined : derived(hosts, (known) => answerRules(known, versioned)),
+        assetsHost === undefined || args.respectsAssetHeaders === true
+          ? undefined
+          : derived(hosts, (known) => answerRules(known, versioned)),
     };
     for (const [phase, of] of Object.entries(rules)) {
       if (of === undefined) continue;

@@ -13,6 +13,7 @@ export interface ZoneHosts {
   machines: readonly string[];
   /** Host of the static assets' bucket, if it has one. */
   assets?: string;
+  respectsAssetHeaders?: boolean;
   /** `<account>.workers.dev`, from which queued writes are sent again. */
   workers?: string;
 }
@@ -29,7 +30,11 @@ const asker = "cf.worker.upstream_zone";
  * answer belongs to, and only on Enterprise can they be part of the key: on other plans it caches nothing from the regions. The
  * answers' own headers set the lifetime, because a fixed one would hold for private answers too.
  */
-export function cacheRules({ origins, assets }: ZoneHosts, versioned: CacheTiers, hasCustomKeys: boolean): Rule[] {
+export function cacheRules(
+  { origins, assets, respectsAssetHeaders = false }: ZoneHosts,
+  versioned: CacheTiers,
+  hasCustomKeys: boolean,
+): Rule[] {
   return [
     {
       ref: "origins",
@@ -71,8 +76,8 @@ export function cacheRules({ origins, assets }: ZoneHosts, versioned: CacheTiers
               ...versioned.edge.rule,
               // A file that is missing now may be there in a moment.
               edgeTtl: {
-                mode: "override_origin",
-                default: versioned.edge.seconds,
+                mode: respectsAssetHeaders ? "respect_origin" : "override_origin",
+                default: respectsAssetHeaders ? undefined : versioned.edge.seconds,
                 statusCodeTtls: [{ statusCodeRange: { from: 400, to: 599 }, value: -1 }],
               },
               browserTtl: { mode: "respect_origin" },

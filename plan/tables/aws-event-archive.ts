@@ -58,6 +58,15 @@ export const eventArchiveTypes: Record<string, ResourceType> = {
       tagsAll,
     },
   },
+  // Its bucket may be one of R2, which this cloud doesn't have.
+  "aws:s3/bucketObjectv2:BucketObjectv2": {
+    inputs: { ...replaces("bucket key region"), ...updates("cacheControl contentType metadata source") },
+    required: ["bucket", "key"],
+    defaults: regional,
+    id: ({ inputs }) => `${String(inputs.bucket)}/${String(inputs.key)}`,
+    overwrites: true,
+    outputs: {},
+  },
   "aws:s3/bucketVersioning:BucketVersioning": aspect("versioningConfiguration", {
     required: ["bucket", "versioningConfiguration"],
     checks: { "versioningConfiguration.status": oneOf("Enabled", "Suspended", "Disabled") },

@@ -55,6 +55,7 @@ export const awsTable: PackageTable = {
   package: "aws",
   arguments: [
     ...["accessKey", "allowedAccountIds", "assumeRoles", "defaultTags", "profile", "region", "secretKey", "token"],
+    ...["endpoints", "s3UsePathStyle"],
     ...["skipCredentialsValidation", "skipMetadataApiCheck", "skipRegionValidation", "skipRequestingAccountId"],
   ],
   settings(arguments_) {

@@ -182,6 +182,14 @@ export const cloudflareWorkersTypes: Record<string, ResourceType> = {
     refuses: refuseDeployment,
     outputs: { createdOn: () => creationTime, source: () => "api" },
   },
+  "cloudflare:index/workersCronTrigger:WorkersCronTrigger": {
+    inputs: { ...replaces("accountId scriptName"), ...updates("schedules") },
+    required: ["accountId", "schedules", "scriptName"],
+    checks: { accountId: identifier, scriptName: workerName },
+    id: ({ inputs }) => String(inputs.scriptName),
+    refuses: ({ inputs }, existing) => refuseWorkerName(inputs.scriptName, existing),
+    outputs: {},
+  },
   [route]: {
     inputs: { ...replaces("zoneId"), ...updates("pattern script") },
     required: ["pattern", "zoneId"],

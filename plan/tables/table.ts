@@ -50,6 +50,8 @@ export interface ResourceType {
   id(facts: Facts, hex: (length: number) => string): string;
   /** Why the cloud refuses to create this, if it does. */
   refuses?(facts: Facts, existing: ExistingResources): string | undefined;
+  /** Whether a second one with the same id takes the place of the first. */
+  overwrites?: boolean;
   /** What the cloud says to a second one with the same id. */
   taken?(id: string): string;
   /** What the cloud makes of it when it is deleted, and keeps. It refuses to delete it where that is there already. */

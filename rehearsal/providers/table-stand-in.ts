@@ -127,7 +127,9 @@ export class TableStandIn implements StandIn {
     const refusal = type.refuses?.(facts, existing) ?? refusalOf(token, facts, existing);
     if (refusal !== undefined) throw new Error(refusal);
     const id = type.id(facts, randomHex);
-    if (this.cloud?.create(this.address(token, inputs, id), conceal(inputs, secrets)) === false) {
+    const [address, stored] = [this.address(token, inputs, id), conceal(inputs, secrets)];
+    if (type.overwrites === true) this.cloud?.replace(address, stored);
+    else if (this.cloud?.create(address, stored) === false) {
       throw new Error(type.taken?.(id) ?? `${id} already exists`);
     }
     return { id, outputs: this.outputs(token, { ...facts, id }, secrets) };

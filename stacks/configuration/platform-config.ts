@@ -3,7 +3,7 @@ import type { ImageRegistry } from "../../components";
 import type { PlatformSections, SecretKey } from "../schema";
 import type { ConfigurationError } from "./configuration-error";
 import type { DataLayout } from "./previous";
-import type { Contracts, PlatformOutput, PreviewsOutput, PublishedService } from "./stack-outputs";
+import type { Contracts, PlatformOutput, PreviewsOutput, PublishedService, ReleaseStoreOutput } from "./stack-outputs";
 
 /** A stack file's settings, checked and with their defaults. */
 export interface PlatformConfig extends Omit<PlatformSections, "imageRegistry"> {
@@ -14,11 +14,24 @@ export interface PlatformConfig extends Omit<PlatformSections, "imageRegistry"> 
   serviceSecrets: ServiceSecrets;
   /** Secrets that a parent stack fills and this one doesn't. */
   expectedSecrets: string[];
+  /** Those of `edge.files`, in the stack that has the edge. */
+  staticFiles: StaticFile[];
   /** How data was divided at the last update. */
   previous: DataLayout;
   relatedStacks: RelatedStacks;
   /** Services of other stacks that this one's services call. */
   foreign: ForeignService[];
+}
+
+export interface StaticFile {
+  /** In the bucket: the path of its address, without the first slash. */
+  key: string;
+  /** On disk. */
+  source: string;
+  digest: string;
+  contentType: string;
+  cacheControl: string;
+  stage: "immutable" | "mutable" | "pages";
 }
 
 /** The region that a stack joins. */
@@ -54,6 +67,8 @@ export interface PreviewParent {
 /** What is known of the other stacks of a region before anything is registered. */
 export interface RelatedStacks {
   joined?: JoinedRegion;
+  /** Of a region or a team, once the edge has `purgeOnDeploy`. */
+  releaseStore?: ReleaseStoreOutput;
   /** Only of a preview. */
   parent?: PreviewParent;
   /** By team, of those that have been updated; the region's own under `ofRegion`. */

@@ -66,7 +66,7 @@ const client = z.object({
 const team = z.object({
   stack: z.string(),
   namespace: z.string(),
-  routes: z.array(route),
+  routes: z.array(route.extend({ isCached: z.boolean().exactOptional() })),
   bulkheads: z.array(z.enum(Bulkhead)),
   quota: z.object({ cpu: z.string(), memory: z.string(), pods: z.number() }),
   clients: z.array(client),
@@ -90,6 +90,10 @@ export const platformSchema = z.object({
   teams: z.record(z.string(), team),
 });
 export type PlatformOutput = z.output<typeof platformSchema>;
+
+/** Output of a stack whose edge has `purgeOnDeploy`. Regions pass it on to their teams. */
+export const releaseStoreSchema = z.object({ accountId: text, namespaceId: text });
+export type ReleaseStoreOutput = z.output<typeof releaseStoreSchema>;
 
 /** What a stack with `gateway.previews` is to previews. */
 export const previewsSchema = z.object({

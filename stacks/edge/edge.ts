@@ -11,6 +11,8 @@ import {
 } from "../../components";
 import { originHost } from "../../components/edge/region";
 import type { PlatformConfig } from "../configuration/platform-config";
+import { r2Provider, StaticFiles } from "./files";
+import type { ReleaseStore } from "./purges";
 import { behaviourOf, located, ownHosts } from "./plan";
 import { buildFlags } from "../flags";
 import { protectsData } from "../protection";
@@ -22,6 +24,8 @@ export interface EdgeOutputs {
   assets: pulumi.Output<string>;
   /** The Worker's version, for `edge.canary.stableVersion` of the next update. */
   edgeVersion?: pulumi.Output<string>;
+  /** With `edge.purgeOnDeploy`: where the stacks of regions and teams record their rollouts. */
+  releaseStore?: ReleaseStore;
 }
 
 /**
@@ -60,6 +64,7 @@ export function buildEdge(
       takesCustomDomains,
       workersDomain: edge.workersDomain,
       assetsHost,
+      respectsAssetHeaders: edge.files !== undefined,
     },
     options,
   );
@@ -123,7 +128,20 @@ export function buildEdge(
     },
     guarded,
   );
-  return { assets: assets.bucketName, edgeVersion: worker.versionId };
+  const store = { accountId, namespaceId: directory.namespaceId };
+  if (edge.files !== undefined && secrets.edgeFilesKey !== undefined) {
+    const providers = [...options.providers, r2Provider(accountId, edge.files.accessKeyId, secrets.edgeFilesKey)];
+    new StaticFiles(
+      "files",
+      { ...store, bucketName: assets.bucketName, files: config.staticFiles, worker },
+      { providers },
+    );
+  }
+  return {
+    assets: assets.bucketName,
+    edgeVersion: worker.versionId,
+    ...(edge.purgeOnDeploy ? { releaseStore: store } : {}),
+  };
 }
 
 /** The bucket of static assets, which platforms without an edge have too. */

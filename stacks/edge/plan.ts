@@ -20,7 +20,7 @@ import { type EdgeSection, type PlatformSections, Scope, type SecretKey, type Wo
 import { secretErrors } from "../secrets/secrets";
 import type { EdgeContext } from "../tenancy/tenants";
 
-type EdgeSections = Pick<PlatformSections, "regions" | "services" | "cache" | "gateway" | "tenancy" | "edge">;
+type EdgeSections = Pick<PlatformSections, "regions" | "services" | "cache" | "gateway" | "tenancy" | "edge" | "teams">;
 
 type RouteSection = Workload["routes"][number];
 
@@ -29,7 +29,7 @@ export const located = ({ regions }: Pick<PlatformSections, "regions">): EdgeReg
   regions.flatMap(({ name, location }) => (location === undefined ? [] : [{ name, ...location }]));
 
 /** If several services share a path by version or weight, its answers are cached only if all of them allow it. */
-function routesOf({ services }: Pick<PlatformSections, "services">, edge: EdgeSection): EdgeRoute[] {
+function routesOf({ services, teams }: Pick<PlatformSections, "services" | "teams">, edge: EdgeSection): EdgeRoute[] {
   const { queuedPaths } = edge;
   const routes = services.flatMap(({ routes: own, cache, database }) =>
     own.map(({ path, isPublic, version, cors, ...route }) => ({
@@ -57,8 +57,32 @@ function routesOf({ services }: Pick<PlatformSections, "services">, edge: EdgeSe
     const readsNearest = route.readsNearest && other.readsNearest;
     merged.set(path, { ...route, ...more, cached, readsNearest, edgeSeconds: other.edgeSeconds && route.edgeSeconds });
   }
+  for (const route of teamRoutes(teams, edge)) if (!merged.has(route.path)) merged.set(route.path, route);
   return withCachePaths([...merged.values()], edge);
 }
+
+/** The edge knows a team's path only if it must: to cache its answers, or to look for no file there. */
+const teamRoutes = (teams: PlatformSections["teams"], { files }: EdgeSection): EdgeRoute[] =>
+  teams.flatMap(({ name: team, routes }) =>
+    routes.flatMap(({ path, isCached: cached = false }) =>
+      cached || files !== undefined ? [{ path, team, cached, readsNearest: false, queuesWrites: false }] : [],
+    ),
+  );
+
+/** Paths of the region's own services whose answers the edge caches. */
+export function cachedPathsOf({ edge, services }: Pick<PlatformSections, "edge" | "services">): string[] {
+  const routes = edge === undefined ? [] : routesOf({ services, teams: [] }, edge);
+  return routes.flatMap(({ path, cached }) => (cached ? [path] : []));
+}
+
+const teamRouteErrors = (teams: PlatformSections["teams"]): ConfigurationError[] =>
+  teams.flatMap(({ routes }, index) =>
+    routes.flatMap(({ isCached, isPublic, hosts }, position) => {
+      if (isCached !== true || (isPublic && hosts === undefined)) return [];
+      const reason = "needs isPublic, and no hosts: the edge caches by path, and only requests without a token";
+      return [{ path: `teams[${index}].routes[${position}].isCached`, reason }];
+    }),
+  );
 
 /** The longest of the paths that covers this one. */
 const nearestOf = (paths: readonly string[], path: string): string | undefined =>
@@ -78,7 +102,10 @@ function withCachePaths(routes: readonly EdgeRoute[], { uncachedPaths, cacheKeyH
 }
 
 /** A path that changes nothing is probably misspelt. */
-function cachePathErrors(edge: EdgeSection, sections: Pick<PlatformSections, "services">): ConfigurationError[] {
+function cachePathErrors(
+  edge: EdgeSection,
+  sections: Pick<PlatformSections, "services" | "teams">,
+): ConfigurationError[] {
   const routes = routesOf(sections, edge);
   const covered = (prefix: string) => routes.filter(({ path }) => coversPath(prefix, path));
   return [
@@ -150,6 +177,8 @@ export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBeha
     routes: routesOf(sections, edge),
     ...breaker,
     assetsPath,
+    files: edge.files && { path: edge.files.path, fallback: edge.files.fallback, keepDays: edge.files.keepDays },
+    purgeOnDeploy: edge.purgeOnDeploy || undefined,
     hitLogSampling,
     flagTokens,
     regionMilliseconds,
@@ -247,6 +276,7 @@ export function edgeErrors(
   const missingSecrets = [
     ...secretErrors("edgeClientKey", "edge.clientCertificate", needed?.clientCertificate !== undefined, secrets),
     ...secretErrors("edgeDatabasePassword", "edge.database", needed?.database !== undefined, secrets),
+    ...secretErrors("edgeFilesKey", "edge.files", needed?.files !== undefined, secrets),
     ...secretErrors("edgeLogsKey", "edge.logs", needed?.logs !== undefined, secrets),
   ];
   if (edge === undefined) return missingSecrets;
@@ -295,6 +325,7 @@ export function edgeErrors(
       "edge",
       zoneProblems({ machinePaths: edge.machinePaths, owasp: { exemptPaths: edge.owasp.exemptPaths } }),
     ),
+    ...teamRouteErrors(sections.teams),
     ...edge.drained.flatMap((name, index) => unknownRegion(`edge.drained[${index}]`, name)),
     ...Object.keys(edge.shedPercent).flatMap((name) => unknownRegion(`edge.shedPercent.${name}`, name)),
     ...(gateway === undefined

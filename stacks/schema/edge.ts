@@ -3,7 +3,7 @@ import { CloudflarePlan, Dialect, RobotAction } from "../../components";
 import { databaseEdgeBounds, databaseEdgeDefaults } from "../../components/database/database-edge";
 import { shedBounds } from "../../components/edge/edge-load-balancer";
 import { canaryBounds } from "../../components/edge/edge-worker";
-import { behaviourBounds, behaviourDefaults } from "../../components/edge/edge-settings";
+import { behaviourBounds, behaviourDefaults, keepDaysBounds } from "../../components/edge/edge-settings";
 import { zoneBounds, zoneDefaults } from "../../components/edge/edge-zone";
 import { defaultPlan } from "../../components/edge/plan";
 import { paranoiaLevels } from "../../components/edge/zone-rules";
@@ -11,6 +11,21 @@ import { healthPath } from "../../components/gateway/requests";
 import { argumentsOf, hostName, path, portNumber, whole } from "./common";
 
 const behaviour = (name: keyof typeof behaviourBounds) => whole(behaviourBounds[name]).default(behaviourDefaults[name]);
+
+export const filesSchema = argumentsOf("FileSettings", {
+  folder: z.string().min(1).describe("Folder with the built files, from the folder of the stack files, e.g. web/dist"),
+  path: path.default("/"),
+  fallback: z.string().min(1).exactOptional(),
+  immutablePaths: z
+    .array(path)
+    .exactOptional()
+    .describe(
+      "Files whose paths start with one of these are immutable for a year, e.g. /assets/. Default: files with a hash in their name",
+    ),
+  keepDays: whole(keepDaysBounds).default(7),
+  accessKeyId: z.string().min(1).describe("Id of an R2 access key that may read and write the bucket's objects"),
+});
+export type FilesSection = z.output<typeof filesSchema>;
 
 export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
   zone: argumentsOf("PlatformZone", {
@@ -25,6 +40,12 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
     .exactOptional()
     .describe("Host that serves the bucket of static assets directly. Default: only the Worker reads the bucket"),
   assetsPath: path.default(behaviourDefaults.assetsPath),
+  files: filesSchema
+    .exactOptional()
+    .describe(
+      "Static files that each update uploads, and the Worker serves. The secret access key is the secret edgeFilesKey",
+    ),
+  purgeOnDeploy: z.boolean().default(false),
   flagsHost: hostName
     .exactOptional()
     .describe("Host at which services evaluate feature flags with OFREP. Default: services can't evaluate flags"),

@@ -246,6 +246,7 @@ export const secretKeys = {
   serviceSecrets: `Values for services[].secrets and files, each set with --path omega:serviceSecrets.<secretName>.<key>, or all as one JSON text. An empty map for a Secret says that another tool creates it. ${youCreateIt}`,
   edgeClientKey: "Private key of edge.clientCertificate in PEM",
   edgeDatabasePassword: "Password of edge.database",
+  edgeFilesKey: "Secret access key of edge.files",
   edgeLogsKey: "Secret access key of edge.logs",
 } as const;
 export type SecretKey = keyof typeof secretKeys;

@@ -32,6 +32,12 @@ export const teamsSchema = z
             path: path.describe("The team's routes have this path, or one below it"),
             hosts: z.array(z.string()).min(1).exactOptional(),
             isPublic: z.boolean().default(false),
+            isCached: z
+              .boolean()
+              .exactOptional()
+              .describe(
+                "Whether the edge caches its answers, as those of the profile shared. Needs isPublic. Default false",
+              ),
           }),
         )
         .default([])

@@ -1,9 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
 import type { JoinedRegion, RelatedStacks } from "../configuration/platform-config";
-import { contractsSchema, platformSchema } from "../configuration/stack-outputs";
+import { contractsSchema, platformSchema, releaseStoreSchema } from "../configuration/stack-outputs";
 import { stackOfTeam } from "./contracts";
 import { fullName, ownName, readOutputs } from "../references";
+import { Scope } from "../schema";
 import { plainOutputs } from "./plain-outputs";
 
 /** Of outputs, as this release reads them. */
@@ -61,6 +62,7 @@ export async function findRelatedStacks({
   platform,
   teams,
   services,
+  ...sections
 }: Record<string, unknown>): Promise<RelatedStacks> {
   // Also where neither is in the file any more: teams may still be there.
   const own = await outputsOf(ownName());
@@ -68,7 +70,7 @@ export async function findRelatedStacks({
   const { services: formerServices = {}, definitions: formerDefinitions = {} } =
     contractsSchema.safeParse(own?.contracts).data ?? {};
   if (typeof platform === "string") {
-    const { joined, errors, ofRegionItself } = await joinedRegion(platform);
+    const { joined, errors, ofRegionItself, releaseStore } = await joinedRegion(platform);
     if (joined === undefined) return { ...noRelatedStacks, errors };
     const related = [
       ...relatedTeams(services),
@@ -81,12 +83,34 @@ export async function findRelatedStacks({
     const others = await contractsIn(stacks, "platform", fullName(platform));
     if (others.errors.length > 0) return { ...noRelatedStacks, errors: others.errors };
     const contracts = { ...others.contracts, ...ofRegionItself };
-    return { joined, errors, contracts, formerTeams: {}, formerDefinitions };
+    return { joined, releaseStore, errors, contracts, formerTeams: {}, formerDefinitions };
   }
   const named = z.array(z.looseObject({ name: z.string(), stack: z.string().exactOptional() })).safeParse(teams).data;
   const now = (named ?? []).map((each) => [each.name, stackOfTeam(each, pulumi.getStack())] as const);
   const before = Object.entries(formerTeams).map(([name, { stack }]) => [name, stack] as const);
-  return { ...(await contractsIn([...new Map([...before, ...now])], "teams")), formerTeams, formerDefinitions };
+  const ofTeams = await contractsIn([...new Map([...before, ...now])], "teams");
+  return { ...ofTeams, formerTeams, formerDefinitions, releaseStore: await sharedReleaseStore(sections) };
+}
+
+const purgingRegion = z.object({
+  scope: z.literal(Scope.Region),
+  region: z.string(),
+  edge: z.object({ purgeOnDeploy: z.literal(true) }),
+});
+
+/** The shared stack has the edge. Its regions are the stacks `<shared stack>-<region>`. */
+async function sharedReleaseStore(sections: Record<string, unknown>): Promise<RelatedStacks["releaseStore"]> {
+  const { region } = purgingRegion.safeParse(sections).data ?? {};
+  if (region === undefined) return undefined;
+  const shared = pulumi.getStack().slice(0, -`-${region}`.length);
+  const outputs = pulumi.getStack() === `${shared}-${region}` ? await outputsOf(fullName(shared)) : undefined;
+  const { data } = releaseStoreSchema.safeParse(outputs?.releaseStore);
+  if (data === undefined) {
+    void pulumi.log.warn(
+      "edge.purgeOnDeploy: this update purges nothing. Update the shared stack, then this one again",
+    );
+  }
+  return data;
 }
 
 /**
@@ -117,7 +141,7 @@ async function contractsIn(
   };
 }
 
-interface FoundRegion extends Pick<RelatedStacks, "errors"> {
+interface FoundRegion extends Pick<RelatedStacks, "errors" | "releaseStore"> {
   joined: JoinedRegion | undefined;
   ofRegionItself: RelatedStacks["contracts"];
 }
@@ -156,6 +180,7 @@ async function joinedRegion(stack: string): Promise<FoundRegion> {
       ...(typeof kubeconfig === "string" ? { kubeconfig } : {}),
     },
     errors: [],
+    releaseStore: releaseStoreSchema.safeParse(outputs.releaseStore).data,
     ofRegionItself: ofServices === undefined ? {} : { [ofRegion]: ofServices },
   };
 }

@@ -18,6 +18,8 @@ export interface KeptTimes {
   errorUntil: number;
   /** Undefined: the service's own Cache-Control stays. */
   browserSeconds?: number;
+  /** The releases that were running when it was requested. Only with `purgeOnDeploy`. */
+  release?: string;
 }
 
 export const timesHeader = "x-omega-kept";

@@ -1,12 +1,20 @@
 import { answerTo, isNamed } from "./answers";
-import type { ObjectStore, StoredObject } from "./bindings";
+import type { FileSettings, ObjectStore, StoredObject } from "./bindings";
 import { problem } from "./problems";
 
 /** The address contains the version, so its content never changes. A year is the usual maximum of caches. */
-const immutable = "public, max-age=31536000, immutable";
+export const immutable = "public, max-age=31536000, immutable";
 
 /** https://developers.cloudflare.com/r2/platform/limits/ */
-const mostKeyBytes = 1024;
+export const mostKeyBytes = 1024;
+
+/** Metadata of the objects that an update has uploaded. */
+export const uploadMark = { uploader: "omega-platform" };
+
+export const isUploaded = ({ customMetadata }: Pick<StoredObject, "customMetadata">): boolean =>
+  customMetadata?.uploader === uploadMark.uploader;
+
+export const isPage = (name: string): boolean => /\.html?$/i.test(name);
 
 /**
  * Returns a file of the bucket, or a part of it. Conditions and ranges are evaluated here, because R2 throws at a malformed ETag
@@ -15,10 +23,47 @@ const mostKeyBytes = 1024;
  * @param path of the request, without the slash at its start
  */
 export async function answerAsset(store: ObjectStore, request: Request, path: string): Promise<Response> {
-  const { method, headers: asked } = request;
-  if (method !== "GET" && method !== "HEAD") {
-    return problem(405, "method-not-allowed", "Assets are read here.", { Allow: "GET, HEAD" });
+  if (!isRead(request)) return problem(405, "method-not-allowed", "Assets are read here.", { Allow: "GET, HEAD" });
+  return (await answerObject(store, request, path)) ?? missing();
+}
+
+/**
+ * Answers from the uploaded folder, as static hosts do: `/docs/` is `docs/index.html`, and `/about` is `about.html`.
+ *
+ * @returns undefined if no file is meant
+ */
+export async function answerFile(
+  store: ObjectStore,
+  request: Request,
+  { path, query }: { path: string; query: string },
+  files: FileSettings,
+): Promise<Response | undefined> {
+  if (!isRead(request) || !`${path}/`.startsWith(files.path)) return undefined;
+  const key = path.slice(1);
+  const isFolder = path.endsWith("/");
+  const found = await answerObject(store, request, isFolder ? `${key}index.html` : key);
+  if (found !== undefined) return found;
+  if (!isFolder && !/\.[^/]*$/.test(path)) {
+    const page = await answerObject(store, request, `${key}.html`);
+    if (page !== undefined) return page;
+    for (const index of keysOf(`${key}/index.html`)) {
+      // The page's relative links need the slash.
+      if ((await store.head(index)) !== null)
+        return new Response(null, { status: 307, headers: { Location: `${path}/${query}` } });
+    }
   }
+  // A missing script or image must not get a page.
+  const isNavigation = request.headers.get("accept")?.includes("text/html") === true;
+  if (files.fallback === undefined || !isNavigation) return undefined;
+  const page = await answerObject(store, request, files.path.slice(1) + files.fallback);
+  page?.headers.append("vary", "accept");
+  return page;
+}
+
+const isRead = ({ method }: Request): boolean => method === "GET" || method === "HEAD";
+
+async function answerObject(store: ObjectStore, request: Request, path: string): Promise<Response | undefined> {
+  const { method, headers: asked } = request;
   const isPlain = method === "GET" && !["range", "if-match", "if-none-match"].some((name) => asked.has(name));
   for (const key of keysOf(path)) {
     const object = isPlain ? await store.get(key) : await store.head(key);
@@ -27,7 +72,7 @@ export async function answerAsset(store: ObjectStore, request: Request, path: st
       ? new Response(object.body, { headers: headersOf(object) })
       : answerKnown(store, request, key, object);
   }
-  return missing();
+  return undefined;
 }
 
 const missing = () => problem(404, "no-such-asset", "There is no such file.");
@@ -50,7 +95,7 @@ function headersOf(object: StoredObject): Headers {
   const headers = new Headers();
   object.writeHttpMetadata(headers);
   headers.set("etag", object.httpEtag);
-  headers.set("cache-control", immutable);
+  if (!isUploaded(object)) headers.set("cache-control", immutable);
   headers.set("accept-ranges", "bytes");
   headers.set("x-content-type-options", "nosniff");
   return headers;

@@ -28,6 +28,8 @@ export interface EdgeSettings {
   routes: readonly EdgeRoute[];
   /** Path of the bucket's files, with a slash at both ends. */
   assetsPath: string;
+  files?: FileSettings;
+  purgeOnDeploy?: boolean;
   timeouts: { regionMilliseconds: number; deadlineMilliseconds: number };
   breaker: BreakerSettings;
   cache: EdgeCacheSettings;
@@ -43,6 +45,16 @@ export interface EdgeSettings {
 
 /** Settings that must hold for every deployed version at once, also for the stable one of a canary. */
 export type LiveSettings = Required<Pick<EdgeSettings, "drained" | "flagTokens">>;
+
+/** A folder that was uploaded to the bucket. */
+export interface FileSettings {
+  /** Path at which it is served, with a slash at both ends. Routes with longer paths come first. */
+  path: string;
+  /** File for page requests that match no file, e.g. `index.html` of a single-page application. Default none. */
+  fallback?: string;
+  /** Days for which a file is still served after it has left the folder. */
+  keepDays: number;
+}
 
 export interface EdgeRegion {
   name: string;
@@ -67,6 +79,8 @@ export interface EdgeRoute {
   cacheKeyHeaders?: readonly string[];
   /** Longest lifetime of its cached answers in seconds, from 1 to 31,536,000. Default: the edge's own. */
   edgeSeconds?: number;
+  /** The team whose stack has its services. Default: the region's own stack. */
+  team?: string;
   /** Whether a tenant's reads go to the region nearest to the reader, instead of the tenant's own. */
   readsNearest: boolean;
   /** Whether a write that no region accepted is queued and sent again. */
@@ -112,13 +126,26 @@ export interface TokenSettings {
 
 export interface KeyValueStore {
   /** Only the program writes values, so their form is known. */
-  get<Value>(key: string, type: "json"): Promise<Value | null>;
+  get<Value>(key: string, type: "json" | { type: "json"; cacheTtl: number }): Promise<Value | null>;
+}
+
+export interface SweptStores {
+  TENANTS: KeyValueStore & { put(key: string, value: string): Promise<void> };
+  ASSETS: {
+    list(options: { cursor?: string; include: ["customMetadata"] }): Promise<{
+      objects: ({ key: string; uploaded: Date } & Pick<StoredObject, "customMetadata">)[];
+      truncated: boolean;
+      cursor?: string;
+    }>;
+    delete(keys: string[]): Promise<void>;
+  };
 }
 
 export interface StoredObject {
   /** In quotes. */
   httpEtag: string;
   size: number;
+  customMetadata?: Record<string, string>;
   /** Missing in the result of `head`. */
   body?: ReadableStream<Uint8Array>;
   writeHttpMetadata(headers: Headers): void;

@@ -2,7 +2,7 @@ import { answerOfrep } from "../../flags/ofrep";
 import type { FlagSet } from "../../flags/flag";
 import { edgeKeyHeader, edgeTenantHeader, edgeTierHeader } from "../../gateway/headers";
 import { answerFrom, answerTo, internalHeaders, type KeptAnswer, readerHeaders, setLifetime, timesOf } from "./answers";
-import { answerAsset } from "./assets";
+import { answerAsset, answerFile } from "./assets";
 import type { Bindings, EdgeRegion, EdgeRoute, EdgeSettings, Invocation } from "./bindings";
 import { Breaker } from "./breaker";
 import { type CentreCache, EdgeCache } from "./edge-cache";
@@ -13,6 +13,7 @@ import { Lookup, StoreUnavailable } from "./lookup";
 import { askRegions, type RegionalRequest } from "./origin";
 import { problem, problemOf } from "./problems";
 import { visitorLocation, regionOrder } from "./regions";
+import { Releases, type Running, underRelease, withRelease } from "./releases";
 import {
   coversPath,
   type EdgeRequest,
@@ -37,6 +38,7 @@ export class Edge {
   private readonly flags = new Lookup<FlagSet>(10, 1);
   private readonly generations = new Lookup<number>(5, 1);
   private readonly live: LiveSettingsReader;
+  private readonly releases: Releases | undefined;
   private readonly routes: readonly EdgeRoute[];
   private readonly log: RequestLog;
 
@@ -49,6 +51,7 @@ export class Edge {
     this.tenants = new Tenants(hosts, authentication && new Tokens(authentication));
     this.cache = new EdgeCache(cache, centre);
     this.live = new LiveSettingsReader(settings, bindings.TENANTS);
+    this.releases = settings.purgeOnDeploy === true ? new Releases(settings.regions, bindings.TENANTS) : undefined;
     this.breaker = new Breaker(breaker);
     this.log = new RequestLog(hitLogSampling);
     this.routes = [...routes].sort((one, other) => other.path.length - one.path.length);
@@ -87,9 +90,10 @@ export class Edge {
       if (caller.tenant !== undefined) telemetry.tenant = caller.tenant.id;
       const refusal = await this.limited(request, caller, invocation);
       if (refusal !== undefined) return refusal;
-      if (read.path.startsWith(assetsPath)) {
+      const file = await this.fileFor(request, read);
+      if (file !== undefined || read.path.startsWith(assetsPath)) {
         telemetry.cache = "assets";
-        return await answerAsset(this.bindings.ASSETS, request, read.path.slice(1));
+        return file ?? (await answerAsset(this.bindings.ASSETS, request, read.path.slice(1)));
       }
       const route = this.routeOf(read.path);
       const exchange = { request, read, caller, route, telemetry, invocation };
@@ -99,6 +103,12 @@ export class Edge {
       // Neither the tenant nor a flag's value is known now. Callers that read flags have defaults of their own.
       return problem(503, "settings-unavailable", "The edge can't read its settings now.", { "Retry-After": "5" });
     }
+  }
+
+  private async fileFor(request: Request, read: EdgeRequest): Promise<Response | undefined> {
+    const { files } = this.settings;
+    if (files === undefined || (this.routeOf(read.path)?.path.length ?? 0) > files.path.length) return undefined;
+    return answerFile(this.bindings.ASSETS, request, read, files);
   }
 
   private routeOf(requested: string): EdgeRoute | undefined {
@@ -138,11 +148,15 @@ export class Edge {
    * Answers from a cache if possible. Otherwise one request goes to a region, and all readers of that moment share its answer.
    */
   private async answerShared(exchange: Exchange): Promise<Response> {
-    const { request, telemetry, invocation } = exchange;
-    const key = await this.keyOf(exchange);
+    const { request, read, route, telemetry, invocation } = exchange;
+    const [key, running] = await Promise.all([
+      this.keyOf(exchange),
+      route && this.releases?.behind(read.path, route, invocation),
+    ]);
+    exchange.running = running;
     if (key === undefined) return this.pass(exchange);
     const remembered = this.cache.remembered(key, Date.now());
-    let found = remembered ?? (await this.cache.find(key));
+    let found = underRelease(remembered ?? (await this.cache.find(key)), running);
     const now = Date.now();
     if (found !== undefined && now < found.times.staleUntil) {
       telemetry.cache = now < found.times.freshUntil ? (remembered === undefined ? "centre" : "memory") : "stale";
@@ -154,7 +168,7 @@ export class Edge {
     const flight = this.cache.flightOf(key);
     if (flight !== undefined) {
       await Promise.race([flight, passed(this.settings.timeouts.regionMilliseconds)]);
-      found = this.cache.remembered(key, Date.now()) ?? (await this.cache.find(key));
+      found = underRelease(this.cache.remembered(key, Date.now()) ?? (await this.cache.find(key)), running);
       if (found !== undefined && Date.now() < found.times.freshUntil) {
         telemetry.cache = "memory";
         return answerFrom(found, request, Date.now());
@@ -186,7 +200,7 @@ export class Edge {
       const { status } = response;
       const now = Date.now();
       const lifetime = lifetimeOf(response, this.settings.cache, route, now);
-      const times = lifetime && timesOf(lifetime, now);
+      const times = lifetime && withRelease(timesOf(lifetime, now), exchange.running, now);
       const headers = readerHeaders(response.headers);
       if (times !== undefined) setLifetime(headers, times, now);
       if (times !== undefined && end !== undefined) {
@@ -275,7 +289,11 @@ export class Edge {
       headers.set(edgeTenantHeader, caller.tenant.id);
       headers.set(edgeTierHeader, caller.tenant.tier);
     }
-    if (isKept && exchange.copies !== undefined) headers.set(edgeKeyHeader, exchange.copies);
+    const { copies, running } = exchange;
+    // Without this header the zone's cache keeps nothing.
+    if (isKept && copies !== undefined && running?.isMixed !== true) {
+      headers.set(edgeKeyHeader, running === undefined ? copies : `${copies}/${running.id}`);
+    }
     return headers;
   }
 
@@ -309,6 +327,8 @@ interface Exchange {
   invocation: Invocation;
   /** Kind of the answer's copies, for the zone's cache behind this one. Known once the key is. */
   copies?: string;
+  /** With `purgeOnDeploy`, for a shared answer. */
+  running?: Running;
 }
 
 /**

@@ -12,10 +12,12 @@ export class Lookup<Value> {
   /**
    * @param seconds for which a value is used without reading again, also the fact that there is none
    * @param most number of keys
+   * @param cacheTtl seconds for which the data centre keeps a value too. Default: Cloudflare's 60
    */
   constructor(
     private readonly seconds: number,
     most: number,
+    private readonly cacheTtl?: number,
   ) {
     this.known = new Memory(most);
   }
@@ -50,9 +52,12 @@ export class Lookup<Value> {
   }
 
   private async load(store: KeyValueStore, key: string): Promise<Value | null> {
-    const value = await store.get<Value>(key, "json").catch((error: unknown) => {
-      throw new StoreUnavailable(`${key}: ${String(error)}`);
-    });
+    const { cacheTtl } = this;
+    const value = await store
+      .get<Value>(key, cacheTtl === undefined ? "json" : { type: "json", cacheTtl })
+      .catch((error: unknown) => {
+        throw new StoreUnavailable(`${key}: ${String(error)}`);
+      });
     const until = Date.now() + 1000 * this.seconds;
     this.known.set(key, { value, until }, until);
     return value;

@@ -1,7 +1,8 @@
 import { DurableObject } from "cloudflare:workers";
-import type { Bindings, LimiterNamespace } from "./bindings";
+import type { Bindings, LimiterNamespace, SweptStores } from "./bindings";
 import type { CentreCache } from "./edge-cache";
 import { Edge } from "./edge";
+import { sweepFiles } from "./file-sweep";
 import { LiveSettingsReader } from "./live-settings";
 import { problem } from "./problems";
 import { replay, type RetryBatch } from "./replay";
@@ -29,6 +30,9 @@ export default {
     const reader = new LiveSettingsReader(settings, TENANTS);
     const live = await reader.read({ waitUntil: (promise) => invocation.waitUntil(promise) });
     await replay(batch, { ...settings, ...live });
+  },
+  async scheduled({ scheduledTime }: { scheduledTime: number }, stores: SweptStores): Promise<void> {
+    if (settings.files !== undefined) await sweepFiles(stores, settings.files.keepDays, scheduledTime);
   },
 };
 

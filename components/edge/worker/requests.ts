@@ -20,6 +20,8 @@ const methods = new Set(["GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELE
  */
 const ambiguous = /%(?:2[ef5]|5c|[01][0-9a-f]|7f)|%(?![0-9a-f]{2})|\/\/|\/\.{1,2}(?:\/|$)|[^\w.~!$&'()*+,=:@%/-]/i;
 
+export const isAmbiguous = (path: string): boolean => ambiguous.test(path);
+
 /** The same rule as the gateway's: see `withoutSession` there. */
 const newSession = /^([^;]*);jsessionid=[^;/]*$/i;
 
