@@ -19,7 +19,7 @@ export OMEGA_CHARTS := $(CHARTS)
 endif
 OMEGA := node bin/omega-platform.js
 
-.PHONY: node build promote bench-change shop shop-down assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-teams bench-failures
+.PHONY: node build promote bench-change shop shop-release shop-down assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-teams bench-failures
 
 # MANIFESTS=<folder> also writes the Kubernetes objects there.
 plan doctor: node_modules
@@ -31,9 +31,12 @@ build promote: node_modules
 up preview refresh down setup stop reset: node_modules
 	@$(OMEGA) rehearse $@ --stack $(STACK)
 
-# The sample's services on real engines, with a page to order from. The second one ends them.
+# The sample's services on real engines, with a page to order from. shop-down ends them.
 shop: node_modules
 	@$(OMEGA) rehearse shop --stack $(STACK)
+
+shop-release: node_modules
+	@$(OMEGA) rehearse shop --stack $(STACK) release
 
 shop-down: node_modules
 	@$(OMEGA) rehearse shop --stack $(STACK) down

@@ -91,7 +91,7 @@ const pr: Record<string, Command> = {
 const shop = command({
   summary: "Run the sample's services",
   options: stackOption,
-  further: "[down]",
+  further: "[release|down]",
   isHidden: true,
   run: async ({ stack }, further) => (await import("./rehearse/shop.js")).shop(chosenStack(stack), further),
 });

@@ -1,6 +1,9 @@
 # What the services of this folder store. `make shop` adds it to the stack file. In your own stack, put it into that file.
 config:
+  omega:edge:
+    purgeOnDeploy: true
   omega:services:
+    - { name: catalog, routes: [{ path: /catalog, isPublic: true }] }
     - { name: cart, database: { keyspace: shop } }
   omega:entities:
     - name: cart

@@ -35,6 +35,8 @@ export const costTags = definePolicy<CostsConfig>({
 /** Before an update only the provider's default tags are known. The engine has the provider's arguments as JSON. */
 function checkProvider(resource: Resource, wanted: string[]): Finding[] {
   return ofKind([resource], aws.provider).flatMap(({ props }) => {
+    // Cloudflare's R2 has S3's API, but no tags.
+    if (/\.r2\.cloudflarestorage\.com/.test(JSON.stringify(at(props, "endpoints") ?? ""))) return [];
     const given = parsedJson(at(props, "defaultTags"));
     const tags = at(given, "tags");
     if (given === unknown || tags === unknown) return [];
@@ -56,7 +58,8 @@ function checkProvider(resource: Resource, wanted: string[]): Finding[] {
 function checkTags(resource: Resource, wanted: string[]): Finding[] {
   const path = "tagsAll";
   const tags = at(resource.props, path);
-  if (!resource.type.startsWith("aws:") || !isRecord(tags)) return [];
+  // The costs of objects follow their bucket's tags.
+  if (!/^aws:(?!s3\/bucketObjectv2:)/.test(resource.type) || !isRecord(tags)) return [];
   const absent = missingTags(tags, wanted);
   const fix = "add them to tags, or for all resources to the provider's default tags";
   return absent.length === 0 ? [] : [{ resource, path, reason: `lack ${absent.join(", ")}`, fix }];

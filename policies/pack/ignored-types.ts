@@ -54,6 +54,7 @@ const ignoredTypes = [
   "cloudflare:index/notificationPolicy:NotificationPolicy",
   "cloudflare:index/r2BucketLifecycle:R2BucketLifecycle",
   "cloudflare:index/tieredCache:TieredCache",
+  "cloudflare:index/workersCronTrigger:WorkersCronTrigger",
 ];
 
 /** Whether the report should list the type if no policy checks it. */

@@ -46,27 +46,39 @@ export function buildPurges(
   const index: ReleaseIndex = Object.fromEntries(cached.map(({ service, paths }) => [service.name, paths]));
   entry("releases", indexKey(region, team), JSON.stringify(index));
   for (const { service, deployment } of cached) {
-    entry(`release-${service.name}`, releaseKey(region, team, service.name), releaseOf(service, deployment));
+    const value = rolloutOf(deployment).apply((rollout) => JSON.stringify(releaseOf(service, rollout)));
+    entry(`release-${service.name}`, releaseKey(region, team, service.name), value);
   }
 }
 
-/**
- * Made of the Deployment's outputs, which are known once its pods are ready. The image alone wouldn't do: some pods of a failed
- * rollout may have answered, and the rollback then has the image that the edge knows already.
- */
-function releaseOf(service: Workload, deployment: NonNullable<AgenticService["deployment"]>): pulumi.Output<string> {
-  const { metadata, spec, status } = deployment;
-  return pulumi.all([metadata, spec.progressDeadlineSeconds, status]).apply(([{ uid, annotations }, deadline, now]) => {
-    const revision = annotations?.["deployment.kubernetes.io/revision"];
-    // Scaling changes neither the revision nor this time.
-    const readyAt = now?.conditions?.find(({ type }) => type === "Progressing")?.lastUpdateTime;
-    const seconds = drainSeconds + canarySeconds(service, deadline);
-    const release: Release = {
-      id: textDigest(JSON.stringify([service.image, uid, revision])),
-      mixedUntil: readyAt === undefined ? undefined : Date.parse(readyAt) + 1000 * seconds,
-    };
-    return JSON.stringify(release);
-  });
+interface Rollout {
+  uid: string;
+  revision: string | undefined;
+  readyAt: string | undefined;
+  deadlineSeconds: number;
+}
+
+/** Made of the Deployment's outputs, which are known once its pods are ready. Scaling changes none of these. */
+const rolloutOf = ({ metadata, spec, status }: NonNullable<AgenticService["deployment"]>): pulumi.Output<Rollout> =>
+  pulumi
+    .all([metadata, spec.progressDeadlineSeconds, status])
+    .apply(([{ uid, annotations }, deadlineSeconds, now]) => ({
+      uid,
+      revision: annotations?.["deployment.kubernetes.io/revision"],
+      readyAt: now?.conditions?.find(({ type }) => type === "Progressing")?.lastUpdateTime,
+      deadlineSeconds,
+    }));
+
+/** The image alone wouldn't do: pods of a failed rollout may have answered, and its rollback has the image that the edge knows. */
+export function releaseOf(
+  service: Pick<Workload, "image" | "release">,
+  { uid, revision, readyAt, deadlineSeconds }: Rollout,
+): Release {
+  const seconds = drainSeconds + canarySeconds(service, deadlineSeconds);
+  return {
+    id: textDigest(JSON.stringify([service.image, uid, revision])),
+    mixedUntil: readyAt === undefined ? undefined : Date.parse(readyAt) + 1000 * seconds,
+  };
 }
 
 /** No update waits for a canary. After its pauses and a deadline for each step, it has all replicas or was rolled back. */

@@ -11,6 +11,7 @@ export const firstConfig = (sections: PlatformSections): PlatformConfig => ({
   secretVariables: new Map(),
   serviceSecrets: {},
   expectedSecrets: [],
+  staticFiles: [],
   previous: emptyLayout,
   relatedStacks: noRelatedStacks,
   foreign: [],

@@ -27,6 +27,7 @@ async function addProducts(tenant: string): Promise<void> {
 void Promise.all(service.tenants.map(addProducts)).then(() =>
   service.start(
     answerBy({
+      "GET /catalog": async () => ({ headers: service.cacheHeaders(), body: { version: process.env.SERVICE_VERSION } }),
       "GET /products": async () => ({ headers: service.cacheHeaders(), body: await all() }),
       "GET /products/:id": async ({ id }) => {
         const product = (await all()).find((each) => each.id === id);

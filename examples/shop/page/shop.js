@@ -161,6 +161,16 @@ async function follow() {
   setTimeout(follow, 500);
 }
 
+/** Without a token, so that the edge caches it for a day. A release ends that early. */
+async function showRelease() {
+  const response = await fetch("/catalog", { cache: "no-store" });
+  if (!response.ok) return;
+  const { version } = await response.json();
+  const origin = /memory|centre/.test(response.headers.get("server-timing")) ? "the edge's cache" : "its pod";
+  find("release").textContent = `Catalog ${version}, from ${origin}.`;
+}
+
+void showRelease();
 find("order").addEventListener("click", order);
 try {
   products = (await ask("/products")).answer;

@@ -22,7 +22,7 @@ import { screen } from "../../../rehearsal/shared/screen";
 import { untilItAnswers } from "./answers";
 import { shopImages } from "./images";
 import { placesOf, projectOfShop, removeShop } from "../../../rehearsal/shop-project";
-import { shopStack, updatedFile, writeProject } from "./project";
+import { shopStack, updatedFile, writeProject, writeRelease } from "./project";
 import { provideTools, type ToolName } from "../../../rehearsal/toolchain";
 
 const tools: ToolName[] = [
@@ -35,7 +35,7 @@ const tools: ToolName[] = [
 const usualPort = 4000;
 const page = "shop";
 
-/** `make shop` and `make shop-down`. */
+/** `make shop`, `make shop-release` and `make shop-down`. */
 async function shop([stack = "", action]: string[]): Promise<void> {
   const folder = projectOfShop(rehearsalPaths());
   if (action === "down") return console.log((await removeShop(folder)) ? "The shop has ended." : "There is no shop.");
@@ -46,7 +46,15 @@ async function shop([stack = "", action]: string[]): Promise<void> {
   const addressFile = join(folder, "address");
   const address = readFileIfExists(addressFile);
   const processes = new ProcessGroup(join(placesOf(folder).controlPlanes, realCluster));
-  if (processes.isRunning(insideName(page)) && address !== undefined) {
+  const isRunning = processes.isRunning(insideName(page)) && address !== undefined;
+  if (action === "release") {
+    if (!isRunning) throw new UserError("There is no shop: make shop starts it.");
+    const version = writeRelease(folder);
+    await update(folder);
+    writePrivateFile(join(folder, updatedFile), version);
+    return console.log(`\nCatalog ${version} runs. In a few seconds the edge sends its answers: reload ${address}`);
+  }
+  if (isRunning) {
     throw new UserError(`The shop runs already: ${address}. make shop-down ends it.`);
   }
   // After a restart of the machine it begins anew.
@@ -54,7 +62,9 @@ async function shop([stack = "", action]: string[]): Promise<void> {
   try {
     const own = await start(folder, stack);
     writePrivateFile(addressFile, own);
-    console.log(`\nOpen ${own}\nThe platform behind it: ${own}/platform/\nmake shop-down ends it.`);
+    console.log(
+      `\nOpen ${own}\nThe platform behind it: ${own}/platform/\nmake shop-release releases a new catalog, and make shop-down ends it.`,
+    );
   } catch (error) {
     const next = "make shop tries it again, and make shop-down ends what runs of it";
     throw new UserError(`${messageOf(error)}\n\nThe shop could not start: ${next}.`, { cause: error });

@@ -1,5 +1,6 @@
 import type { Readable } from "node:stream";
 import { type Miniflare, type Request, Response } from "miniflare";
+import { fillStores } from "./stores";
 import { startWorker } from "./worker";
 import type { Gateway } from "./gateway";
 import type { DeclaredStack } from "./stack";
@@ -30,6 +31,11 @@ export class Edge {
       return {};
     };
     this.runtime = await startWorker(this.stack.resources, known, (request) => this.fetch(request));
+  }
+
+  /** Takes the entries and files of a later update. */
+  async follow({ resources }: DeclaredStack): Promise<void> {
+    if (this.runtime !== undefined) await fillStores(this.runtime, resources);
   }
 
   /** As a visitor asks it, for the platform's own host. */

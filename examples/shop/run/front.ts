@@ -16,8 +16,8 @@ const contentTypes: Record<string, string> = {
   ".js": "text/javascript; charset=utf-8",
 };
 
-/** Pages by path: the shop's own, and the one that shows the platform. */
-const folders = { "/": join(shopFolder, "page"), "/platform/": join(__dirname, "page") };
+/** The page that shows the platform. The shop's own page comes from the edge. */
+const pageFolder = join(__dirname, "page");
 
 /** Headers of one connection, which mean nothing on the next. */
 const ofConnection = ["connection", "host", "keep-alive", "transfer-encoding", "content-encoding", "content-length"];
@@ -35,7 +35,7 @@ interface Shown {
   traces: TraceCollector;
 }
 
-/** The one address of the shop: its pages, and the way to the edge for all other requests. */
+/** The one address of the shop: the platform's page, and the way to the edge for all other requests. */
 export class Front {
   private readonly server: Server;
   private port = 0;
@@ -125,9 +125,10 @@ export class Front {
 }
 
 function pageAt(path: string): string | undefined {
-  const [folder, at] = path.startsWith("/platform") ? [folders["/platform/"], "/platform/"] : [folders["/"], "/"];
-  const name = path.slice(at.length) || "index.html";
-  return readdirSync(folder).includes(name) ? join(folder, name) : undefined;
+  if (!path.startsWith("/platform")) return undefined;
+  const name = path.slice("/platform/".length) || "index.html";
+  if (name === "base.css") return join(shopFolder, "page", name);
+  return readdirSync(pageFolder).includes(name) ? join(pageFolder, name) : undefined;
 }
 
 function json(response: ServerResponse, status: number, value: unknown): void {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, watchFile } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { topicsIn } from "../../../rehearsal/operators/kafka/operators";
@@ -47,6 +47,9 @@ async function main([port = ""]: string[]): Promise<void> {
 
   const edge = new Edge(stack, await Gateway.find(stack, client));
   await edge.start();
+  watchFile(join(projectRoot, updatedFile), { interval: 500 }, () => {
+    edge.follow(DeclaredStack.read(paths)).catch((error: unknown) => console.error(messageOf(error)));
+  });
   const services = stack
     .ofKind<Deployment>("Deployment")
     .map(({ metadata }) => metadata)

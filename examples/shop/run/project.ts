@@ -3,6 +3,7 @@ import { availableParallelism } from "node:os";
 import { join, relative } from "node:path";
 import { parse, stringify } from "yaml";
 import { readStackFile } from "../../../plan/stack-file";
+import { buildPage } from "./page-build";
 import { newSigningKey, TokenIssuer } from "./tokens";
 import { writePrivateFile } from "../../../plan/shared/files";
 import { ownRegistry } from "../../../rehearsal/cluster/nodes/registries";
@@ -19,7 +20,7 @@ export const shopStack = "shop";
 /** Key of who signs the customers' tokens, in that project's folder. */
 export const signingKeyFile = "sign-in.key";
 
-/** It is in that folder once the stack is there. */
+/** It is in that folder once the stack is there, and is written again after each release. */
 export const updatedFile = "updated";
 
 interface Service {
@@ -63,11 +64,31 @@ export function writeProject(folder: string, stack: string): void {
       : service,
   );
   const ofTokens = { "omega:gateway": { authentication: { jwksUri: null, jwks } } };
-  const complete = merge({ ...config, "omega:services": services }, ofTokens);
+  const page = join(folder, "page");
+  buildPage(join(shopFolder, "page"), page);
+  const uploaded = { folder: page, immutablePaths: ["/assets/"], accessKeyId: "simulated" };
+  const ofFiles = { "omega:edge": { files: uploaded }, "omega:edgeFilesKey": "simulated" };
+  const complete = merge({ ...config, "omega:services": services }, { ...ofTokens, ...ofFiles });
   writePrivateFile(
     join(folder, `Pulumi.${shopStack}.yaml`),
     stringify({ config: complete }, { aliasDuplicateObjects: false }),
   );
+}
+
+/**
+ * Gives catalog its next version, and builds the page again.
+ *
+ * @returns that version
+ */
+export function writeRelease(folder: string): string {
+  buildPage(join(shopFolder, "page"), join(folder, "page"));
+  const file = join(folder, `Pulumi.${shopStack}.yaml`);
+  const written = parse(readFileSync(file, "utf8")) as { config: { "omega:services": Service[] } };
+  const catalog = written.config["omega:services"].find(({ name }) => name === "catalog");
+  if (catalog === undefined) throw new Error("The shop has no service catalog.");
+  catalog.version = catalog.version.replace(/\d+$/, (patch) => String(Number(patch) + 1));
+  writePrivateFile(file, stringify(written));
+  return catalog.version;
 }
 
 const imageOf = ({ name, version }: Service): string => `${ownRegistry}/shop/${name}:${version}`;

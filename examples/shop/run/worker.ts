@@ -1,6 +1,7 @@
 import type { Readable } from "node:stream";
 import { Miniflare, type ModuleDefinition, type Request, type Response } from "miniflare";
 import type { PlannedResource } from "../../../plan/plan";
+import { fillStores } from "./stores";
 
 export interface DeclaredBinding {
   name: string;
@@ -24,9 +25,6 @@ interface RegionSettings {
   longitude: number;
 }
 
-/** The components that write to each store. */
-const stores = { TENANTS: /(TenantDirectory::tenants|EdgeWorker::edge)$/, FLAGS: /FlagStore::flags$/ };
-
 /** The modules that a version of the Worker has. */
 export const modulesOf = (named: readonly (readonly [name: string, source: string])[]): ModuleDefinition[] =>
   named.map(([path, contents]) => ({ type: "ESModule", path, contents }));
@@ -35,8 +33,7 @@ export const modulesOf = (named: readonly (readonly [name: string, source: strin
 export const limiterClass = { additionalUnboundDurableObjects: [{ className: "TenantLimiter", useSQLite: true }] };
 
 /**
- * The edge's Worker in workerd: the bundle, the bindings and the stores' contents as a stack declares them. A store is known by
- * its binding, for a plan has no identifiers.
+ * The edge's Worker in workerd: the bundle, the bindings and the stores' contents as a stack declares them.
  *
  * @param change gives the settings that differ here, e.g. where the regions are
  * @param outbound answers what the Worker fetches. Default: the network
@@ -71,11 +68,7 @@ export async function startWorker(
     queueProducers: Object.fromEntries(of("queue").map(({ name }) => [name, queue])),
     queueConsumers: { [queue]: { maxBatchTimeout: 0, maxRetries } },
   });
-  for (const [binding, store] of Object.entries(stores)) {
-    const namespace = await runtime.getKVNamespace(binding);
-    const values = declared.filter(({ type, parent }) => type.endsWith(":WorkersKv") && store.test(parent ?? ""));
-    for (const { props: entry } of values) await namespace.put(String(entry.keyName), String(entry.value));
-  }
+  await fillStores(runtime, declared);
   return runtime;
 }
 

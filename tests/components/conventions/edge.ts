@@ -34,7 +34,7 @@ export const edgeSamples = [
         robots: omega.RobotAction.Allow,
       },
     }),
-    { plan: omega.CloudflarePlan.Enterprise },
+    { plan: omega.CloudflarePlan.Enterprise, respectsAssetHeaders: true },
   ),
   sample(
     omega.EdgeLoadBalancer,
@@ -124,6 +124,7 @@ export const edgeSamples = [
         jwksUri: "https://id.example.com/keys",
         tenantClaim: "tenant",
       },
+      ...{ files: { path: "/", keepDays: 7 }, purgeOnDeploy: true },
       canary: { stableVersion: "01234567-0123-0123-0123-0123456789ab", percent: 5 },
       logs: { bucket: "logs", accessKeyId: "id", secretAccessKey: "key" },
       retries: new omega.RetryQueue("retries", { accountId, queueName: "retries" }),

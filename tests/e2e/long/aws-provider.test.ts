@@ -36,6 +36,8 @@ async function whatNoSampleHas() {
   new ImageRepositories("e", { prefix: "e", repositories: ["web"], pullAccounts: ["210987654321"], keepImages: 5 });
   const placement = { ...settings, cidrBlock: "10.0.0.0/16", vpcId: "vpc-1", subnetIds: privateSubnetIds };
   new RdsPostgres("d", { identifier: "d-postgres", placement, alarmTopicArn: "arn:aws:sns:us-east-1:123456789012:a" });
+  const file = { contentType: "text/html", cacheControl: "no-cache", metadata: { uploader: "a" } };
+  new aws.s3.BucketObjectv2("f", { bucket: "assets", key: "index.html", ...file });
   new aws.sqs.Queue("c", {
     delaySeconds: 1,
     messageRetentionSeconds: 600,

@@ -29,6 +29,10 @@ export class RunningShop {
     this.address = /^Open (\S+)$/m.exec(printed)?.[1] ?? "";
   }
 
+  async release(): Promise<void> {
+    console.log(await succeeded(this.project.omega("shop", { argv: ["release"] })));
+  }
+
   async stop(): Promise<void> {
     await this.project.remove();
     if (this.network.exists()) throw new Error("make stop has left the shop's nodes.");

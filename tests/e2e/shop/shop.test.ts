@@ -8,6 +8,7 @@ import { obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
 import { provideTools } from "../../harness/tools";
 import { Customer } from "./customer";
 import { meshTests } from "./mesh";
+import { releaseTests } from "./releases";
 import { RunningShop } from "./running-shop";
 
 // `make shop` as its users have it: all services in pods, and a browser before them. All tests of the platform on real nodes share it.
@@ -57,6 +58,7 @@ function inPods(): void {
   test("a customer orders in a browser. The other page shows the order's events, its trace and all pods", async () => {
     const { page, until } = await open("/");
     await until("#products", /Kettle/);
+    await until("#release", /Catalog 1\.0\.0/);
     await page.click('button[aria-label="Add Kettle to the cart"]');
     await page.click("#order");
     await until("#orders", /On its way to you/);
@@ -104,6 +106,7 @@ function inPods(): void {
   });
 
   describe("its mesh", () => meshTests(shop));
+  describe("its releases", () => releaseTests(shop));
 
   test("orders go on while pods are killed, and Kubernetes replaces these", async () => {
     const killed = ["inventory", "payment"];
