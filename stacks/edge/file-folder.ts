@@ -50,8 +50,8 @@ const contentTypes = new Map([
   ...byExtension(subtypes, (type, extension) => `${type}/${extension}`),
 ]);
 
-/** Words, numbers and sizes, e.g. `SemiBold`, `IMG_1234` or `1200x630`. */
-const readable = /^(?:[A-Z]?[a-z]{2,}|[A-Z]{2,}(?![a-zA-Z])|[-_])*(?:[vV]?\d+(?:x\d+)?)?$/;
+/** Words, numbers and sizes, e.g. `SemiBold`, `IMG1234` or `1200x630`. */
+const readable = /^(?:[A-Z]?[a-z]{2,}|[A-Z]{2,}(?![a-zA-Z]))*(?:[vV]?\d+(?:x\d+)?)?$/;
 
 /**
  * Whether a name ends with a bundler's hash: 8 or more hexadecimal digits, or 8 characters of base 32 or 64. In doubt it doesn't,
@@ -61,9 +61,7 @@ export function hasHash(name: string): boolean {
   const [, hexadecimal] = /(?:^|[-.])([0-9a-f]{8,})(?:\.[a-z][a-z0-9]*)+$/.exec(name) ?? [];
   if (hexadecimal !== undefined && /[a-f]/.test(hexadecimal) && /\d/.test(hexadecimal)) return true;
   const [, short] = /.[-.]([\w-]{8})(?:\.[a-z][a-z0-9]*)+$/.exec(name) ?? [];
-  return (
-    short !== undefined && /[A-Z]/.test(short) && !readable.test(short) && !/[a-z]{4}[-_]|[-_][a-z]{4}/i.test(short)
-  );
+  return short !== undefined && /[A-Z]/.test(short) && !short.split(/[-_]/).every((part) => readable.test(part));
 }
 
 /** Without hidden files, such as `.env` and `.git`. */

@@ -52,7 +52,7 @@ export interface FileSettings {
   path: string;
   /** File for page requests that match no file, e.g. `index.html` of a single-page application. Default none. */
   fallback?: string;
-  /** Days for which a file is still served after it has left the folder. */
+  /** Days for which a file is still served after it has left the folder. From 1 to 365. */
   keepDays: number;
 }
 

@@ -3,6 +3,7 @@ import { schemas } from "../items";
 import { answerBy } from "../routes";
 import { products, type Product } from "./products";
 
+const { version } = JSON.parse(process.env.OMEGA_SERVICE ?? "{}") as { version: string };
 const everything = "products";
 const forget = () => service.forget(everything);
 
@@ -27,7 +28,7 @@ async function addProducts(tenant: string): Promise<void> {
 void Promise.all(service.tenants.map(addProducts)).then(() =>
   service.start(
     answerBy({
-      "GET /catalog": async () => ({ headers: service.cacheHeaders(), body: { version: process.env.SERVICE_VERSION } }),
+      "GET /catalog": async () => ({ headers: service.cacheHeaders(), body: { version } }),
       "GET /products": async () => ({ headers: service.cacheHeaders(), body: await all() }),
       "GET /products/:id": async ({ id }) => {
         const product = (await all()).find((each) => each.id === id);
