@@ -4,6 +4,7 @@ config:
   pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
   omega:scope: global
   omega:environment: prod
+  omega:namespace: apps
   # Yours: from Cloudflare's dashboard.
   omega:cloudflareAccountId: "00000000000000000000000000000000"
   omega:cluster: { source: eks, kubernetesVersion: "1.36" }
