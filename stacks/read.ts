@@ -22,6 +22,7 @@ import { poolWarnings } from "./database/database";
 import { backupWarnings } from "./database/postgres";
 import { dialectWarnings } from "./database/dialects";
 import { readStaticFiles } from "./edge/file-folder";
+import { moduleFileErrors } from "./edge/modules";
 import { edgeWarnings } from "./edge/plan";
 import { eventsWarnings } from "./events/events";
 import { resolveWorkloads } from "./configuration/images";
@@ -72,7 +73,7 @@ export function readConfiguration(
   const ofServices = readSecrets(own, readStack(projectDirectory, stackOfFile()), chain.ancestors, sections);
   errors.push(...resolved.explain(found), ...ofServices.errors);
   const folder = readStaticFiles(together, projectDirectory);
-  errors.push(...folder.errors);
+  errors.push(...folder.errors, ...moduleFileErrors(together, projectDirectory));
   if (sections === undefined || errors.length + chain.errors.length > 0) {
     throw refusal([...chain.errors, ...errors.map(chain.asWritten)], projectDirectory);
   }
@@ -105,6 +106,7 @@ export function readConfiguration(
   const { imageRegistry } = sections;
   return {
     ...sections,
+    directory: projectDirectory,
     secrets,
     ...ofServices.values,
     staticFiles: folder.files,

@@ -2,12 +2,13 @@ import { type ArgumentProblem, boundsProblems, wholeNumberProblems } from "../sh
 import { CacheProfile, cacheTiers, tierBounds, type TierSettings } from "../cache/tiers";
 import type { PlatformZone } from "../shared/platform-zone";
 import { nearestCloudflareRegion } from "./cloudflare-region";
+import { moduleProblems, moduleRoute, moduleSettings, type ModuleSources } from "./edge-modules";
 import { type EdgeRegionSettings, originHost, regionProblems } from "./region";
 import type { EdgeRoute, EdgeSettings, FileSettings, TokenSettings } from "./worker/bindings";
 import { isForwarded } from "./worker/requests";
 
 /** Settings of the Worker. */
-export interface EdgeBehaviour {
+export interface EdgeBehaviour extends ModuleSources {
   zone: Pick<PlatformZone, "name">;
   /** The platform's own hosts. */
   hosts: readonly string[];
@@ -58,6 +59,11 @@ export interface EdgeBehaviour {
   authentication?: TokenSettings;
   /** Of responses from a cache, one in this many is logged. 1 logs all of them. Default 100, from 1 to 1,000,000. */
   hitLogSampling?: number;
+  /**
+   * Milliseconds of CPU time after which Cloudflare ends a request, e.g. in an endless loop. Waiting doesn't count. Raise it for
+   * modules that need more, together with `maxCpuMilliseconds` of the policy bounded-workers. Default 50, from 10 to 300,000.
+   */
+  cpuMilliseconds?: number;
 }
 
 export const behaviourDefaults = {
@@ -69,6 +75,7 @@ export const behaviourDefaults = {
   apiSeconds: 3600,
   bodyBytes: 1_048_576,
   hitLogSampling: 100,
+  cpuMilliseconds: 50,
 } as const;
 
 /** In addition, `deadlineMilliseconds` must be at least `regionMilliseconds`, and `apiSeconds` at most the edge's lifetime. */
@@ -80,6 +87,7 @@ export const behaviourBounds = {
   apiSeconds: [0, 31_536_000],
   bodyBytes: [0, 104_857_600],
   hitLogSampling: [1, 1_000_000],
+  cpuMilliseconds: [10, 300_000],
 } as const;
 
 /** Streams get the highest limits that a route can have, because an upload ends before its answer begins. */
@@ -110,9 +118,12 @@ export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "vers
     hitLogSampling = behaviourDefaults.hitLogSampling,
   } = behaviour;
   const { edge } = cacheTiers(CacheProfile.Shared, behaviour.tiers);
+  const { modules = [] } = behaviour;
+  const ofModules = modules.filter(({ path }) => !routes.some((route) => route.path === path)).map(moduleRoute);
   return {
     hosts,
-    routes: routes.map(({ waitMilliseconds, cacheKeyHeaders, ...route }) => ({
+    modules: modules.length === 0 ? undefined : moduleSettings(behaviour),
+    routes: [...routes, ...ofModules].map(({ waitMilliseconds, cacheKeyHeaders, ...route }) => ({
       ...route,
       cacheKeyHeaders: cacheKeyHeaders?.map((name) => name.toLowerCase()),
       waitMilliseconds: waitMilliseconds === undefined ? undefined : waitMilliseconds + networkMilliseconds,
@@ -147,7 +158,7 @@ export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "vers
 }
 
 export function edgeProblems(behaviour: EdgeBehaviour): ArgumentProblem[] {
-  const { zone, hosts, regions, routes = [], flagsHost, flagTokens = [], tiers } = behaviour;
+  const { zone, hosts, regions, routes = [], flagsHost, flagTokens = [], tiers, modules = [] } = behaviour;
   const { regionMilliseconds = behaviourDefaults.regionMilliseconds } = behaviour;
   const { assetsPath = behaviourDefaults.assetsPath } = behaviour;
   const { edge } = cacheTiers(CacheProfile.Shared, tiers);
@@ -179,6 +190,12 @@ export function edgeProblems(behaviour: EdgeBehaviour): ArgumentProblem[] {
       ? []
       : [{ path: "assetsPath", reason: `"${assetsPath}" must be a path with a slash at both ends` }]),
     ...routeProblems(routes),
+    ...moduleProblems(modules, assetsPath, behaviour.authentication !== undefined),
+    ...routes.flatMap(({ module }, index) =>
+      module === undefined || modules.some(({ path }) => path === module)
+        ? []
+        : [{ path: `routes[${index}].module`, reason: `"${module}" must be the path of one of modules` }],
+    ),
     ...boundsProblems("", behaviour, {
       ...behaviourBounds,
       deadlineMilliseconds: [regionMilliseconds, behaviourBounds.deadlineMilliseconds[1]],

@@ -1,14 +1,15 @@
 import { createHash } from "node:crypto";
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
+import { type ArgumentProblem, assertNoProblems, checked, ifKnown, ifUnwrapped, wholeNumberProblems } from "../shared/arguments";
 import type { PlatformZone } from "../shared/platform-zone";
-import { type EdgeBehaviour, edgeProblems, edgeSettings } from "./edge-settings";
+import { buildModules } from "./edge-modules";
+import { behaviourDefaults, type EdgeBehaviour, edgeProblems, edgeSettings } from "./edge-settings";
 import { originlessRecord } from "../shared/originless-record";
 import { type DeepInput, derived, type FieldInputs, picked, unwrapped } from "../shared/inputs";
 import { originHost } from "./region";
 import type { RetryQueue } from "./retry-queue";
-import type { Bindings, LiveSettings } from "./worker/bindings";
+import { type Bindings, type LiveSettings, replicaBinding } from "./worker/bindings";
 import { bundleWorker, workerModules } from "./worker/bundle";
 
 /** The settings that name routes and records. */
@@ -26,8 +27,10 @@ export interface EdgeWorkerArgs extends Pick<EdgeBehaviour, Routed>, FieldInputs
   /** Bucket of an `AssetStore`. */
   assetsBucket: pulumi.Input<string>;
   retries: RetryQueue;
-  /** Id of a `DatabaseEdge`, which your own code in the Worker reaches by the binding `DATABASE`. Default none. */
+  /** Id of a `DatabaseEdge`, which `modules` read as `context.database`. Default none. */
   databaseConfigurationId?: pulumi.Input<string>;
+  /** Ids of further ones by region. Modules read that of the visitor's nearest region, if it has one. Default none. */
+  regionDatabaseIds?: pulumi.Input<Record<string, pulumi.Input<string>>>;
   /** Whether tenants have domains of their own. Default false. */
   takesCustomDomains?: boolean;
   /** Domain in which each tenant has the host `<tenant>.<domain>`. Default none. */
@@ -61,8 +64,6 @@ export interface LogDestination {
 
 /** Runtime behaviour with which the tests ran. */
 const compatibilityDate = "2026-04-01";
-/** Cloudflare ends a request that needs more CPU time, e.g. in an endless loop. */
-const cpuMilliseconds = 50;
 /** With pauses from 10 s to an hour, these are two and a half hours. */
 const maxRetries = 10;
 /**
@@ -119,18 +120,20 @@ export class EdgeWorker extends pulumi.ComponentResource {
       },
       child,
     );
-    const modules = derived(behaviourOf(args), modulesOf);
+    const modules = derived(behaviourOf(args), (behaviour) => modulesOf(name, behaviour));
     const version = new cloudflare.WorkerVersion(
       `${name}-version`,
       {
         accountId,
         workerId: worker.id,
         compatibilityDate,
+        // Database drivers and many other packages need Node's modules.
+        compatibilityFlags: args.modules === undefined ? undefined : ["nodejs_compat"],
         mainModule: derived(modules, ([main]) => main?.name ?? ""),
         modules,
-        bindings: bindings(args),
+        bindings: unwrapped(args.regionDatabaseIds ?? {}, (ids) => bindings(args, ids)),
         exports: { TenantLimiter: { type: "durable-object", storage: "sqlite" } },
-        limits: { cpuMs: cpuMilliseconds },
+        limits: { cpuMs: args.cpuMilliseconds ?? behaviourDefaults.cpuMilliseconds },
         annotations: { workersMessage: pulumi.interpolate`${pulumi.getStack()} of ${pulumi.getProject()}` },
       },
       // A canary, or a return to the old version, needs the version before.
@@ -246,18 +249,21 @@ function routedHosts(args: EdgeWorkerArgs): { taken: string[]; left: string[] } 
 
 const liveKeyOf = (scriptName: string): string => `worker:${scriptName}`;
 
-function modulesOf(args: EdgeBehaviour & { scriptName: string }) {
+function modulesOf(component: string, args: EdgeBehaviour & { scriptName: string }) {
   const { drained, flagTokens, ...settings } = edgeSettings(args);
   const bundle = bundleWorker();
+  const { built, problems } = buildModules(args);
+  assertNoProblems(`EdgeWorker "${component}"`, problems);
   // Cached answers stay valid if neither code nor settings change. Live settings don't count: a drain needs the copies most.
-  const version = createHash("sha256").update(bundle).update(JSON.stringify(settings)).digest("hex").slice(0, 16);
-  return workerModules(bundle, { version, liveKey: liveKeyOf(args.scriptName), drained, flagTokens, ...settings }).map(
-    ([name, source]) => ({
-      name,
-      contentType: "application/javascript+module",
-      contentBase64: Buffer.from(source).toString("base64"),
-    }),
-  );
+  const hash = createHash("sha256").update(bundle).update(JSON.stringify(settings));
+  for (const [, source] of built) hash.update(source);
+  const version = hash.digest("hex").slice(0, 16);
+  const all = { version, liveKey: liveKeyOf(args.scriptName), drained, flagTokens, ...settings };
+  return workerModules(bundle, all, built).map(([name, source]) => ({
+    name,
+    contentType: "application/javascript+module",
+    contentBase64: Buffer.from(source).toString("base64"),
+  }));
 }
 
 /** The arguments without the ids of other resources, which a preview doesn't know. */
@@ -269,6 +275,7 @@ function behaviourOf(args: EdgeWorkerArgs) {
     assetsBucket,
     retries,
     databaseConfigurationId,
+    regionDatabaseIds,
     logs,
     canary,
     ...others
@@ -279,12 +286,15 @@ function behaviourOf(args: EdgeWorkerArgs) {
 const workerProblems = (args: EdgeWorkerArgs): ArgumentProblem[] => [
   ...ifKnown(behaviourOf(args), edgeProblems),
   ...ifKnown(args.canary, canaryProblems),
+  ...ifUnwrapped(args.regionDatabaseIds ?? {}, (ids) => Object.keys(ids)
+    .filter((region) => !args.regions.some(({ name }) => name === region))
+    .map((region) => ({ path: `regionDatabaseIds.${region}`, reason: `"${region}" must be one of regions` }))),
 ];
 
 type Binding = cloudflare.types.input.WorkerVersionBinding;
 
-function bindings(args: EdgeWorkerArgs): Binding[] {
-  const all: Record<keyof Bindings, Omit<Binding, "name">> = {
+function bindings(args: EdgeWorkerArgs, regionDatabaseIds: Record<string, pulumi.Input<string>>): Binding[] {
+  const all: Record<Exclude<keyof Bindings, `DATABASE${string}`>, Omit<Binding, "name">> = {
     TENANTS: { type: "kv_namespace", namespaceId: args.tenantsNamespaceId },
     FLAGS: { type: "kv_namespace", namespaceId: args.flagsNamespaceId },
     ASSETS: { type: "r2_bucket", bucketName: args.assetsBucket },
@@ -292,7 +302,11 @@ function bindings(args: EdgeWorkerArgs): Binding[] {
   };
   const named = Object.entries(all).map(([name, binding]) => ({ name, ...binding }));
   const id = args.databaseConfigurationId;
-  return id === undefined ? named : [...named, { name: "DATABASE", type: "hyperdrive", id }];
+  const databases = [
+    ...(id === undefined ? [] : [{ name: "DATABASE", id }]),
+    ...Object.entries(regionDatabaseIds).map(([region, own]) => ({ name: replicaBinding(region), id: own })),
+  ];
+  return [...named, ...databases.map((database) => ({ ...database, type: "hyperdrive" }))];
 }
 
 const uuid = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;

@@ -8,6 +8,7 @@ export { AssetStore, type AssetStoreArgs, type PublicHost } from "./asset-store"
 export { EdgeLoadBalancer, type EdgeLoadBalancerArgs, type BalancedRegion } from "./edge-load-balancer";
 export { EdgeWorker, type EdgeWorkerArgs, type EdgeCanary, type LogDestination } from "./edge-worker";
 export type { EdgeBehaviour } from "./edge-settings";
+export type { RouteModule } from "./edge-modules";
 export type { EdgeRoute, EdgeSettings, TokenSettings } from "./worker/bindings";
 export type { EdgeRegionSettings } from "./region";
 export { EdgeZone, type EdgeZoneArgs, type OwaspSettings, RobotAction } from "./edge-zone";

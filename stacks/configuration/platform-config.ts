@@ -7,6 +7,8 @@ import type { Contracts, PlatformOutput, PreviewsOutput, PublishedService, Relea
 
 /** A stack file's settings, checked and with their defaults. */
 export interface PlatformConfig extends Omit<PlatformSections, "imageRegistry"> {
+  /** Folder of the stack files, from which they name other files. */
+  directory: string;
   imageRegistry: ImageRegistry | undefined;
   /** Only the ones that are set. */
   secrets: Partial<Record<SecretKey, pulumi.Output<string>>>;

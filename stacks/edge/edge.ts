@@ -5,6 +5,7 @@ import {
   DatabaseEdge,
   EdgeLoadBalancer,
   EdgeWorker,
+  type EdgeWorkerArgs,
   EdgeZone,
   OriginTrust,
   RetryQueue,
@@ -68,7 +69,7 @@ export function buildEdge(
     },
     options,
   );
-  const { edgeClientKey, edgeDatabasePassword: password, edgeLogsKey } = secrets;
+  const { edgeClientKey, edgeLogsKey } = secrets;
   const client =
     clientCertificate === undefined || edgeClientKey === undefined
       ? {}
@@ -103,10 +104,6 @@ export function buildEdge(
   );
   const flags = buildFlags(config, accountId, options);
   const retries = new RetryQueue("retries", { accountId, queueName: `${environment}-retries`, protectData }, options);
-  const database =
-    edge.database === undefined || password === undefined
-      ? undefined
-      : new DatabaseEdge(`${environment}-readers`, { ...edge.database, accountId, password }, options);
   const worker = new EdgeWorker(
     "edge",
     {
@@ -122,7 +119,8 @@ export function buildEdge(
       takesCustomDomains,
       tenantDomain: tenancy.domain,
       bypassedHosts: [...(assetsHost === undefined ? [] : [assetsHost]), ...edge.otherHosts],
-      databaseConfigurationId: database?.configurationId,
+      ...buildDatabases(edge, config, accountId, options),
+      moduleDirectory: config.directory,
       canary,
       logs: logs === undefined || edgeLogsKey === undefined ? undefined : { ...logs, secretAccessKey: edgeLogsKey },
     },
@@ -141,6 +139,25 @@ export function buildEdge(
     assets: assets.bucketName,
     edgeVersion: worker.versionId,
     ...(edge.purgeOnDeploy ? { releaseStore: store } : {}),
+  };
+}
+
+/** Hyperdrive for the database that modules read, and for each region's own replica. */
+function buildDatabases(
+  { database }: EdgeSection,
+  { environment, secrets: { edgeDatabasePassword: password } }: PlatformConfig,
+  accountId: string,
+  options: pulumi.ComponentResourceOptions,
+): Pick<EdgeWorkerArgs, "databaseConfigurationId" | "regionDatabaseIds"> {
+  if (database === undefined || password === undefined) return {};
+  const { regionHosts = {}, ...settings } = database;
+  const idOf = (name: string, host: string) =>
+    new DatabaseEdge(`${environment}-${name}`, { ...settings, host, accountId, password }, options).configurationId;
+  return {
+    databaseConfigurationId: idOf("readers", settings.host),
+    regionDatabaseIds: Object.fromEntries(
+      Object.entries(regionHosts).map(([region, host]) => [region, idOf(`readers-${region}`, host)]),
+    ),
   };
 }
 

@@ -9,6 +9,7 @@ import {
 import { cacheTiers } from "../../components/cache/tiers";
 import { databaseEdgeProblems } from "../../components/database/database-edge";
 import { balancerProblems } from "../../components/edge/edge-load-balancer";
+import { moduleRoute } from "../../components/edge/edge-modules";
 import { cacheKeyHeaderProblems, edgeProblems, streamRoute } from "../../components/edge/edge-settings";
 import { zoneProblems } from "../../components/edge/edge-zone";
 import { originHost } from "../../components/edge/region";
@@ -17,6 +18,7 @@ import { isStream } from "../../components/gateway/routes";
 import { placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { type EdgeSection, type PlatformSections, Scope, type SecretKey, type Workload } from "../schema";
+import { modulePathErrors } from "./modules";
 import { secretErrors } from "../secrets/secrets";
 import type { EdgeContext } from "../tenancy/tenants";
 
@@ -58,7 +60,7 @@ function routesOf({ services, teams }: Pick<PlatformSections, "services" | "team
     merged.set(path, { ...route, ...more, cached, readsNearest, edgeSeconds: other.edgeSeconds && route.edgeSeconds });
   }
   for (const route of teamRoutes(teams, edge)) if (!merged.has(route.path)) merged.set(route.path, route);
-  return withCachePaths([...merged.values()], edge);
+  return withCachePaths([...merged.values(), ...edge.modules.map(moduleRoute)], edge);
 }
 
 /** The edge knows a team's path only if it must: to cache its answers, or to look for no file there. */
@@ -72,7 +74,7 @@ const teamRoutes = (teams: PlatformSections["teams"], { files }: EdgeSection): E
 /** Paths of the region's own services whose answers the edge caches. */
 export function cachedPathsOf({ edge, services }: Pick<PlatformSections, "edge" | "services">): string[] {
   const routes = edge === undefined ? [] : routesOf({ services, teams: [] }, edge);
-  return routes.flatMap(({ path, cached }) => (cached ? [path] : []));
+  return routes.flatMap(({ path, cached, module }) => (cached && module === undefined ? [path] : []));
 }
 
 const teamRouteErrors = (teams: PlatformSections["teams"]): ConfigurationError[] =>
@@ -175,6 +177,8 @@ export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBeha
     zone: edge.zone,
     hosts,
     routes: routesOf(sections, edge),
+    modules: edge.modules.length === 0 ? undefined : edge.modules,
+    cpuMilliseconds: edge.cpuMilliseconds,
     ...breaker,
     assetsPath,
     files: edge.files && { path: edge.files.path, fallback: edge.files.fallback, keepDays: edge.files.keepDays },
@@ -321,6 +325,10 @@ export function edgeErrors(
         : [{ path: `edge.queuedPaths[${index}]`, reason: `"${path}" must be the path of a route` }],
     ),
     ...cachePathErrors(edge, sections),
+    ...modulePathErrors(edge, sections),
+    ...Object.keys(edge.database?.regionHosts ?? {}).flatMap((name) =>
+      unknownRegion(`edge.database.regionHosts.${name}`, name),
+    ),
     ...placed(
       "edge",
       zoneProblems({ machinePaths: edge.machinePaths, owasp: { exemptPaths: edge.owasp.exemptPaths } }),

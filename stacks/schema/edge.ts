@@ -3,12 +3,14 @@ import { CloudflarePlan, Dialect, RobotAction } from "../../components";
 import { databaseEdgeBounds, databaseEdgeDefaults } from "../../components/database/database-edge";
 import { shedBounds } from "../../components/edge/edge-load-balancer";
 import { canaryBounds } from "../../components/edge/edge-worker";
+import { moduleBounds, moduleDefaults } from "../../components/edge/edge-modules";
 import { behaviourBounds, behaviourDefaults, keepDaysBounds } from "../../components/edge/edge-settings";
 import { zoneBounds, zoneDefaults } from "../../components/edge/edge-zone";
 import { defaultPlan } from "../../components/edge/plan";
 import { paranoiaLevels } from "../../components/edge/zone-rules";
 import { healthPath } from "../../components/gateway/requests";
 import { argumentsOf, hostName, path, portNumber, whole } from "./common";
+import { workloadKeys } from "./service";
 
 const behaviour = (name: keyof typeof behaviourBounds) => whole(behaviourBounds[name]).default(behaviourDefaults[name]);
 
@@ -65,6 +67,26 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
   })
     .prefault({})
     .describe("Circuit breaker for each route and region"),
+  modules: z
+    .array(
+      argumentsOf("RouteModule", {
+        path,
+        file: z
+          .string()
+          .min(1)
+          .describe(
+            "TypeScript or JavaScript file, by its path from the stack file. Its default export is an `EdgeModule` of `omega-platform/worker`",
+          ),
+        isPublic: z.boolean().default(false),
+        timeoutMilliseconds: whole(moduleBounds.timeoutMilliseconds).default(moduleDefaults.timeoutMilliseconds),
+        configuration: workloadKeys.configuration,
+      }),
+    )
+    .default([])
+    .describe(
+      "Your own code, which answers its paths in the Worker. It is trusted: it can reach all that the Worker can",
+    ),
+  cpuMilliseconds: behaviour("cpuMilliseconds"),
   queuedPaths: z
     .array(path)
     .default([])
@@ -132,6 +154,12 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
   database: argumentsOf("DatabaseEdgeArgs", {
     dialect: z.enum(Dialect),
     host: hostName,
+    regionHosts: z
+      .record(z.string(), hostName)
+      .exactOptional()
+      .describe(
+        "Hosts of replicas by region. A module reads that of the visitor's nearest region. Each has `connections` of its own. Default: `host` for all regions",
+      ),
     port: portNumber.exactOptional(),
     database: z.string().min(1),
     username: z.string().min(1),
@@ -140,7 +168,7 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
   })
     .exactOptional()
     .describe(
-      "Lets code in the Worker read an external database through Hyperdrive. The password is the secret edgeDatabasePassword",
+      "Lets `edge.modules` read an external database through Hyperdrive. The password is the secret edgeDatabasePassword",
     ),
   logs: argumentsOf("LogDestination", {
     bucket: z.string().min(3),

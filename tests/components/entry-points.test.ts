@@ -49,6 +49,7 @@ test.each([
   ["./edge", ["@pulumi/cloudflare", "@pulumi/pulumi"]],
   ["./service", ["@pulumi/kubernetes", "@pulumi/pulumi"]],
   ["./events", ["@pulumi/aws", "@pulumi/kubernetes", "@pulumi/pulumi", "@pulumi/random"]],
+  ["./worker", []],
   ["./runtime", []],
   ["./runtime/events", []],
   [".", allSdks],

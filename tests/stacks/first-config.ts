@@ -6,6 +6,7 @@ import { noRelatedStacks } from "../../stacks/teams/related-stacks";
 /** The configuration of a stack's first update, without secrets and without other stacks. */
 export const firstConfig = (sections: PlatformSections): PlatformConfig => ({
   ...sections,
+  directory: ".",
   imageRegistry: undefined,
   secrets: {},
   secretVariables: new Map(),

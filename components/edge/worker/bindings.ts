@@ -1,3 +1,5 @@
+import type { ModuleDatabase } from "./module-types";
+
 /** The Worker's bindings, by the names under which the program declares them. */
 export interface Bindings {
   /** `part:<number>` gives a TenantPart, `cache-generation` a number, and the key in `liveKey` LiveSettings. */
@@ -6,7 +8,18 @@ export interface Bindings {
   FLAGS: KeyValueStore;
   ASSETS: ObjectStore;
   RETRIES: MessageQueue;
+  DATABASE?: ModuleDatabase;
+  [replica: ReplicaBinding]: ModuleDatabase | undefined;
 }
+
+type ReplicaBinding = `DATABASE_${string}`;
+
+/** Binding of a region's own replica. */
+export const replicaBinding = (region: string): ReplicaBinding =>
+  `DATABASE_${region.toUpperCase().replaceAll("-", "_")}`;
+
+/** Name of a user's module beside the bundle. */
+export const moduleName = (index: number): string => `module-${index}.js`;
 
 /** Module `settings.js` beside the bundle, without secrets. A variable would be limited to 5 KB. */
 export interface EdgeSettings {
@@ -26,6 +39,8 @@ export interface EdgeSettings {
   liveKey?: string;
   /** The longest matching path counts. */
   routes: readonly EdgeRoute[];
+  /** The users' own code. Default none. */
+  modules?: readonly ModuleSettings[];
   /** Path of the bucket's files, with a slash at both ends. */
   assetsPath: string;
   files?: FileSettings;
@@ -92,6 +107,19 @@ export interface EdgeRoute {
   waitMilliseconds?: number;
   /** Largest request body in bytes, up to 500 MiB. Cloudflare's plans have limits too. Default: the edge's own limit. */
   bodyBytes?: number;
+  /** Path of the module that answers it, for a route below that path. Default: the module with the route's path, or the regions. */
+  module?: string;
+}
+
+export interface ModuleSettings {
+  path: string;
+  /** Its source, for logs. */
+  file: string;
+  /** For `moduleName`. */
+  index: number;
+  isPublic: boolean;
+  timeoutMilliseconds: number;
+  configuration: Readonly<Record<string, string>>;
 }
 
 export interface BreakerSettings {

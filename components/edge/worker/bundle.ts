@@ -35,7 +35,12 @@ function bundle(): string {
 }
 
 /** The Worker's modules by name. The first one is the main module. */
-export const workerModules = (bundle: string, settings: EdgeSettings): [name: string, source: string][] => [
+export const workerModules = (
+  bundle: string,
+  settings: EdgeSettings,
+  ofUsers: [name: string, source: string][] = [],
+): [name: string, source: string][] => [
   ["worker.js", bundle],
   ["settings.js", `export default ${JSON.stringify(settings)};\n`],
+  ...ofUsers,
 ];

@@ -1,6 +1,7 @@
 import { type KeptAnswer, type KeptTimes, answerOf, entryOf } from "./answers";
 import type { EdgeCacheSettings } from "./bindings";
 import { Memory } from "./memory";
+import { teeInStep } from "./tee-in-step";
 
 /** The data centre's cache in the Workers runtime. */
 export interface CentreCache {
@@ -72,16 +73,20 @@ export class EdgeCache {
   /**
    * Caches an answer while it streams to its reader.
    *
+   * @param isPaced whether the reader sets the pace, which keeps memory constant. It costs CPU time for each chunk
    * @returns the body for the reader, and a promise that resolves once the answer is cached or can't be
    */
   keep(
     key: string,
     response: Response,
     times: KeptTimes,
+    isPaced = false,
   ): { body: ReadableStream<Uint8Array> | null; stored: Promise<void> } {
-    const [body, forOthers] = response.body?.tee() ?? [null, null];
+    const source = response.body;
+    const [body, forOthers, done] = source === null ? [null, null] : isPaced ? teeInStep(source) : source.tee();
     // The older answer must not outlive this one.
-    return { body, stored: this.store(key, response, forOthers, times).catch(() => this.drop(key)) };
+    const stored = this.store(key, response, forOthers, times).catch(() => this.drop(key));
+    return { body, stored: stored.finally(done) };
   }
 
   /** Removes an answer from this isolate and this data centre. */

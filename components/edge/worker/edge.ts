@@ -3,13 +3,14 @@ import type { FlagSet } from "../../flags/flag";
 import { edgeKeyHeader, edgeTenantHeader, edgeTierHeader } from "../../gateway/headers";
 import { answerFrom, answerTo, internalHeaders, type KeptAnswer, readerHeaders, setLifetime, timesOf } from "./answers";
 import { answerAsset, answerFile } from "./assets";
-import type { Bindings, EdgeRegion, EdgeRoute, EdgeSettings, Invocation } from "./bindings";
+import type { Bindings, EdgeRegion, EdgeRoute, EdgeSettings, Invocation, ModuleSettings } from "./bindings";
 import { Breaker } from "./breaker";
 import { type CentreCache, EdgeCache } from "./edge-cache";
 import { lifetimeOf, namesIn } from "./freshness";
 import { LimitKeeper } from "./limiter";
 import { LiveSettingsReader } from "./live-settings";
 import { Lookup, StoreUnavailable } from "./lookup";
+import { askModule, forOneCaller, moduleRefusal } from "./modules";
 import { askRegions, type RegionalRequest } from "./origin";
 import { problem, problemOf } from "./problems";
 import { visitorLocation, regionOrder } from "./regions";
@@ -96,8 +97,12 @@ export class Edge {
         return file ?? (await answerAsset(this.bindings.ASSETS, request, read.path.slice(1)));
       }
       const route = this.routeOf(read.path);
-      const exchange = { request, read, caller, route, telemetry, invocation };
-      return isShared(exchange) ? varied(await this.answerShared(exchange), route) : await this.pass(exchange);
+      const module = route && this.settings.modules?.find(({ path }) => path === (route.module ?? route.path));
+      const denial = module && moduleRefusal(module, caller, this.settings.authentication !== undefined);
+      if (denial !== undefined) return denial;
+      const exchange = { request, read, caller, route, module, telemetry, invocation };
+      const answer = isShared(exchange) ? varied(await this.answerShared(exchange), route) : await this.pass(exchange);
+      return module === undefined ? answer : forOneCaller(answer, caller);
     } catch (error) {
       if (!(error instanceof StoreUnavailable)) throw error;
       // Neither the tenant nor a flag's value is known now. Callers that read flags have defaults of their own.
@@ -138,7 +143,7 @@ export class Edge {
     if (token === undefined || !(await this.live.read(invocation)).flagTokens.includes(await sha256(token))) {
       return problem(401, "invalid-token", "Flags are only for services.", { "WWW-Authenticate": "Bearer" });
     }
-    const set = await this.flags.get(this.bindings.FLAGS, "flags", invocation);
+    const set = await this.flagSet(invocation);
     return set === null
       ? problem(503, "no-flags", "There are no flags yet.", { "Retry-After": "60" })
       : answerOfrep(request, set);
@@ -151,7 +156,8 @@ export class Edge {
     const { request, read, route, telemetry, invocation } = exchange;
     const [key, running] = await Promise.all([
       this.keyOf(exchange),
-      route && this.releases?.behind(read.path, route, invocation),
+      // A module changes only with the Worker's version.
+      route && exchange.module === undefined ? this.releases?.behind(read.path, route, invocation) : undefined,
     ]);
     exchange.running = running;
     if (key === undefined) return this.pass(exchange);
@@ -177,7 +183,7 @@ export class Edge {
     telemetry.cache = "miss";
     const fetched = await this.fetchShared(exchange, key, found);
     // RFC 5861, 4: an expired answer stands in for 500 too. No other region is asked, because it runs the same code.
-    const hasFailed = fetched === undefined || fetched.status === 500;
+    const hasFailed = fetched === undefined || [500, 502, 503, 504].includes(fetched.status);
     if (!hasFailed || found === undefined || Date.now() >= found.times.errorUntil) return fetched ?? exhausted();
     await fetched?.body?.cancel();
     telemetry.cache = "stale";
@@ -204,7 +210,7 @@ export class Edge {
       const headers = readerHeaders(response.headers);
       if (times !== undefined) setLifetime(headers, times, now);
       if (times !== undefined && end !== undefined) {
-        const kept = this.cache.keep(key, response, times);
+        const kept = this.cache.keep(key, response, times, exchange.module !== undefined);
         ({ stored } = kept);
         return answerTo(request, status, headers, kept.body);
       }
@@ -252,6 +258,7 @@ export class Edge {
 
   private async ask(exchange: Exchange, body: RegionalRequest["body"], isKept: boolean): Promise<Response | undefined> {
     const { request, read, telemetry } = exchange;
+    if (exchange.module !== undefined) return this.askModule(exchange, exchange.module, body, isKept);
     const wait = exchange.route?.waitMilliseconds;
     const timeouts =
       wait === undefined ? this.settings.timeouts : { regionMilliseconds: wait, deadlineMilliseconds: wait };
@@ -272,6 +279,40 @@ export class Edge {
     telemetry.region = answered.region;
     const { origin = "" } = order.find(({ name }) => name === answered.region) ?? {};
     return forVisitor(answered.response, origin, read.host);
+  }
+
+  private async askModule(
+    exchange: Exchange,
+    module: ModuleSettings,
+    body: RegionalRequest["body"],
+    isKept: boolean,
+  ): Promise<Response> {
+    const { request, read, caller, route, telemetry, invocation } = exchange;
+    const { regions, limits, authentication } = this.settings;
+    const { drained } = await this.live.read(invocation);
+    const nearest = regionOrder(regions, visitorLocation(request), caller.tenant, true);
+    const url = `https://${read.host}${isKept ? sharedTarget(read) : read.path + read.query}`;
+    const response = await askModule({
+      module,
+      request,
+      sent: { url, headers: this.headersFor(exchange, isKept), body },
+      isShared: isKept,
+      bodyBytes: route?.bodyBytes ?? limits.bodyBytes,
+      caller,
+      checksTokens: authentication !== undefined,
+      // A tenant that stays in its region has no other one.
+      region: (nearest.find(({ name }) => !drained.includes(name)) ?? nearest[0])?.name,
+      flags: () => this.flagSet(invocation),
+      bindings: this.bindings,
+      invocation,
+    });
+    telemetry.module = module.file;
+    telemetry.problem = problemOf(response);
+    return response;
+  }
+
+  private flagSet(invocation: Invocation): Promise<FlagSet | null> {
+    return this.flags.get(this.bindings.FLAGS, "flags", invocation);
   }
 
   /** With drained regions: they may be back when a queued write is sent again. */
@@ -311,10 +352,18 @@ export class Edge {
     // Readers have no token, so only the host names their tenant.
     const whose = this.settings.hosts.includes(host) ? "" : (caller.tenant?.id ?? "");
     const values = route?.cacheKeyHeaders?.map((name) => request.headers.get(name));
-    const variant = values === undefined ? "" : `-${await sha256(JSON.stringify(values))}`;
+    const ofModule = exchange.module && (await this.moduleVariant(exchange));
+    const parts = ofModule === undefined ? values : [values, ofModule];
+    const variant = parts === undefined ? "" : `-${await sha256(JSON.stringify(parts))}`;
     const copies = `${this.settings.version}/${String(generation ?? 0)}${variant}`;
     exchange.copies = `${copies}/${host}`;
     return `https://${host}/.edge/${copies}/${whose}${sharedTarget(read)}`;
+  }
+
+  /** A module answers by flags and by the tenant's tier, which both change without a new version. */
+  private async moduleVariant({ caller, invocation }: Exchange): Promise<unknown[]> {
+    const set = await this.flagSet(invocation).catch(() => null);
+    return [set?.version, caller.tenant?.tier];
   }
 }
 
@@ -323,6 +372,8 @@ interface Exchange {
   read: EdgeRequest;
   caller: Caller;
   route: EdgeRoute | undefined;
+  /** It answers in place of the regions. */
+  module: ModuleSettings | undefined;
   telemetry: Telemetry;
   invocation: Invocation;
   /** Kind of the answer's copies, for the zone's cache behind this one. Known once the key is. */

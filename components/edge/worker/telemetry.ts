@@ -10,6 +10,8 @@ export interface Telemetry {
   /** Why the edge refused the request. */
   problem?: string;
   region?: string;
+  /** File of the module that was called. */
+  module?: string;
   failedRegions?: readonly string[];
   tenant?: string;
 }

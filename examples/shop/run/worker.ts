@@ -1,5 +1,12 @@
 import type { Readable } from "node:stream";
-import { Miniflare, type ModuleDefinition, type Request, type Response } from "miniflare";
+import {
+  Miniflare,
+  type ModuleDefinition,
+  type Request,
+  type Response,
+  type SharedOptions,
+  type WorkerOptions,
+} from "miniflare";
 import type { PlannedResource } from "../../../plan/plan";
 import { fillStores } from "./stores";
 
@@ -37,16 +44,18 @@ export const limiterClass = { additionalUnboundDurableObjects: [{ className: "Te
  *
  * @param change gives the settings that differ here, e.g. where the regions are
  * @param outbound answers what the Worker fetches. Default: the network
+ * @param further options of the runtime, e.g. the databases behind Hyperdrive
  */
 export async function startWorker(
   declared: readonly DeclaredResource[],
   change: (settings: Settings<RegionSettings>) => Promise<object> = () => Promise.resolve({}),
   outbound?: (request: Request) => Promise<Response>,
+  further: SharedOptions & Pick<WorkerOptions, "hyperdrives"> = {},
 ): Promise<Miniflare> {
   const { props } = only(declared, "WorkerVersion");
   const bindings = props.bindings as DeclaredBinding[];
   const of = (type: string) => bindings.filter((binding) => binding.type === type);
-  const [bundle, written] = (props.modules as { name: string; contentBase64: string }[]).map(
+  const [bundle, written, ...ofUsers] = (props.modules as { name: string; contentBase64: string }[]).map(
     ({ name, contentBase64 }) => [name, Buffer.from(contentBase64, "base64").toString()] as const,
   );
   if (bundle === undefined || written === undefined) throw new Error("a Worker has its bundle and its settings");
@@ -58,7 +67,8 @@ export async function startWorker(
     ...{ host: "127.0.0.1", compatibilityDate: String(props.compatibilityDate) },
     // Otherwise Miniflare asks Cloudflare where this machine is.
     cf: false,
-    modules: modulesOf([bundle, [written[0], `export default ${JSON.stringify(changed)};`]]),
+    modules: modulesOf([bundle, [written[0], `export default ${JSON.stringify(changed)};`], ...ofUsers]),
+    compatibilityFlags: props.compatibilityFlags as string[] | undefined,
     ...limiterClass,
     outboundService: outbound,
     // What it logs has tests of its own.
@@ -67,6 +77,7 @@ export async function startWorker(
     r2Buckets: of("r2_bucket").map(({ name }) => name),
     queueProducers: Object.fromEntries(of("queue").map(({ name }) => [name, queue])),
     queueConsumers: { [queue]: { maxBatchTimeout: 0, maxRetries } },
+    ...further,
   });
   await fillStores(runtime, declared);
   return runtime;

@@ -105,6 +105,10 @@ export const edgeSamples = [
       ...{
         assetsBucket: "assets",
         databaseConfigurationId: "database",
+        regionDatabaseIds: { "eu-west": mark("replica") },
+        modules: [{ path: "/reports", file: mark("caller.ts") }],
+        moduleDirectory: `${__dirname}/../../e2e/edge/modules`,
+        cpuMilliseconds: 40,
         tenantDomain: zone.name,
         flagsHost: "flags.shop.example",
       },

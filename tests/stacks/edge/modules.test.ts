@@ -1,0 +1,45 @@
+import { projectRoot } from "../../../plan/shared/paths";
+import { readStackFile } from "../../../plan/stack-file";
+import { moduleFileErrors } from "../../../stacks/edge/modules";
+import { planned } from "../planned";
+
+const { config } = readStackFile(projectRoot, "dev");
+const file = "tests/e2e/edge/modules/caller.ts";
+
+test("all mistakes of modules come at once, each with its path and fix", async () => {
+  const modules = [
+    { path: "/one", file: 1, isPublic: true },
+    { path: "/two", file: "edge/gone.ts", isPublic: true },
+    { path: "/two", file, isPublic: true },
+    { path: "/products", file, isPublic: true },
+    { path: "/assets/x", file, isPublic: true },
+    { path: "/reports/*", file, isPublic: true },
+    { path: "/private", file, timeoutMilliseconds: 1 },
+  ];
+  const { authentication: _, ...gateway } = config["omega:gateway"] as Record<string, unknown>;
+  const database = { dialect: "postgresql", host: "db.example.com", database: "shop", username: "edge" };
+  const edge = {
+    ...(config["omega:edge"] as object),
+    modules,
+    database: { ...database, regionHosts: { mars: "a.example" } },
+  };
+  const refusal = await planned("dev", { "omega:edge": edge, "omega:gateway": gateway }).then(() => "", String);
+  const lines = refusal.split("\n").map((line) => line.trim());
+  expect(lines.filter((line) => /^edge\.(modules|routes|database\.)/.test(line)).sort()).toEqual([
+    'edge.database.regionHosts.mars: "mars" must be one of us-east',
+    expect.stringMatching(/^edge\.modules\[0\]\.file: /),
+    `edge.modules[1].file: there is no file edge/gone.ts: create it, or write its path from ${projectRoot}`,
+    'edge.modules[2].path: "/two" is also the path of modules[1]: choose another one',
+    expect.stringMatching(/^edge\.modules\[3\]\.path: "\/products" is also a route of catalog: remove/),
+    expect.stringMatching(/^edge\.modules\[4\]\.path: "\/assets\/x" is in assetsPath/),
+    expect.stringMatching(/^edge\.modules\[5\]\.path: .* without a pattern/),
+    expect.stringMatching(/^edge\.modules\[6\]\.isPublic: must be true/),
+    expect.stringMatching(/^edge\.modules\[6\]\.timeoutMilliseconds: /),
+  ]);
+});
+
+test("a region, which only inherits the section, needs no module's file", () => {
+  const edge = { modules: [{ path: "/a", file: "gone.ts" }] };
+  expect(moduleFileErrors({ scope: "region", edge }, projectRoot)).toEqual([]);
+  expect(moduleFileErrors({ scope: "global", edge }, projectRoot)).toHaveLength(1);
+});
