@@ -1,7 +1,14 @@
 import { createHash } from "node:crypto";
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import { type ArgumentProblem, assertNoProblems, checked, ifKnown, ifUnwrapped, wholeNumberProblems } from "../shared/arguments";
+import {
+  type ArgumentProblem,
+  assertNoProblems,
+  checked,
+  ifKnown,
+  ifUnwrapped,
+  wholeNumberProblems,
+} from "../shared/arguments";
 import type { PlatformZone } from "../shared/platform-zone";
 import { buildModules } from "./edge-modules";
 import { behaviourDefaults, type EdgeBehaviour, edgeProblems, edgeSettings } from "./edge-settings";
@@ -286,9 +293,11 @@ function behaviourOf(args: EdgeWorkerArgs) {
 const workerProblems = (args: EdgeWorkerArgs): ArgumentProblem[] => [
   ...ifKnown(behaviourOf(args), edgeProblems),
   ...ifKnown(args.canary, canaryProblems),
-  ...ifUnwrapped(args.regionDatabaseIds ?? {}, (ids) => Object.keys(ids)
-    .filter((region) => !args.regions.some(({ name }) => name === region))
-    .map((region) => ({ path: `regionDatabaseIds.${region}`, reason: `"${region}" must be one of regions` }))),
+  ...ifUnwrapped(args.regionDatabaseIds ?? {}, (ids) =>
+    Object.keys(ids)
+      .filter((region) => !args.regions.some(({ name }) => name === region))
+      .map((region) => ({ path: `regionDatabaseIds.${region}`, reason: `"${region}" must be one of regions` })),
+  ),
 ];
 
 type Binding = cloudflare.types.input.WorkerVersionBinding;

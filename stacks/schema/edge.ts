@@ -138,12 +138,14 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
     percent: whole(canaryBounds),
   })
     .exactOptional()
-    .describe("Sends only some requests to a new version of the Worker. Default: it gets all of them"),
+    .describe(
+      "Sends only some requests to a new version of the Worker. A stable version from before the resource edge-live-settings keeps its own drained and flagTokens: remove this key before you change them. Default: the new one gets all requests",
+    ),
   isBypassed: z
     .boolean()
     .default(false)
     .describe(
-      "true: visitors reach the nearest region without the Worker, its caches, limits and tenants. For emergencies",
+      "true: visitors reach the nearest region without the Worker, its caches, limits, tenants and modules. Hosts of tenants and flags then get 522. For emergencies",
     ),
   clientCertificate: z
     .string()

@@ -42,7 +42,9 @@ export async function askModule(call: ModuleCall): Promise<Response> {
   const { module, bodyBytes } = call;
   const abort = new AbortController();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const late = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), module.timeoutMilliseconds)));
+  const late = new Promise<undefined>(
+    (resolve) => (timer = setTimeout(() => resolve(undefined), module.timeoutMilliseconds)),
+  );
   const answering = answerOf(call, abort);
   try {
     const response = await Promise.race([answering, late]);

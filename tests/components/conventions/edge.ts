@@ -92,7 +92,7 @@ export const edgeSamples = [
   ),
   sample(
     omega.EdgeWorker,
-    () => ({
+    (mark) => ({
       ...{
         accountId,
         zone,
