@@ -1,3 +1,4 @@
+import type * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { IssuerReference } from "../certificates/certificates";
 import type { AwsStatement, SecretVariable, StoreEndpoint } from "../shared/store-connection";
@@ -7,6 +8,7 @@ import type { Size } from "../service/size";
 import { picked, unwrappedFields } from "../shared/inputs";
 import type { Consistency, ReadPreference } from "./capabilities";
 import type { DatabaseUser } from "./content/steps";
+import type { ReshardStep } from "./shards";
 import type { KeyspaceContent } from "./tables";
 import type { Dialect } from "./dialect";
 import { KeyspaceIsolation, TenantIsolation, type TenantIsolations } from "./tenancy";
@@ -17,6 +19,11 @@ export interface Keyspace extends KeyspaceContent {
   shards?: number;
   /** New number of shards. They are created beside the present ones, and the rows move to them. From 1. */
   reshardTo?: number;
+  /**
+   * Vitess: step of the resharding that the update takes. copy: copy and compare the rows, or move the traffic back after switch.
+   * switch: the new shards serve. complete: remove the old shards. cancel: remove the new ones. Default: you move the rows by hand.
+   */
+  reshardStep?: ReshardStep;
   /** true: all regions share the rows. false: each region has rows of its own. Default true. */
   spansRegions?: boolean;
 }
@@ -87,6 +94,7 @@ export interface DatabaseEngineAccess {
   readonly dialect: Dialect;
   /** Its object in Kubernetes, if it runs there. */
   readonly cluster?: pulumi.CustomResource;
+  readonly reshardJobs?: kubernetes.batch.v1.Job[];
   readonly writer: StoreEndpoint;
   readonly reader: StoreEndpoint;
   accessOf(client: Required<DatabaseClient>): ClientAccess;

@@ -27,6 +27,7 @@ export interface DatabaseJob {
   resources?: ContainerResources;
   /** Most seconds that each try may take. Default: as long as the whole Job. */
   podDeadlineSeconds?: number;
+  terminationMessagePolicy?: "FallbackToLogsOnError";
   /** Containers that run until the job has ended. */
   sidecars?: Container[];
   volumes?: Volume[];
@@ -83,6 +84,7 @@ export function jobPod(job: DatabaseJob): types.input.core.v1.PodTemplateSpec {
           env: [{ name: "HOME", value: "/tmp" }, { name: "CONTENT", value: contentFolder }, ...job.env],
           resources: resourceRequirements(job.resources ?? { cpu: "100m", memory: "256Mi" }),
           securityContext: restricted,
+          terminationMessagePolicy: job.terminationMessagePolicy,
           volumeMounts: [
             { name: "tmp", mountPath: "/tmp" },
             ...(job.configMapName === undefined ? [] : [{ name: "content", mountPath: contentFolder, readOnly: true }]),
@@ -106,26 +108,33 @@ export interface JobRun {
   content: unknown[];
   /** Seconds after which it counts as failed. The database still finishes what it has begun. */
   deadlineSeconds: number;
+  /**
+   * Exit code with which the script refuses its work. The Job then fails without another try, the end of its log is the pod's
+   * message, and the next update runs it again.
+   */
+  refusalCode?: number;
 }
 
 /** Runs a job during the update, which waits for it. */
 export function runJob(
   name: string,
-  { namespace, job, content, deadlineSeconds }: JobRun,
+  { namespace, job, content, deadlineSeconds, refusalCode }: JobRun,
   options: pulumi.CustomResourceOptions,
 ): kubernetes.batch.v1.Job {
   const digest = derived(content, (known) =>
     createHash("sha256").update(JSON.stringify(known)).digest("hex").slice(0, 10),
   );
+  const canRefuse = refusalCode !== undefined;
+  const refused = canRefuse ? [{ action: "FailJob", onExitCodes: { operator: "In", values: [refusalCode] } }] : [];
   return new kubernetes.batch.v1.Job(
     `${name}-job`,
     {
-      metadata: { name: text`${name}-${digest}`, namespace },
+      metadata: { name: text`${name}-${digest}`, namespace, annotations: canRefuse ? { "pulumi.com/replaceUnready": "true" } : undefined },
       spec: {
-        ...ignoringDisruptions,
+        podFailurePolicy: { rules: [...ignoringDisruptions.podFailurePolicy.rules, ...refused] },
         backoffLimit: 4,
         activeDeadlineSeconds: deadlineSeconds,
-        template: jobPod({ ...job, name }),
+        template: jobPod({ ...job, name, terminationMessagePolicy: canRefuse ? "FallbackToLogsOnError" : undefined }),
       },
     },
     { ...options, ...jobOptions, customTimeouts: { create: `${deadlineSeconds}s` } },

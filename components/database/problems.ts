@@ -1,9 +1,10 @@
 import { type ArgumentProblem, boundsProblems, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import { type Capabilities, capabilitiesOf, DatabaseEngine, unsupported, type Requirements } from "./capabilities";
 import { connectionBounds, databaseBounds, type ShardedDatabaseArgs, withDefaults } from "./database-args";
+import type { Keyspace } from "./engine";
 import { engineDefinitions, engineFacts, isEngine } from "./engines";
 import { budgetProblems } from "./pools";
-import { shardProblems } from "./shards";
+import { ReshardStep, shardProblems } from "./shards";
 import { tableProblems } from "./tables";
 import {
   databasesOf,
@@ -74,6 +75,7 @@ function keyspaceProblems(args: DatabaseShape, capabilities: Capabilities): Argu
           : [{ path: `${at}.name`, reason: `"${name}" must be 1 to 32 lower-case letters, digits and underscores` }]),
         ...shardProblems(`${at}.shards`, shards),
         ...(reshardTo === undefined ? [] : reshardProblems(`${at}.reshardTo`, shards, reshardTo)),
+        ...stepProblems(`${at}.reshardStep`, keyspace, args.engine),
         ...unsupported(capabilities, wanted).map(({ field, reason }) => ({
           path: `${at}.${keyspaceFields[field] ?? field}`,
           reason,
@@ -92,6 +94,17 @@ function reshardProblems(path: string, shards: number, reshardTo: number): Argum
   if (reshardTo === shards)
     return [{ path, reason: `is ${reshardTo}, which is the present number of shards: remove it` }];
   return shardProblems(path, reshardTo);
+}
+
+function stepProblems(path: string, keyspace: Keyspace, engine: DatabaseEngine): ArgumentProblem[] {
+  const { reshardStep, reshardTo, tables } = keyspace;
+  if (reshardStep === undefined) return [];
+  const steps = Object.values(ReshardStep);
+  if (!steps.includes(reshardStep)) return [{ path, reason: `must be one of ${steps.join(", ")}` }];
+  if (engine !== DatabaseEngine.Vitess) return [{ path, reason: "is only for the engine vitess: remove it" }];
+  if (reshardTo === undefined) return [{ path, reason: "needs reshardTo, the new number of shards: add that, or remove this key" }];
+  if (tables.length === 0) return [{ path, reason: "needs a table, because Vitess can't copy an empty keyspace" }];
+  return [];
 }
 
 /** Schemas that every database has. One of them contains the shared tables. */

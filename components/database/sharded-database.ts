@@ -1,3 +1,4 @@
+import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked } from "../shared/arguments";
 import type { StoreConnection, StoreEndpoint } from "../shared/store-connection";
@@ -48,6 +49,8 @@ export class ShardedDatabase extends pulumi.ComponentResource {
   readonly administration: DatabaseAdministration | undefined;
   /** The VitessCluster, or CloudNativePG's Cluster. Undefined for a database outside Kubernetes. */
   readonly cluster: pulumi.CustomResource | undefined;
+  /** A Job for each keyspace with `reshardStep`. */
+  readonly reshardJobs: kubernetes.batch.v1.Job[];
   private readonly access: DatabaseEngineAccess;
   private readonly filled: WithInputs<EngineArgs>;
 
@@ -75,6 +78,7 @@ export class ShardedDatabase extends pulumi.ComponentResource {
     if (access === undefined) throw new pulumi.RunError(`${args.engine} lacks its own arguments`);
     this.access = access;
     this.cluster = access.cluster;
+    this.reshardJobs = access.reshardJobs ?? [];
     this.writerEndpoint = this.access.writer;
     this.readerEndpoint = this.access.reader;
     this.administration = this.access.administration;

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
-import { TenantIsolation } from "../../components";
+import { ReshardStep, TenantIsolation } from "../../components";
 import { ownName, readOutputs } from "../references";
 
 /** Steps of a tenant that leaves. */
@@ -23,12 +23,22 @@ export interface TenantPlace {
   keptAt?: string;
 }
 
+/** A resharding that updates take step by step. */
+export interface Resharding {
+  /** Missing if the update went on after the step had failed. */
+  step?: ReshardStep;
+  /** Digest of the keyspace's tables and databases, which must not change while rows move. */
+  content: string;
+}
+
 /** How data is divided. No store can remove a part that is in use. */
 export interface DataLayout {
   /** Partitions by topic. */
   partitions: Record<string, number>;
   /** Shards by keyspace. */
   shards: Record<string, number>;
+  /** By keyspace. Missing if no keyspace has `reshardStep`. */
+  reshardings?: Record<string, Resharding>;
   /** Tenants with data, by id. */
   tenants: Record<string, TenantPlace>;
 }
@@ -43,8 +53,9 @@ const place = z.object({
   stage: z.enum(TenantStage),
   keptAt: z.string().exactOptional(),
 });
+const resharding = z.object({ step: z.enum(ReshardStep).optional().catch(undefined), content: z.string() });
 const layoutSchema = z
-  .object({ partitions: counts, shards: counts, tenants: z.record(z.string(), place).catch({}) })
+  .object({ partitions: counts, shards: counts, reshardings: z.record(z.string(), resharding).exactOptional(), tenants: z.record(z.string(), place).catch({}) })
   .catch(emptyLayout);
 
 /** Output of the stack with the layout, for the next update. */
@@ -53,7 +64,8 @@ export const layoutOutput = "layout";
 /**
  * The layout as an output. Tenants that leave are known only after their jobs, and without tenants there is no entry for them.
  */
-export interface LayoutOutput extends Omit<DataLayout, "tenants"> {
+export interface LayoutOutput extends Omit<DataLayout, "tenants" | "reshardings"> {
+  reshardings?: Record<string, { step: pulumi.Input<ReshardStep>; content: string }>;
   tenants?: Record<string, pulumi.Input<TenantPlace>>;
 }
 

@@ -22,8 +22,8 @@ import { type DatabasePart, databaseParts } from "./parts";
 import { isMonitored } from "../configuration/operator-needs";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import type { DataLayout } from "../configuration/previous";
-import { keyspacesOf } from "./shard-layout";
+import type { DataLayout, LayoutOutput } from "../configuration/previous";
+import { contentErrors, keyspacesOf, reshardingsOf } from "./shard-layout";
 import { apartTenants, isolationsOf } from "../tenancy/lifecycle";
 import { allowancesOf } from "../tenancy/tier-pools";
 import { protectsData } from "../protection";
@@ -98,12 +98,11 @@ export function databaseErrors(
   const judged = scope === Scope.Region ? regions.filter(({ name }) => name === region) : regions;
   const errors = databaseParts(database, sections).flatMap((part) => {
     const places = placesOf(part, services);
-    return judged.flatMap(({ name }) =>
-      placed(
-        { ...places, ...engine.placesOf?.(name) },
-        databaseProblems(shapeOf(part.section, { ...sections, services: part.services }, name, further)),
-      ),
-    );
+    return judged.flatMap(({ name }) => {
+      const shape = shapeOf(part.section, { ...sections, services: part.services }, name, further);
+      const problems = [...databaseProblems(shape), ...contentErrors(previous, shape)];
+      return placed({ ...places, ...engine.placesOf?.(name) }, problems);
+    });
   });
   errors.push(...placed("database", reshardErrors(keyspacesOf(previous), database.keyspaces)));
   errors.push(...(engine.errors?.(database, sections) ?? []));
@@ -176,6 +175,8 @@ export interface RegionDatabase {
   /** Undefined for a service without one. */
   databaseOf(service: DatabaseService): ShardedDatabase | undefined;
   keyspaces: ShardedDatabaseArgs["keyspaces"];
+  /** For the stack's layout. */
+  reshardings: NonNullable<LayoutOutput["reshardings"]>;
   connectionOf(service: DatabaseService): StoreConnection | undefined;
 }
 
@@ -199,6 +200,7 @@ export function buildDatabases(
     component: first.component,
     databaseOf,
     keyspaces: first.keyspaces,
+    reshardings: Object.fromEntries(built.flatMap(({ reshardings }) => Object.entries(reshardings))),
     connectionOf: (service) => {
       const { name, database: used, pool } = service;
       const connection = databaseOf(service)?.connectionOf(name);
@@ -223,7 +225,7 @@ function buildDatabase(
   region: RegionSection,
   { authority, inCluster, dependsOn, cloud }: DatabaseContext,
   further: FurtherTables,
-): Pick<RegionDatabase, "component" | "keyspaces"> {
+): Pick<RegionDatabase, "component" | "keyspaces" | "reshardings"> {
   const { name, section, services, clientsNamespace } = part;
   const protectData = protectsData(config);
   const labels = { "omega-platform/environment": config.environment, "omega-platform/region": region.name };
@@ -251,5 +253,5 @@ function buildDatabase(
     { ...common, ...onAws?.args },
     { ...inCluster, dependsOn: [namespace, authority, ...dependsOn, ...(onAws?.dependsOn ?? [])] },
   );
-  return { component, keyspaces: shape.keyspaces };
+  return { component, keyspaces: shape.keyspaces, reshardings: reshardingsOf(shape, component) };
 }

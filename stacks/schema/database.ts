@@ -8,6 +8,7 @@ import {
   ExternalProduct,
   KeyspaceIsolation,
   ReadPreference,
+  ReshardStep,
   Size,
 } from "../../components";
 import { auroraDefaults, auroraRetentionBounds } from "../../components/database/aurora/aurora-cluster";
@@ -71,6 +72,7 @@ const keyspaceSchema = argumentsOf("Keyspace", {
   name: identifier,
   shards: z.int().min(1).default(1),
   reshardTo: z.int().min(1).exactOptional(),
+  reshardStep: z.enum(ReshardStep).exactOptional(),
   spansRegions: z.boolean().default(true),
   tenantIsolation: z.enum(KeyspaceIsolation).exactOptional(),
   tables: z.array(tableSchema).default([]),

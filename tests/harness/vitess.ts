@@ -1,15 +1,25 @@
-import { join } from "node:path";
-import { type Connection, createConnection } from "mysql2/promise";
+import { symlinkSync } from "node:fs";
+import { basename, join } from "node:path";
+import { type Connection, type ConnectionOptions, createConnection } from "mysql2/promise";
 import { isPortFree, freePort } from "../../rehearsal/shared/ports";
+import { shell } from "../../rehearsal/cluster/nodes/engine-images";
 import { provideTools } from "./tools";
 import { CertificateAuthority } from "../../rehearsal/shared/certificates";
 import { run } from "../../rehearsal/shared/outcome";
+import type { RunningProgram } from "../../rehearsal/shared/processes";
 import type { DeclaredDatabase, DeclaredKeyspace } from "../../rehearsal/operators/vitess/declared";
 import { type MySqlServer, MySqlServers } from "../../rehearsal/operators/vitess/mysql";
 import { Workplace } from "../../rehearsal/operators/vitess/workplace";
 
 const cell = "cell";
 const accounts = ["app", "dba", "allprivs", "filtered", "repl"] as const;
+/** What the operator 2.17 gives each gateway: it holds statements back while a shard has no primary. */
+const buffering = [
+  "--enable-buffer",
+  "--buffer-min-time-between-failovers=20s",
+  "--buffer-max-failover-duration=10s",
+  "--buffer-size=1000",
+];
 
 /**
  * Vitess with what a stack declares of it: a gateway, a tablet a shard, and etcd for what they know of each other. In the
@@ -22,6 +32,11 @@ export class Vitess {
   readonly metricsPorts = new Map<string, number>();
   private readonly place = new Workplace();
   private readonly authority = new CertificateAuthority(this.place.folder("certificates"));
+  private readonly stores = new MySqlServers(this.place);
+  private readonly tablets = new Map<string, RunningProgram>();
+  private lastUid = 0;
+  private etcd = "";
+  private vtctld: RunningProgram | undefined;
   private topology: string[] = [];
   private control = "";
   private gatewayPort = 0;
@@ -30,17 +45,52 @@ export class Vitess {
 
   async start(): Promise<void> {
     const { keyspaces, initScript } = this.declared;
-    const stores = new MySqlServers(this.place);
-    await Promise.all([stores.prepare(initScript), this.startTopology()]);
+    await Promise.all([this.stores.prepare(initScript), this.startTopology()]);
     for (const { name } of keyspaces) await this.controlled("CreateKeyspace", "--durability-policy", "none", name);
-    const shards = keyspaces.flatMap((keyspace) => keyspace.shards.map((shard) => ({ keyspace, shard })));
-    const start = async (keyspace: DeclaredKeyspace, shard: string, uid: number) => {
-      const server = await stores.start(`mysql-${uid}`);
-      this.servers.set(`${keyspace.name}/${shard}`, server);
-      await this.startTablet(keyspace, shard, uid, server);
-    };
-    await Promise.all(shards.map(({ keyspace, shard }, index) => start(keyspace, shard, 100 * (index + 1))));
+    await Promise.all(keyspaces.flatMap((keyspace) => keyspace.shards.map((each) => this.startShard(keyspace, each))));
     await this.startGateway();
+  }
+
+  /** Starts the shards that are missing, and removes the others. @throws if one of those serves */
+  async setShards(name: string, shards: readonly string[]): Promise<void> {
+    const keyspace = this.declared.keyspaces.find((each) => each.name === name);
+    if (keyspace === undefined) throw new Error(`there is no keyspace ${name}`);
+    const wanted = shards.map((shard) => `${name}/${shard}`);
+    for (const [shard, tablet] of this.tablets) {
+      if (!shard.startsWith(`${name}/`) || wanted.includes(shard)) continue;
+      await this.controlled("DeleteShards", "--recursive", shard);
+      await tablet.stop();
+      await this.servers.get(shard)?.query("SHUTDOWN");
+      for (const known of [this.tablets, this.servers, this.metricsPorts]) known.delete(shard);
+    }
+    const missing = shards.filter((shard) => !this.tablets.has(`${name}/${shard}`));
+    await Promise.all(missing.map((shard) => this.startShard(keyspace, shard)));
+  }
+
+  /** Starts vtctld, for jobs whose commands must outlive them. @returns the variables by which a job finds it and its client */
+  async startControl(): Promise<{ CONTROL: string; PATH: string }> {
+    const { vtctld } = await provideTools(["vtctld"]);
+    const [web, grpc] = [await freePort(), await freePort()];
+    const args = [...this.topology, "--service-map=grpc-vtctl,grpc-vtctld", ...loopback(web, grpc)];
+    const isReady = async () => !(await isPortFree(grpc));
+    this.vtctld = await this.place.start("vtctld", this.place.program(vtctld), args, isReady);
+    // Only the programs of the smallest image that runs these jobs.
+    const folder = this.place.folder(`path-${grpc}`);
+    symlinkSync(this.control, join(folder, "vtctldclient"));
+    for (const path of Object.values(shell)) symlinkSync(path, join(folder, basename(path)));
+    return { CONTROL: `127.0.0.1:${grpc}`, PATH: folder };
+  }
+
+  async killControl(): Promise<void> {
+    await this.vtctld?.stop();
+  }
+
+  /** Like `etcdctl del --prefix`, below the global root. @returns the number of deleted keys */
+  async deleteFromTopology(folder: string): Promise<number> {
+    const key = (end: string) => Buffer.from(`/vitess/global/${folder}${end}`).toString("base64");
+    const body = JSON.stringify({ key: key("/"), range_end: key("0") });
+    const answer = await fetch(`${this.etcd}/v3/kv/deleterange`, { method: "POST", body });
+    return Number(((await answer.json()) as { deleted?: string }).deleted ?? 0);
   }
 
   /** Runs the stack's migration job; gives what it printed. @throws if it fails */
@@ -58,15 +108,19 @@ export class Vitess {
 
   /** @param database e.g. `shop`, `shop:-80`, `shop@replica` */
   connect(user: string, database: string, options: { password?: string; isPlain?: boolean } = {}): Promise<Connection> {
+    return createConnection(this.login(user, database, options));
+  }
+
+  login(user: string, database: string, options: { password?: string; isPlain?: boolean } = {}): ConnectionOptions {
     const users = JSON.parse(this.declared.users) as Record<string, { Password: string }[]>;
-    return createConnection({
+    return {
       host: "127.0.0.1",
       port: this.gatewayPort,
       user,
       password: options.password ?? users[user]?.[0]?.Password ?? "",
       database,
       ssl: options.isPlain === true ? undefined : { ca: this.authority.certificate, minVersion: "TLSv1.2" },
-    });
+    };
   }
 
   /** Where services reach it, and the authority of its certificate. */
@@ -92,6 +146,7 @@ export class Vitess {
     ];
     await this.place.start("etcd", this.place.program(etcd), args, async () => !(await isPortFree(clients)));
     const address = `127.0.0.1:${clients}`;
+    this.etcd = urls.client;
     this.control = vtctldclient;
     this.topology = [
       "--topo-implementation=etcd2",
@@ -99,6 +154,14 @@ export class Vitess {
       "--topo-global-root=/vitess/global",
     ];
     await this.controlled("AddCellInfo", "--root", `/vitess/${cell}`, "--server-address", address, cell);
+  }
+
+  private async startShard(keyspace: DeclaredKeyspace, shard: string): Promise<void> {
+    const uid = (this.lastUid += 100);
+    const replication = [`--server-id=${uid}`, "--gtid-mode=ON", "--enforce-gtid-consistency"];
+    const server = await this.stores.start(`mysql-${uid}`, undefined, replication);
+    this.servers.set(`${keyspace.name}/${shard}`, server);
+    await this.startTablet(keyspace, shard, uid, server);
   }
 
   private async startTablet(
@@ -120,7 +183,7 @@ export class Vitess {
       `--init-shard=${shard}`,
       "--init-tablet-type=replica",
       `--init-db-name-override=${keyspace.databaseName}`,
-      "--service-map=grpc-queryservice,grpc-tabletmanager",
+      "--service-map=grpc-queryservice,grpc-tabletmanager,grpc-updatestream",
       ...loopback(web, grpc),
       "--tablet-hostname=127.0.0.1",
       // The operator's tablets have a server of their own, whose start and replication they see to.
@@ -131,7 +194,9 @@ export class Vitess {
       ...this.mounted(keyspace, name),
     ];
     await server.query(`CREATE DATABASE \`${keyspace.databaseName}\``);
-    await this.place.start(name, this.place.program(vttablet), args, async () => !(await isPortFree(grpc)));
+    const isReady = async () => !(await isPortFree(grpc));
+    const tablet = await this.place.start(name, this.place.program(vttablet), args, isReady);
+    this.tablets.set(`${keyspace.name}/${shard}`, tablet);
     await this.controlled("TabletExternallyReparented", alias);
   }
 
@@ -163,6 +228,7 @@ export class Vitess {
       "--mysql-server-require-secure-transport",
       `--mysql-server-ssl-cert=${this.place.file("vtgate/tls.crt", certificate)}`,
       `--mysql-server-ssl-key=${this.place.file("vtgate/tls.key", key)}`,
+      ...buffering,
       ...flags(this.declared.gatewayFlags),
     ];
     await this.place.start("vtgate", this.place.program(vtgate), args, async () => !(await isPortFree(mysql)));

@@ -3,21 +3,33 @@ import { type Alert, alertGroup, page, ticket } from "../alerts";
 import type { BackupArgs } from "../backups";
 import { drillAlert } from "../drills";
 import type { EngineArgs } from "../engine";
+import { servingShards, shardRanges } from "../shards";
 import { databasesOf } from "../tenancy";
 import { shardsOf, stalenessSeconds } from "./cluster-spec";
 import { databaseJob } from "./objects";
 import { replicasPerShard } from "./topology";
 
-type AlertArgs = Pick<EngineArgs, "keyspaces" | "tenants" | "namespace" | "runbooksUrl" | "drillDays"> & {
+type AlertArgs = Pick<EngineArgs, "keyspaces" | "tenants" | "namespace" | "runbooksUrl" | "drillDays" | "gibibytes"> & {
   backups: BackupArgs;
   batchReplicas: number;
 };
 
+/** Vitess advises shards of about this size, which restore and copy within hours. */
+const largestShardGibibytes = 250;
+
 export function vitessAlerts(cluster: string, args: AlertArgs): RuleGroup[] {
   const { keyspaces, tenants, namespace, backups, batchReplicas } = args;
-  const shards = keyspaces.flatMap((keyspace) =>
-    databasesOf(keyspace, tenants).flatMap((database) => shardsOf(keyspace).map((shard) => ({ database, shard }))),
+  const listed = (rangesOf: (keyspace: AlertArgs["keyspaces"][number]) => string[]) =>
+    keyspaces.flatMap((keyspace) =>
+      databasesOf(keyspace, tenants).flatMap((database) => rangesOf(keyspace).map((shard) => ({ database, shard }))),
+    );
+  const shards = listed(shardsOf);
+  // Vitess stops the primaries that it takes the traffic from.
+  const serving = listed((keyspace) =>
+    keyspace.reshardStep === undefined ? shardsOf(keyspace) : shardRanges(servingShards(keyspace)),
   );
+  // The other half of a volume is for binary logs, and for the copy that a change of a table makes.
+  const splitGibibytes = Math.min(largestShardGibibytes, args.gibibytes / 2);
   const staleSeconds = 2 * 3600 * backups.intervalHours;
   // End of each shard's newest backup. For some seconds the operator also has the one before it.
   const backupEnd = `kube_job_status_completion_time{namespace="${namespace}", job_name=~"${cluster}-vbsc-.+"}`;
@@ -26,14 +38,14 @@ export function vitessAlerts(cluster: string, args: AlertArgs): RuleGroup[] {
     `vtorc_successful_recoveries{${job}, ` +
     `recovery_type=~"RecoverDeadPrimary|RecoverIncapacitatedPrimary|RecoverPrimaryTabletDeleted|ElectNewPrimary"}`;
   // The shards are listed here, so that one without any metric counts as missing too.
-  const missing = (seriesOf: (labels: string) => string) =>
-    shards
+  const missing = (among: typeof shards, seriesOf: (labels: string) => string) =>
+    among
       .map(({ database, shard }) => `absent(${seriesOf(`${job}, keyspace="${database}", shard="${shard}"`)})`)
       .join(" or ");
   const alerts: Alert[] = [
     {
       alert: "DatabasePrimaryMissing",
-      expr: missing((labels) => `vttablet_tablet_server_state{${labels}, type="PRIMARY", name="SERVING"}`),
+      expr: missing(serving, (labels) => `vttablet_tablet_server_state{${labels}, type="PRIMARY", name="SERVING"}`),
       for: "1m",
       labels: page,
       summary: "{{ $labels.keyspace }}/{{ $labels.shard }} has no primary",
@@ -51,7 +63,7 @@ export function vitessAlerts(cluster: string, args: AlertArgs): RuleGroup[] {
     },
     {
       alert: "DatabaseFailoverOff",
-      expr: missing((labels) => `vtorc_tablets_watched_by_shard{${labels}}`),
+      expr: missing(shards, (labels) => `vtorc_tablets_watched_by_shard{${labels}}`),
       for: "10m",
       labels: ticket,
       summary: "{{ $labels.keyspace }}/{{ $labels.shard }} would not get another primary",
@@ -85,6 +97,20 @@ export function vitessAlerts(cluster: string, args: AlertArgs): RuleGroup[] {
       labels: ticket,
       summary: "{{ $labels.pod }} has few connections left",
       description: "{{ $value | humanizePercentage }} of the transactions that {{ $labels.pod }} may have are open.",
+    },
+    {
+      alert: "DatabaseShardTooLarge",
+      // Tables named `_vt_…` are what a change of a table left, and go by themselves.
+      expr:
+        `max by (keyspace, shard) (sum by (namespace, pod) (vttablet_table_file_size{${job}, namespace="${namespace}", table!~"_vt_.*"}) ` +
+        `* on (namespace, pod) group_right vttablet_tablet_server_state{${job}, type="PRIMARY", name="SERVING"}) ` +
+        `> ${splitGibibytes * 2 ** 30}`,
+      for: "1h",
+      labels: ticket,
+      summary: "{{ $labels.keyspace }}/{{ $labels.shard }} should be split",
+      description:
+        "The tables of {{ $labels.keyspace }}/{{ $labels.shard }} take {{ $value | humanize1024 }}B. " +
+        `A shard should stay below ${splitGibibytes} GiB.`,
     },
     {
       alert: "DatabaseBackupTooOld",

@@ -3,18 +3,15 @@ import type * as pulumi from "@pulumi/pulumi";
 import { gracePeriodSeconds, terminationDrainSeconds, undisturbed } from "../../service/pod";
 import { Size } from "../../service/size";
 import type { BackupArgs } from "../backups";
-import { partitionings, shardRanges } from "../shards";
+import { partitionings, type Partitions, shardRanges } from "../shards";
 import { transactionSeconds } from "../transactions";
 import { accessFiles, accessFolder, type DatabaseAccessRules } from "./access";
 import { memoryOptions, storeResources, vitessSize } from "./sizes";
 import { cellName, type Durability, replicasPerShard, spreadOverZones } from "./topology";
 import type { SecretSource, TabletPool, VitessCell, VitessClusterArgs, VitessKeyspace } from "./vitess-cluster";
 
-export interface VitessKeyspacePlan {
-  /** Name of the keyspace in Vitess. */
-  name: string;
-  shards: number;
-  reshardTo?: number;
+/** A keyspace, with the name that it has in Vitess. */
+export interface VitessKeyspacePlan extends Partitions {
   access: DatabaseAccessRules;
   /** ConfigMap with the files of access rules. */
   accessConfigMapName: pulumi.Input<string>;
@@ -107,7 +104,7 @@ export function vitessClusterSpec(args: ClusterSpecArgs): VitessClusterArgs["spe
   };
 }
 
-export const shardsOf = (keyspace: { shards: number; reshardTo?: number }): string[] => [
+export const shardsOf = (keyspace: Omit<Partitions, "name">): string[] => [
   ...new Set(partitionings(keyspace).flatMap(shardRanges)),
 ];
 

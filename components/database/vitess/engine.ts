@@ -11,6 +11,7 @@ import { ReadPreference } from "../capabilities";
 import { vitessContent } from "./content";
 import { Dialect } from "../dialect";
 import { DatabaseMigration } from "../migration";
+import { endingSteps, movingSteps } from "../shards";
 import { databasesOf, TenantIsolation } from "../tenancy";
 import { accessFiles, accessRules } from "./access";
 import { vitessAlerts } from "./alerts";
@@ -31,6 +32,7 @@ import {
   serviceSpecs,
   vitessUserId,
 } from "./objects";
+import { reshardJobs } from "./resharding";
 import { restoreDrills } from "./restore-drill";
 import { createUsers } from "./users";
 import { VitessCluster } from "./vitess-cluster";
@@ -54,6 +56,7 @@ const authoritySecretName = "stores-trust";
 export class VitessEngine implements DatabaseEngineAccess {
   readonly dialect = Dialect.MySql;
   readonly cluster: VitessCluster;
+  readonly reshardJobs: kubernetes.batch.v1.Job[];
   readonly writer: StoreEndpoint;
   readonly reader: StoreEndpoint;
   private secretNames: ReadonlyMap<string, pulumi.Output<string>> = new Map();
@@ -63,12 +66,18 @@ export class VitessEngine implements DatabaseEngineAccess {
     private readonly args: WithInputs<VitessEngineArgs>,
     private readonly options: pulumi.CustomResourceOptions,
   ) {
-    this.cluster = this.createCluster();
+    // Shards leave the cluster only after a Job has seen that they serve nothing.
+    const ending = reshardJobs(name, args, endingSteps, options);
+    this.cluster = this.createCluster(ending);
     const after = { ...options, dependsOn: [this.cluster] };
     this.createEntrances();
-    this.createMigration(after);
-    this.createWatch(after);
-    restoreDrills(name, args, after);
+    const migration = this.createMigration(after);
+    const moving = reshardJobs(name, args, movingSteps, { ...options, dependsOn: [this.cluster, migration] });
+    this.reshardJobs = [...ending, ...moving];
+    // Alerts and drills follow the traffic.
+    const afterMove = { ...options, dependsOn: [this.cluster, ...moving] };
+    this.createWatch(afterMove);
+    restoreDrills(name, args, afterMove);
     // A gateway serves writers and readers at the same host. The name of the database decides which one a connection is.
     this.writer = {
       host: derived(args.namespace, gatewayHost),
@@ -101,7 +110,7 @@ export class VitessEngine implements DatabaseEngineAccess {
     };
   }
 
-  private createCluster(): VitessCluster {
+  private createCluster(dependsOn: pulumi.Resource[]): VitessCluster {
     const { name, args, options } = this;
     const { namespace } = args;
     const users = createUsers(name, args, options);
@@ -159,7 +168,7 @@ export class VitessEngine implements DatabaseEngineAccess {
       {
         ...options,
         ...dataOptions(args),
-        dependsOn: [certificate, networkPolicy],
+        dependsOn: [certificate, networkPolicy, ...dependsOn],
         customTimeouts: { create: "30m", update: "60m" },
       },
     );
@@ -204,13 +213,14 @@ export class VitessEngine implements DatabaseEngineAccess {
               },
               options,
             );
-            const { shards, reshardTo } = keyspace;
+            const { shards, reshardTo, reshardStep } = keyspace;
             return {
               name: database,
               shards,
               access,
               accessConfigMapName: configMap.metadata.name,
               reshardTo,
+              reshardStep,
             };
           }),
       ),
@@ -261,9 +271,9 @@ export class VitessEngine implements DatabaseEngineAccess {
     );
   }
 
-  private createMigration(options: pulumi.CustomResourceOptions): void {
+  private createMigration(options: pulumi.CustomResourceOptions): DatabaseMigration {
     const { keyspaces, tenants, namespace, image } = this.args;
-    new DatabaseMigration(
+    return new DatabaseMigration(
       `${this.name}-migration`,
       {
         namespace,

@@ -3,7 +3,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { vitessContent } from "./content";
 import { drillName, drillSchedule, drillTimes, oneAfterAnother, restoreSeconds, rowsScript } from "../drills";
 import { jobPod, withFinish } from "../jobs";
-import { shardRanges } from "../shards";
+import { servingShards, shardRanges } from "../shards";
 import { databasesOf } from "../tenancy";
 import type { VitessEngineArgs } from "./engine-args";
 import { controlHost, vitessUserId } from "./objects";
@@ -30,8 +30,8 @@ export function restoreDrills(
 ): void {
   args.keyspaces.forEach((keyspace, index) => {
     const name = drillName(cluster, keyspace.name);
-    // The shards of an unfinished resharding (`reshardTo`) have no complete backup yet.
-    const targets = { databases: databasesOf(keyspace, args.tenants), shards: shardRanges(keyspace.shards) };
+    // Shards that a resharding is filling have no complete backup yet.
+    const targets = { databases: databasesOf(keyspace, args.tenants), shards: shardRanges(servingShards(keyspace)) };
     const environment = targetEnvironment(name, targets, args.zones);
     // Tenants' databases have the same tables.
     const content = vitessContent(args.keyspaces, args.tenants).find((each) => each.keyspace === targets.databases[0]);

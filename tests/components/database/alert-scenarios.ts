@@ -12,7 +12,7 @@ export interface Scenario {
 
 /** A backup every hour, a drill at least every 7 days. */
 export const cluster = {
-  ...{ namespace: "database", runbooksUrl: "", drillDays: 7, batchReplicas: 1, tenants: [] },
+  ...{ namespace: "database", runbooksUrl: "", drillDays: 7, batchReplicas: 1, gibibytes: 50, tenants: [] },
   keyspaces: [{ name: "orders", shards: 2, spansRegions: true, tables: [] }],
   backups: { bucket: "backups", region: "us-east-1", intervalHours: 1, retentionDays: 7 },
 };
@@ -32,6 +32,8 @@ const [inUse, capacity] = ["in_use", "capacity"].map((field) => `vttablet_transa
   string,
   string,
 ];
+const fileSize = (table: string) => `vttablet_table_file_size{${tablet}, table="${table}"}`;
+const gibibyte = 2 ** 30;
 const recovered = (type: string) =>
   `vtorc_successful_recoveries{job="database", pod="database-vtorc-a", keyspace="orders", shard="-80", recovery_type="${type}"}`;
 const backup = (shard: string, run: number) =>
@@ -60,6 +62,7 @@ export const healthy: Record<string, string> = {
   [lag]: always(0),
   [inUse]: always(40),
   [capacity]: always(300),
+  [fileSize("orders")]: always(gibibyte),
   ...backups("x-80"),
   ...backups("80-x"),
   [lastGood]: always(-day),
@@ -149,6 +152,19 @@ export const scenarios: Scenario[] = [
     minutes: 20,
     fires: [],
     almost: "DatabaseConnectionsNearBudget",
+  },
+  {
+    name: "a shard's tables fill more than half its volume",
+    changes: { [fileSize("orders")]: always(20 * gibibyte), [fileSize("order_items")]: always(6 * gibibyte) },
+    minutes: 65,
+    fires: ["DatabaseShardTooLarge"],
+  },
+  {
+    name: "a table's change has left its old copy",
+    changes: { [fileSize("orders")]: always(24 * gibibyte), [fileSize("_vt_hld_1")]: always(20 * gibibyte) },
+    minutes: 65,
+    fires: [],
+    almost: "DatabaseShardTooLarge",
   },
   {
     name: "one shard has no backup of the last two intervals, and another one's Job was just replaced",

@@ -4,6 +4,8 @@ import {
   type Partitions,
   partitionings,
   reshardErrors,
+  ReshardStep,
+  type FormerPartitions,
   shardProblems,
   shardRanges,
 } from "../../../components/database/shards";
@@ -56,13 +58,17 @@ test("only powers of two up to the most are taken", () => {
   expect(shardProblems("keyspaces[0].shards", 3)[0]?.reason).toContain("must be a power of two from 1 to 256");
 });
 
-const orders = (shards: number, reshardTo?: number): Partitions => ({
+const orders = (shards: number, reshardTo?: number, reshardStep?: ReshardStep): Partitions => ({
   name: "orders",
   shards,
   reshardTo,
+  reshardStep,
 });
+const { Copy, Switch, Complete, Cancel } = ReshardStep;
+const at = (step: ReshardStep) => orders(4, 8, step);
+const failed = { ...orders(4, 8), hasFailedStep: true };
 
-test.each<[string, Partitions[], Partitions, string | undefined]>([
+test.each<[string, FormerPartitions[], Partitions, string | undefined]>([
   ["a first one", [], orders(4), undefined],
   ["no change", [orders(4)], orders(4), undefined],
   ["the new shards beside the old ones", [orders(4)], orders(4, 8), undefined],
@@ -74,6 +80,26 @@ test.each<[string, Partitions[], Partitions, string | undefined]>([
   ["to what no rows moved to", [orders(4, 8)], orders(16), "keyspaces[0].shards"],
   ["to another number while rows move", [orders(4, 8)], orders(4, 16), "keyspaces[0].reshardTo"],
   ["two steps at once", [orders(4, 8)], orders(8, 16), "keyspaces[0].reshardTo"],
+  ["a copy, with the new shards", [orders(4)], at(Copy), undefined],
+  ["a copy to shards that are there", [orders(4, 8)], at(Copy), undefined],
+  ["the switch", [at(Copy)], at(Switch), undefined],
+  ["its reversal", [at(Switch)], at(Copy), undefined],
+  ["its end", [at(Switch)], at(Complete), undefined],
+  ["the keys removed after that", [at(Complete)], orders(8), undefined],
+  ["the next one at once", [at(Complete)], orders(8, 16, Copy), undefined],
+  ["a first copy that failed, cancelled", [orders(4)], at(Cancel), undefined],
+  ["the keys removed after that", [at(Cancel)], orders(4), undefined],
+  ["another try", [at(Cancel)], at(Copy), undefined],
+  ["any step after one that failed", [failed], at(Complete), undefined],
+  ["a switch without a copy", [orders(4, 8)], at(Switch), "keyspaces[0].reshardStep"],
+  ["a switch after a cancellation", [at(Cancel)], at(Switch), "keyspaces[0].reshardStep"],
+  ["the end without a switch", [at(Copy)], at(Complete), "keyspaces[0].reshardStep"],
+  ["on by hand", [at(Copy)], orders(4, 8), "keyspaces[0].reshardStep"],
+  ["the old shards dropped without a step", [at(Switch)], orders(8), "keyspaces[0].shards"],
+  ["the new shards dropped without a step", [at(Switch)], orders(4), "keyspaces[0].reshardTo"],
+  ["the same after a step that failed", [failed], orders(4), "keyspaces[0].reshardTo"],
+  ["back to shards that are gone", [at(Complete)], at(Copy), "keyspaces[0].shards"],
+  ["on to shards that are gone", [at(Cancel)], orders(8), "keyspaces[0].shards"],
 ])("resharding: %s", (_, previous, wanted, path) => {
   expect(reshardErrors(previous, [wanted]).map((error) => error.path)).toEqual(path === undefined ? [] : [path]);
 });
@@ -96,5 +122,32 @@ test("any sequence of accepted steps only ever removes shards that others stand 
         current = next;
       }
     }),
+  );
+});
+
+test("no order of edits, with updates that fail, drops the shards that serve", () => {
+  const count = fc.constantFrom(2, 4, 8);
+  const step = fc.constantFrom(...Object.values(ReshardStep));
+  const edit = fc.oneof(
+    count.map((shards) => orders(shards)),
+    { weight: 4, arbitrary: step.map((each) => orders(2, 4, each)) },
+    fc.tuple(count, count, step).map((values) => orders(...values)),
+  );
+  fc.assert(
+    fc.property(fc.array(fc.tuple(edit, fc.boolean()), { minLength: 10, maxLength: 40 }), (updates) => {
+      let [recorded, serving] = [orders(2), 2];
+      for (const [next, failsLate] of updates) {
+        const { shards, reshardTo, reshardStep } = next;
+        if (shards === reshardTo || reshardErrors([recorded], [next]).length > 0) continue;
+        // The Jobs that run before the cluster changes.
+        if (reshardStep === Complete && serving !== reshardTo) continue;
+        if (reshardStep === Cancel && serving !== shards) continue;
+        expect(partitionings(next)).toContain(serving);
+        if (reshardStep === Copy) serving = shards;
+        if (reshardStep === Switch) serving = reshardTo ?? shards;
+        if (!failsLate) recorded = next;
+      }
+    }),
+    { seed: 41, numRuns: 500 },
   );
 });

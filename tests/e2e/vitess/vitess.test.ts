@@ -1,6 +1,7 @@
 import type { Connection, RowDataPacket } from "mysql2/promise";
 import { shopDatabase } from "./database";
 import { type DeclaredDatabase, declaredDatabase } from "../../../rehearsal/operators/vitess/declared";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { ordinaryReads, readsOverTenants, writesOverTenants } from "./statements";
 import { healthy } from "../../components/database/alert-scenarios";
 import { notExported } from "../exported";
@@ -15,6 +16,8 @@ let cart: Connection;
 
 beforeAll(async () => {
   declared = await declaredDatabase(shopDatabase);
+  // By default a tablet measures its tables every 30 minutes.
+  Object.assign(declared.keyspaces[0]?.tabletFlags ?? {}, { "queryserver-config-schema-reload-time": "3s" });
   vitess = new Vitess(declared);
   await vitess.start();
   await vitess.migrate();
@@ -40,8 +43,10 @@ async function rowsIn(shard: string, query: string): Promise<RowDataPacket[]> {
 
 test("a primary exports the series that the alerts are tested with", async () => {
   const series = Object.keys(healthy).filter((each) => /^vttablet_.+vttablet-a"/.test(each) && !each.includes('"80-"'));
-  expect(series).toHaveLength(4);
-  expect(await notExported(vitess.metricsPorts.get("orders/-80") ?? 0, series)).toEqual([]);
+  expect(series).toHaveLength(5);
+  const missing = () => notExported(vitess.metricsPorts.get("orders/-80") ?? 0, series);
+  await waitFor("the tables' sizes", async () => (await missing()).length === 0, 60).catch(() => undefined);
+  expect(await missing()).toEqual([]);
 });
 
 describe("what the stack declares is loaded", () => {

@@ -1,0 +1,213 @@
+/** Exit code for what another try wouldn't change. */
+export const refusalCode = 3;
+
+const commands = `control() { vtctldclient --server "$CONTROL" "$@"; }
+reshard() { control Reshard --target-keyspace "$keyspace" --workflow "$WORKFLOW" "$@"; }
+vdiff() { control VDiff --target-keyspace "$keyspace" --workflow "$WORKFLOW" "$@"; }
+say() { echo "$keyspace: $*"; }
+fail() { say "$@" >&2; exit 1; }
+refuse() { say "$@" >&2; exit ${refusalCode}; }
+# For commands that only read. A restart of vtctld or a failover doesn't end the job.
+ask() {
+  for _ in 1 2 3 4 5 6 7 8 9 10 11 12; do
+    if answer="$("$@" 2> "$HOME/error")"; then printf '%s\\n' "$answer"; return; fi
+    sleep 5
+  done
+  cat "$HOME/error" >&2
+  fail "Vitess hasn't answered for a minute. If the database doesn't exist yet, remove reshardTo and reshardStep"
+}
+has() { printf '%s\\n' "$1" | grep -Eq "$2"; }
+has_workflow() {
+  workflows="$(ask control Workflow --keyspace "$keyspace" list)" || exit 1
+  has "$workflows" "\\"$WORKFLOW\\""
+}
+`;
+
+/**
+ * Reads from the routing of all cells which shards serve. `writes` and `reads` become old, new or mixed. `stopped` is yes if a
+ * switch has stopped writes and not allowed them again.
+ */
+const traffic = `read_traffic() {
+  routing="$(ask control GetSrvKeyspaces "$keyspace")"
+  writes="" reads="" stopped=no is_primary=no is_list=no
+  while read -r key value; do
+    value="\${value%,}"
+    case "$key" in
+      '"served_type":') case "$value" in 1 | '"PRIMARY"') is_primary=yes ;; *) is_primary=no ;; esac ;;
+      '"shard_references":') is_list=yes ;;
+      ']' | '],') is_list=no ;;
+      '"query_service_disabled":') if [ "$is_primary $value" = "yes true" ]; then stopped=yes; fi ;;
+      '"name":')
+        if [ "$is_list" = no ]; then continue; fi
+        value="\${value#?}"
+        side=mixed
+        case ",$OLD_SHARDS," in *",\${value%?},"*) side=old ;; esac
+        case ",$NEW_SHARDS," in *",\${value%?},"*) side=new ;; esac
+        if [ "$is_primary" = yes ]; then
+          if [ "\${writes:-$side}" = "$side" ]; then writes="$side"; else writes=mixed; fi
+        elif [ "\${reads:-$side}" = "$side" ]; then reads="$side"; else reads=mixed; fi ;;
+    esac
+  done << END
+$routing
+END
+}
+serves() { [ "$writes $reads $stopped" = "$1 $1 no" ]; }
+traffic() { echo "writes go to \${writes:-no} shards, reads to \${reads:-no} shards"; }
+# Writes pause until the other shards have caught up, so it waits for a low lag.
+move_traffic() {
+  waited=0
+  until obstacle="$(reshard "$@" --max-replication-lag-allowed 5s --dry-run 2>&1)"; do
+    waited=$((waited + 1))
+    if [ "$waited" = 60 ]; then fail "traffic can't be moved: $obstacle"; fi
+    sleep 2
+  done
+  say "running $1"
+  reshard "$@" --max-replication-lag-allowed 5s
+}
+# Vitess allows writes again if it finishes the switch, and also if it gives up. The stopped streams count as lagging.
+resume_writes() {
+  read_traffic
+  if [ "$stopped" = no ]; then return; fi
+  say "an interrupted switch has stopped writes"
+  if [ "$writes" = new ]; then direction=reversetraffic; else direction=switchtraffic; fi
+  reshard "$direction" --max-replication-lag-allowed 8760h || true
+  read_traffic
+  if [ "$stopped" = yes ]; then fail "writes are still stopped. If vtctld was lost, remove its lock: see Resharding in docs/databases.md"; fi
+}
+`;
+
+const copy = `# An interrupted start leaves empty tables, which Vitess wouldn't create again.
+clear_new_shards() {
+  for shard in $(IFS=,; printf '%s ' $NEW_SHARDS); do
+    primary="$(ask primary_of "$shard")"
+    streams="$(ask sql "SELECT CONCAT('found:', workflow) FROM _vt.vreplication")"
+    if has "$streams" "found:[a-zA-Z0-9]"; then refuse "shard $shard belongs to another workflow. Cancel that one first"; fi
+    tables="$(ask sql "SELECT CONCAT('found:', table_name) FROM information_schema.tables WHERE table_schema = DATABASE()")"
+    for table in $(printf '%s\\n' "$tables" | grep -Eo 'found:[a-zA-Z0-9_]+'); do
+      table="\${table#found:}"
+      rows="$(ask sql "SELECT CONCAT('found:', 1) FROM \\\`$table\\\` LIMIT 1")"
+      if has "$rows" found:1; then
+        refuse "new shard $shard already has rows in $table. If it restored the backup of an earlier shard, set reshardStep: cancel, and move that backup away"
+      fi
+      control ExecuteFetchAsDBA --reload-schema "$primary" "DROP TABLE \\\`$table\\\`" > /dev/null
+    done
+  done
+}
+primary_of() { control GetTablets --keyspace "$keyspace" --shard="$1" --tablet-type primary | grep -Eo '^[^ ]+'; }
+sql() { control ExecuteFetchAsDBA "$primary" "$1"; }
+count() { printf '%s\\n' "$1" | grep -Ec "$2" || true; }
+start_copy() {
+  if has_workflow; then
+    status="$(ask reshard status)"
+    if [ "$(count "$status" ': Status: ')" = "$STREAMS" ]; then say "continuing the copy"; return; fi
+    say "the start of the copy was interrupted"
+    reshard cancel
+  fi
+  clear_new_shards
+  say "starting the copy"
+  reshard create --source-shards="$OLD_SHARDS" --target-shards="$NEW_SHARDS" --all-cells \\
+    --tablet-types rdonly,replica,primary > /dev/null
+}
+await_copy() {
+  # An unfinished comparison stops and starts the streams.
+  vdiff delete all > /dev/null
+  errors=0 polls=0
+  while true; do
+    status="$(ask reshard status)"
+    if [ "$(count "$status" ': Status: Running')" = "$STREAMS" ] && ! has "$status" 'has not started|Table Copy Status'; then return; fi
+    if has "$status" ': Status: (Error|Stopped)'; then
+      errors=$((errors + 1))
+      if [ "$errors" = 12 ]; then fail "the copy doesn't run: $(printf '%s\\n' "$status" | grep -E -m 3 ': Status: (Error|Stopped)')"; fi
+      reshard start > /dev/null
+    else
+      errors=0
+    fi
+    if [ $((polls % 12)) = 0 ]; then say "copying"; printf '%s\\n' "$status" | grep RowsCopied || true; fi
+    polls=$((polls + 1))
+    sleep 5
+  done
+}
+`;
+
+/** The report has numbers only: rows don't belong in a log. */
+const compare = `compare() {
+  say "comparing"
+  vdiff create > /dev/null
+  errors=0
+  while true; do
+    report="$(ask vdiff show last)"
+    if has "$report" '^State: +completed'; then break; fi
+    if has "$report" '^State: +(error|stopped)'; then errors=$((errors + 1)); else errors=0; fi
+    if [ "$errors" = 24 ]; then fail "the comparison doesn't run: $report"; fi
+    sleep 5
+  done
+  if has "$report" '^HasMismatch: +false'; then
+    say "old and new shards are equal. $(printf '%s\\n' "$report" | grep '^RowsCompared')"
+    return
+  fi
+  printf '%s\\n' "$report" | grep -B 6 -E 'MismatchedRows|ExtraRows' | grep -E '^Table |MismatchedRows|ExtraRows' >&2 || true
+  refuse "old and new shards differ, so traffic stays on the old ones. To start again, set reshardStep: cancel"
+}
+`;
+
+const steps = `each() { for keyspace in $KEYSPACES; do "$1"; done; }
+need_workflow() { has_workflow || refuse "has no workflow $WORKFLOW, and $(traffic). $1"; }
+
+to_old_shards() {
+  resume_writes
+  if serves old; then start_copy; copied="$copied $keyspace"; return; fi
+  need_workflow "Nothing can be reversed"
+  if [ "$writes" = old ]; then
+    # Vitess reverses only a type of reads that was switched, and an interrupted switch may have reached only one.
+    for type in rdonly replica; do reshard reversetraffic --tablet-types "$type" --max-replication-lag-allowed 8760h || true; done
+  else
+    move_traffic reversetraffic
+  fi
+  read_traffic
+  serves old || fail "$(traffic)"
+  say "the old shards serve again"
+}
+check_copy() { await_copy; compare; }
+step_copy() {
+  copied=""
+  each to_old_shards
+  KEYSPACES="$copied"
+  each check_copy
+}
+
+check_before_switch() {
+  need_workflow "Set reshardStep: copy first"
+  # Traffic has moved only if a comparison has passed.
+  read_traffic
+  if serves old; then check_copy; fi
+}
+to_new_shards() {
+  move_traffic switchtraffic
+  read_traffic
+  serves new || fail "$(traffic)"
+  say "the new shards serve"
+}
+step_switch() { each resume_writes; each check_before_switch; each to_new_shards; }
+
+need_new_shards() { read_traffic; serves new || refuse "the old shards stay, because $(traffic). Set reshardStep: switch first"; }
+end_workflow() {
+  # Reshard's own command would delete the shards' records, from which the operator learns that they are idle.
+  if has_workflow; then control MoveTables --target-keyspace "$keyspace" --workflow "$WORKFLOW" complete --keep-data; fi
+  say "the old shards can be removed"
+}
+step_complete() { each need_new_shards; each end_workflow; }
+
+need_old_shards() { read_traffic; serves old || refuse "the new shards stay, because $(traffic). Set reshardStep: copy first"; }
+cancel_workflow() {
+  if has_workflow; then reshard cancel; fi
+  say "the new shards can be removed"
+}
+step_cancel() { each need_old_shards; each cancel_workflow; }
+`;
+
+/**
+ * Takes the step `STEP` in each of `KEYSPACES`. It keeps no state: it asks Vitess how far the work is, so it can be killed and
+ * started again at any point. `OLD_SHARDS` and `NEW_SHARDS` are lists with commas, `STREAMS` is the number of pairs of them that
+ * overlap, and `CONTROL` is the address of vtctld.
+ */
+export const reshardScript = `${commands}${traffic}${copy}${compare}${steps}"step_$STEP"\n`;

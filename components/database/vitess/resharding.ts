@@ -1,0 +1,42 @@
+import type * as kubernetes from "@pulumi/kubernetes";
+import type * as pulumi from "@pulumi/pulumi";
+import { derived, text } from "../../shared/inputs";
+import type { WithInputs } from "../engine";
+import { runJob } from "../jobs";
+import { type ReshardStep, shardRanges } from "../shards";
+import { databasesOf } from "../tenancy";
+import type { VitessEngineArgs } from "./engine-args";
+import { controlHost, vitessUserId } from "./objects";
+import { refusalCode, reshardScript } from "./reshard-script";
+
+/** Vitess goes on copying after that, and the next update waits again. */
+const deadlineSeconds = 24 * 3600;
+
+/**
+ * A Job for each keyspace that is at one of these steps. All steps of a keyspace are one resource, so each ends the Job of the
+ * step before, also after a failed update.
+ */
+export function reshardJobs(
+  cluster: string,
+  { keyspaces, tenants, namespace, image }: WithInputs<VitessEngineArgs>,
+  steps: readonly ReshardStep[],
+  options: pulumi.CustomResourceOptions,
+): kubernetes.batch.v1.Job[] {
+  return keyspaces.flatMap((keyspace) => {
+    const { shards, reshardTo, reshardStep } = keyspace;
+    if (reshardTo === undefined || reshardStep === undefined || !steps.includes(reshardStep)) return [];
+    const settings = {
+      STEP: reshardStep,
+      KEYSPACES: databasesOf(keyspace, tenants).join(" "),
+      WORKFLOW: `reshard_${shards}_to_${reshardTo}`,
+      OLD_SHARDS: shardRanges(shards).join(","),
+      NEW_SHARDS: shardRanges(reshardTo).join(","),
+      STREAMS: String(Math.max(shards, reshardTo)),
+    };
+    const variables = { ...settings, CONTROL: text`${derived(namespace, controlHost)}:15999` };
+    const env = Object.entries(variables).map(([name, value]) => ({ name, value }));
+    const job = { image, userId: vitessUserId, script: reshardScript, env };
+    const run = { namespace, job, content: [settings, reshardScript], deadlineSeconds, refusalCode };
+    return [runJob(`${cluster}-reshard-${keyspace.name.replaceAll("_", "-")}`, run, options)];
+  });
+}

@@ -1,0 +1,81 @@
+import * as pulumi from "@pulumi/pulumi";
+import { type Keyspace, ReshardStep, ShardedDatabase, TenantIsolation } from "../../../components";
+import { databaseProblems } from "../../../components/database/problems";
+import { planProgram } from "../../../plan/plan";
+import { propsByName } from "../props";
+import { aurora, build, graph, ordersTable, vitess } from "./fixture";
+
+// What the Job does is tested on real Vitess, in tests/e2e/long/resharding.test.ts.
+
+const { Copy, Switch, Complete, Cancel } = ReshardStep;
+const [job, cluster] = ["database-reshard-orders-job", "database-cluster"];
+
+const withOrders = (change: Partial<Keyspace>) => ({
+  ...vitess,
+  keyspaces: vitess.keyspaces.map((keyspace) => (keyspace.name === "orders" ? { ...keyspace, ...change } : keyspace)),
+});
+const planOf = async (change: Partial<Keyspace>) => (await build(withOrders(change))).resources;
+const withoutJob = async (change: Partial<Keyspace>) => graph(await planOf(change)).filter(({ name }) => name !== job);
+
+test("reshardTo alone starts no Job", async () => {
+  expect((await planOf({})).filter(({ name }) => name.includes("reshard"))).toEqual([]);
+});
+
+test.each([
+  [Complete, 4],
+  [Cancel, 2],
+])("after %s, the keys can be removed without a change to the database", async (reshardStep, shards) => {
+  expect(await withoutJob({ reshardStep })).toEqual(await withoutJob({ shards, reshardTo: undefined }));
+});
+
+test.each([
+  [Copy, "-80", "-40"],
+  [Switch, "-40", "-80"],
+])("at %s both sets of shards exist, and only %s must have a primary that serves", async (reshardStep, serving, idle) => {
+  const props = propsByName(await planOf({ reshardStep }));
+  expect(props[cluster]).toEqual(propsByName(await planOf({}))[cluster]);
+  const [{ expr }] = props["database-alerts"].spec.groups[0].rules;
+  expect(expr).toContain(`keyspace="orders", shard="${serving}"`);
+  expect(expr).not.toContain(`keyspace="orders", shard="${idle}"`);
+});
+
+test.each([
+  [Copy, job, cluster],
+  [Switch, job, cluster],
+  [Complete, cluster, job],
+  [Cancel, cluster, job],
+])("at %s, %s waits for %s", async (reshardStep, later, earlier) => {
+  const named = new Map<string, pulumi.ResourceTransformationArgs>();
+  const note = (args: pulumi.ResourceTransformationArgs) => void named.set(args.name, args);
+  const program = async () =>
+    void new ShardedDatabase("database", withOrders({ reshardStep }), { transformations: [note] });
+  await planProgram(program, "test", { config: {}, secrets: [] });
+  expect([named.get(later)?.opts.dependsOn].flat().includes(named.get(earlier)?.resource)).toBe(true);
+});
+
+test("each step has another Job, which fails at once if it refuses, and which the next update replaces then", async () => {
+  const names = new Set<string>();
+  for (const reshardStep of Object.values(ReshardStep)) {
+    const { metadata, spec } = propsByName(await planOf({ reshardStep }))[job];
+    names.add(metadata.name);
+    expect(metadata.annotations).toEqual({ "pulumi.com/replaceUnready": "true" });
+    expect(spec.podFailurePolicy.rules).toContainEqual(expect.objectContaining({ action: "FailJob" }));
+  }
+  expect(names.size).toBe(4);
+});
+
+test("one Job takes the databases of all tenants", async () => {
+  const args = withOrders({ reshardStep: Copy, tenantIsolation: TenantIsolation.DatabasePerTenant });
+  const { resources } = await build({ ...args, tenants: ["acme", "big-corp"] });
+  const [{ env }] = propsByName(resources)[job].spec.template.spec.containers;
+  expect(env).toContainEqual({ name: "KEYSPACES", value: "orders_acme orders_big_corp" });
+});
+
+test.each([
+  ["needs reshardTo", withOrders({ reshardStep: Copy, reshardTo: undefined })],
+  ["needs a table", withOrders({ reshardStep: Copy, tables: [] })],
+  ["must be one of copy, switch, complete, cancel", withOrders({ reshardStep: "move" as ReshardStep })],
+  ["only for the engine vitess", { ...aurora, keyspaces: [{ name: "orders", tables: [ordersTable], reshardStep: Copy }] }],
+])("reshardStep: %s", (reason, args) => {
+  expect(databaseProblems(args)).toEqual([{ path: "keyspaces[0].reshardStep", reason: expect.stringContaining(reason) }]);
+});

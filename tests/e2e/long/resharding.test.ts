@@ -1,0 +1,226 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { createConnection, type RowDataPacket } from "mysql2/promise";
+import { type Keyspace, ReshardStep, TenantIsolation } from "../../../components";
+import { shardRanges } from "../../../components/database/shards";
+import { refusalCode } from "../../../components/database/vitess/reshard-script";
+import { get } from "../../../examples/shop/run/http";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import type { MySqlServer } from "../../../rehearsal/operators/vitess/mysql";
+import { keyspace, type RunningJob, Updates } from "./resharding/updates";
+import { Writers } from "./resharding/writers";
+
+// Two shards become four on real Vitess and MySQL, by the command of the stack's Job. Each shard has its primary only.
+
+jest.setTimeout(600_000);
+
+const { Copy, Switch, Complete, Cancel } = ReshardStep;
+const [oldShards, newShards] = [shardRanges(2), shardRanges(4)];
+
+let updates: Updates;
+let writers: Writers;
+
+function underWrites(settings: Partial<Keyspace>, tenants?: string[]): void {
+  beforeAll(async () => {
+    updates = await Updates.of(settings);
+    await updates.start();
+    writers = new Writers(updates.vitess, tenants);
+    await writers.start();
+    await report("before");
+  });
+  afterAll(async () => {
+    await writers?.end();
+    await updates.vitess.remove();
+  });
+}
+
+const report = async (period: string) => void process.stdout.write(`=== ${period}: ${await writers.report()}\n`);
+
+function serverOf(shard: string): MySqlServer {
+  const server = updates.vitess.servers.get(`${keyspace}/${shard}`);
+  if (server === undefined) throw new Error(`there is no shard ${shard}`);
+  return server;
+}
+
+/** From MySQL itself, so that a row on two shards counts twice. */
+async function values(shards: string[], column: string, table: string): Promise<string[]> {
+  const query = `SELECT ${column} AS value FROM ${keyspace}.${table}`;
+  const found = await Promise.all(shards.map((shard) => serverOf(shard).query(query)));
+  return found.flat().map(({ value }) => String(value));
+}
+
+/** The first few that are lost, doubled or unknown. */
+function differences(found: string[], confirmed: string[]) {
+  const counts = new Map<string, number>();
+  for (const id of found) counts.set(id, (counts.get(id) ?? 0) + 1);
+  const known = new Set(confirmed);
+  return {
+    lost: confirmed.filter((id) => !counts.has(id)).slice(0, 5),
+    doubled: found.filter((id) => counts.get(id) !== 1).slice(0, 5),
+    unknown: found.filter((id) => !known.has(id)).slice(0, 5),
+  };
+}
+const none = { lost: [], doubled: [], unknown: [] };
+
+/** The gateway routes to these shards, and they have each order that was confirmed so far. */
+async function expectServing(shards: string[]): Promise<void> {
+  const connection = await updates.vitess.connect(keyspace, keyspace);
+  const [routes] = await connection.query<RowDataPacket[]>("SHOW vitess_shards").finally(() => connection.end());
+  expect(routes.map((row) => row.Shards as string)).toEqual(shards.map((shard) => `${keyspace}/${shard}`));
+  const confirmed = [...writers.orders];
+  expect(differences(await values(shards, "id", "orders"), confirmed)).toMatchObject({ lost: [], doubled: [] });
+}
+
+async function succeeds(step: ReshardStep, period: string): Promise<string> {
+  const { code, output } = await updates.take(step);
+  expect({ code, output }).toMatchObject({ code: 0 });
+  await report(period);
+  return output;
+}
+
+async function isRefused(step: ReshardStep, reason: RegExp): Promise<void> {
+  expect(await updates.take(step)).toEqual({ code: refusalCode, output: expect.stringMatching(reason) });
+}
+
+async function expectEverythingOnce(): Promise<void> {
+  expect([...updates.vitess.servers.keys()].sort()).toEqual(newShards.map((shard) => `${keyspace}/${shard}`));
+  await writers.stopWriting();
+  await waitFor("an empty outbox", async () => (await values(newShards, "id", "omega_outbox")).length === 0, 120);
+  const { orders, handled, published } = writers;
+  expect(differences(await values(newShards, "id", "orders"), orders)).toEqual(none);
+  expect(differences(await values(newShards, "event_id", "omega_inbox"), handled)).toEqual(none);
+  for (const shard of newShards) expect((await values([shard], "id", "orders")).length).toBeGreaterThan(0);
+
+  // Each event changed its aggregate once, and its answer was first published in the order of the changes.
+  const counted = await values(newShards, "CONCAT(id, ' ', changes)", "aggregates");
+  const changes = counted.map((row) => row.split(" ")).map(([id, count]) => ({ id, count: Number(count) }));
+  expect(changes.reduce((sum, { count }) => sum + count, 0)).toBe(handled.length);
+  for (const { id, count } of changes) {
+    const firsts = new Set(published.filter(({ aggregateId }) => aggregateId === id).map(({ change }) => change));
+    expect([...firsts]).toEqual(Array.from({ length: count }, (_, index) => index + 1));
+  }
+
+  // The gateway finds a row only if it is on the right shard, by its code only if the lookup table is right too.
+  const connection = await updates.vitess.connect(keyspace, keyspace);
+  for (const id of orders.filter((_, index) => index % 100 === 0)) {
+    const tenant = writers.tenantOf(id);
+    const where = tenant === undefined ? `code = 'code-${id}'` : `tenant_id = '${tenant}' AND id = '${id}'`;
+    expect((await connection.query(`SELECT id FROM orders WHERE ${where}`))[0]).toEqual([{ id }]);
+  }
+  await connection.end();
+  const repeated = published.length - handled.length;
+  process.stdout.write(`=== ${orders.length} orders, ${handled.length} events, ${repeated} published twice\n`);
+}
+
+describe("without an interruption", () => {
+  underWrites({});
+
+  test("the rows are copied and compared, and the old shards go on serving", async () => {
+    expect(await succeeds(Copy, "copy")).toMatch(/old and new shards are equal. RowsCompared: \d{5}/);
+    await expectServing(oldShards);
+  });
+
+  test("the old shards can't be removed before the switch", () => isRefused(Complete, /the old shards stay/));
+
+  test("the new shards take the traffic", async () => {
+    await succeeds(Switch, "switch");
+    await expectServing(newShards);
+  });
+
+  test("the new shards can't be removed after it", () => isRefused(Cancel, /the new shards stay/));
+
+  test("the switch is reversed, with the rows that were written since", async () => {
+    expect(await succeeds(Copy, "reversal")).toContain("the old shards serve again");
+    await expectServing(oldShards);
+  });
+
+  test("after another switch, which can be repeated, the old shards are removed", async () => {
+    await succeeds(Switch, "second switch");
+    await succeeds(Switch, "repeated switch");
+    await succeeds(Complete, "complete");
+    await succeeds(Complete, "repeated complete");
+    await expectServing(newShards);
+  });
+
+  test("no row is lost or doubled", expectEverythingOnce);
+});
+
+async function printed(job: RunningJob, text: string): Promise<void> {
+  while (!job.hasEnded && !job.output.includes(text)) await sleep(2);
+}
+
+async function isKilled(step: ReshardStep, moment: (job: RunningJob) => Promise<void>): Promise<void> {
+  const outcome = await updates.take(step, async (job) => {
+    await moment(job);
+    job.kill();
+  });
+  expect(outcome).toMatchObject({ code: 137 });
+}
+
+/** Holds a switch at the point where writes are stopped: a lock keeps one of the receiving shards from catching up. */
+async function whileWritesAreStopped(from: string, to: string, job: RunningJob, interrupt: () => Promise<void>) {
+  const connection = await createConnection({ socketPath: serverOf(to).socket, user: "vt_dba" });
+  try {
+    await printed(job, ": running ");
+    await connection.query("BEGIN");
+    await connection.query(`SELECT COUNT(*) FROM ${keyspace}.orders FOR UPDATE`);
+    const port = updates.vitess.metricsPorts.get(`${keyspace}/${from}`) ?? 0;
+    const isStopped = async () => /^vttablet_tablet_server_state.*NOT_SERVING/m.test((await get(port, "/metrics")).body);
+    await waitFor("writes to stop", isStopped, 60);
+    await interrupt();
+  } finally {
+    await connection.end();
+  }
+}
+
+describe("with interruptions, where tenants share the tables", () => {
+  underWrites(
+    { tenantIsolation: TenantIsolation.SharedDatabase },
+    Array.from({ length: 16 }, (_, index) => `tenant-${index}`),
+  );
+
+  test("traffic isn't switched without a copy", () => isRefused(Switch, /Set reshardStep: copy first/));
+
+  test("a comparison that differs stops the switch with the reason, and the resharding can be cancelled", async () => {
+    await succeeds(Copy, "first copy");
+    await serverOf("-40").query(`UPDATE ${keyspace}.orders SET code = 'wrong' WHERE id LIKE 'seeded-%' LIMIT 1`);
+    await serverOf("c0-").query(`DELETE FROM ${keyspace}.orders WHERE id LIKE 'seeded-%' LIMIT 2`);
+    await isRefused(Switch, /Table orders:\s+MismatchedRows: +1\s+ExtraRowsSource: +2\s+shop: old and new shards differ/);
+    await expectServing(oldShards);
+    await succeeds(Cancel, "cancel");
+    expect(updates.vitess.servers.size).toBe(2);
+  });
+
+  test("the copy continues after its job was killed: at the start, among the rows, and in the comparison", async () => {
+    const tables = async () => (await serverOf("-40").query(`SHOW TABLES FROM ${keyspace}`)).length;
+    await isKilled(Copy, () => waitFor("a table", async () => (await tables()) > 0, 200));
+    const hasRows = async () => (await values(newShards, "COUNT(*)", "orders").catch(() => [])).some(Number);
+    await isKilled(Copy, () => waitFor("rows", hasRows, 200));
+    await isKilled(Copy, (job) => printed(job, "comparing").then(() => sleep(1000)));
+    expect(await succeeds(Copy, "killed copies")).toContain("continuing the copy");
+    await expectServing(oldShards);
+  });
+
+  test("the switch continues after its job was killed while writes were stopped", async () => {
+    await isKilled(Switch, (job) => whileWritesAreStopped("-80", "-40", job, async () => job.kill()));
+    await succeeds(Switch, "killed switch");
+    await expectServing(newShards);
+  });
+
+  test("a reversal that lost vtctld while writes were stopped continues when its locks are removed", async () => {
+    const { vitess } = updates;
+    const lost = await updates.take(Copy, (job) => whileWritesAreStopped("-40", "-80", job, () => vitess.killControl()));
+    expect(lost.code).not.toBe(0);
+    // As docs/databases.md says. The keyspace's lock would end by itself after two minutes.
+    expect(await vitess.deleteFromTopology(`internal/named_locks/${keyspace}`)).toBe(1);
+    await vitess.deleteFromTopology(`keyspaces/${keyspace}/locks`);
+    await updates.startControl();
+    expect(await succeeds(Copy, "lost vtctld")).toContain("an interrupted switch has stopped writes");
+    await expectServing(oldShards);
+  });
+
+  test("in the end no row is lost or doubled", async () => {
+    await succeeds(Switch, "last switch");
+    await succeeds(Complete, "complete");
+    await expectEverythingOnce();
+  });
+});

@@ -1,0 +1,41 @@
+import { projectRoot } from "../../../plan/shared/paths";
+import { readStackFile } from "../../../plan/stack-file";
+import { evaluate } from "../../policies/evaluate";
+import { plannedFile } from "../planned";
+
+const { config, secrets } = readStackFile(projectRoot, "dev");
+const { vitess } = config["omega:database"] as { vitess: object };
+const column = (name: string) => ({ name, type: "identifier" });
+const orders = { name: "orders", columns: [column("id")], primaryKey: ["id"] };
+const kept = ["scope", "environment", "regions", "cluster", "namespace"].map((key) => `omega:${key}`);
+const base = Object.fromEntries(Object.entries(config).filter(([key]) => kept.includes(key)));
+
+/** An update after one that had this layout. */
+function update(change: object, layout?: unknown) {
+  const database = { engine: "vitess", vitess, keyspaces: [{ name: "shop", shards: 2, tables: [orders], ...change }] };
+  const file = { config: { ...base, "omega:database": database }, secrets };
+  return plannedFile("dev", file, false, () => (layout === undefined ? undefined : { layout }));
+}
+const step = (reshardStep: string) => ({ reshardTo: 4, reshardStep });
+
+test("each update takes one step after the one that the last has recorded, and breaks no policy", async () => {
+  let { layout } = (await update({})).outputs;
+  for (const name of ["copy", "switch", "complete"]) {
+    await expect(update({ shards: 4 }, layout)).rejects.toThrow("database.keyspaces[0].shards");
+    const { outputs, resources } = await update(step(name), layout);
+    expect(outputs.layout).toMatchObject({ reshardings: { shop: { step: name } } });
+    expect(evaluate(resources).map(({ message }) => message)).toEqual([]);
+    ({ layout } = outputs);
+  }
+  expect((await update({ shards: 4 }, layout)).outputs.layout).toEqual({ partitions: {}, shards: { shop: 4 } });
+});
+
+test("tables can't change while rows move, also if the last step failed", async () => {
+  const layout = (await update(step("copy"))).outputs.layout as { reshardings: { shop: { content: string } } };
+  const failed = { ...layout, reshardings: { shop: { content: layout.reshardings.shop.content } } };
+  const tables = [{ ...orders, columns: [column("id"), column("code")] }];
+  for (const before of [layout, failed]) {
+    await expect(update({ ...step("copy"), tables }, before)).rejects.toThrow("can't change during a resharding");
+    await expect(update({}, before)).rejects.toThrow("a resharding is under way");
+  }
+});
