@@ -129,7 +129,11 @@ export function runJob(
   return new kubernetes.batch.v1.Job(
     `${name}-job`,
     {
-      metadata: { name: text`${name}-${digest}`, namespace, annotations: canRefuse ? { "pulumi.com/replaceUnready": "true" } : undefined },
+      metadata: {
+        name: text`${name}-${digest}`,
+        namespace,
+        annotations: canRefuse ? { "pulumi.com/replaceUnready": "true" } : undefined,
+      },
       spec: {
         podFailurePolicy: { rules: [...ignoringDisruptions.podFailurePolicy.rules, ...refused] },
         backoffLimit: 4,

@@ -102,7 +102,8 @@ function stepProblems(path: string, keyspace: Keyspace, engine: DatabaseEngine):
   const steps = Object.values(ReshardStep);
   if (!steps.includes(reshardStep)) return [{ path, reason: `must be one of ${steps.join(", ")}` }];
   if (engine !== DatabaseEngine.Vitess) return [{ path, reason: "is only for the engine vitess: remove it" }];
-  if (reshardTo === undefined) return [{ path, reason: "needs reshardTo, the new number of shards: add that, or remove this key" }];
+  if (reshardTo === undefined)
+    return [{ path, reason: "needs reshardTo, the new number of shards: add that, or remove this key" }];
   if (tables.length === 0) return [{ path, reason: "needs a table, because Vitess can't copy an empty keyspace" }];
   return [];
 }

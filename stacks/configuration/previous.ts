@@ -55,7 +55,12 @@ const place = z.object({
 });
 const resharding = z.object({ step: z.enum(ReshardStep).optional().catch(undefined), content: z.string() });
 const layoutSchema = z
-  .object({ partitions: counts, shards: counts, reshardings: z.record(z.string(), resharding).exactOptional(), tenants: z.record(z.string(), place).catch({}) })
+  .object({
+    partitions: counts,
+    shards: counts,
+    reshardings: z.record(z.string(), resharding).exactOptional(),
+    tenants: z.record(z.string(), place).catch({}),
+  })
   .catch(emptyLayout);
 
 /** Output of the stack with the layout, for the next update. */

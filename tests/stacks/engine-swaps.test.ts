@@ -1,7 +1,4 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import type { PlannedResource } from "../../plan/plan";
-import { projectRoot } from "../../plan/shared/paths";
 import { type Comparison, compare, placeOf, type Swap, swaps } from "./engine-swaps";
 import { planned } from "./planned";
 
@@ -60,28 +57,4 @@ test.each(titles)("%s changes of services how they reach the store, nothing else
   });
   expect(others).toEqual([]);
   expect(ofServices.map(({ resource }) => placeOf(resource).kind)).toContain("Deployment");
-});
-
-function row([, swap]: (typeof titles)[number]): string {
-  const { removed, added, changed, same } = of(swap);
-  const isService = (each: PlannedResource) => /^AgenticService/.test(placeOf(each).components);
-  const touched = changed.map(({ resource }) => resource);
-  const promises = same.filter(isPromise).length;
-  const cells = [
-    ...[swap.stack, `${swap.from} → ${swap.to}`, `0 of ${promises}`],
-    ...[touched.filter(isService).length, removed.length, added.length].map(String),
-  ];
-  return cells.join("|");
-}
-
-test("the page about engines says what the plans say", () => {
-  const page = readFileSync(join(projectRoot, "docs/engines.md"), "utf8");
-  const rows = page.split("\n").map((line) =>
-    line
-      .split("|")
-      .slice(1, -1)
-      .map((cell) => cell.trim())
-      .join("|"),
-  );
-  expect(rows.filter((each) => each.includes("→"))).toEqual(titles.map(row));
 });

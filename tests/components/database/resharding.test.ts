@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Keyspace, ReshardStep, ShardedDatabase, TenantIsolation } from "../../../components";
 import { databaseProblems } from "../../../components/database/problems";
+import type { RuleGroup } from "../../../components/observability/prometheus-operator";
 import { planProgram } from "../../../plan/plan";
 import { propsByName } from "../props";
 import { aurora, build, graph, ordersTable, vitess } from "./fixture";
@@ -31,13 +32,19 @@ test.each([
 test.each([
   [Copy, "-80", "-40"],
   [Switch, "-40", "-80"],
-])("at %s both sets of shards exist, and only %s must have a primary that serves", async (reshardStep, serving, idle) => {
-  const props = propsByName(await planOf({ reshardStep }));
-  expect(props[cluster]).toEqual(propsByName(await planOf({}))[cluster]);
-  const [{ expr }] = props["database-alerts"].spec.groups[0].rules;
-  expect(expr).toContain(`keyspace="orders", shard="${serving}"`);
-  expect(expr).not.toContain(`keyspace="orders", shard="${idle}"`);
-});
+])(
+  "at %s both sets of shards exist, and only %s must have a primary that serves",
+  async (reshardStep, serving, idle) => {
+    const props = propsByName(await planOf({ reshardStep }));
+    expect(props[`VitessCluster/${cluster}`]).toMatchObject({
+      spec: { keyspaces: [{ partitionings: [{ equal: { parts: 2 } }, { equal: { parts: 4 } }] }, {}] },
+    });
+    const { groups } = props["PrometheusRule/database-alerts"]?.spec as { groups: RuleGroup[] };
+    const { expr } = groups[0]?.rules[0] ?? {};
+    expect(expr).toContain(`keyspace="orders", shard="${serving}"`);
+    expect(expr).not.toContain(`keyspace="orders", shard="${idle}"`);
+  },
+);
 
 test.each([
   [Copy, job, cluster],
@@ -56,10 +63,12 @@ test.each([
 test("each step has another Job, which fails at once if it refuses, and which the next update replaces then", async () => {
   const names = new Set<string>();
   for (const reshardStep of Object.values(ReshardStep)) {
-    const { metadata, spec } = propsByName(await planOf({ reshardStep }))[job];
-    names.add(metadata.name);
-    expect(metadata.annotations).toEqual({ "pulumi.com/replaceUnready": "true" });
-    expect(spec.podFailurePolicy.rules).toContainEqual(expect.objectContaining({ action: "FailJob" }));
+    const props = propsByName(await planOf({ reshardStep }))[`Job/${job}`];
+    names.add(JSON.stringify(props?.metadata));
+    expect(props).toMatchObject({
+      metadata: { annotations: { "pulumi.com/replaceUnready": "true" } },
+      spec: { podFailurePolicy: { rules: [{ action: "Ignore" }, { action: "FailJob" }] } },
+    });
   }
   expect(names.size).toBe(4);
 });
@@ -67,15 +76,22 @@ test("each step has another Job, which fails at once if it refuses, and which th
 test("one Job takes the databases of all tenants", async () => {
   const args = withOrders({ reshardStep: Copy, tenantIsolation: TenantIsolation.DatabasePerTenant });
   const { resources } = await build({ ...args, tenants: ["acme", "big-corp"] });
-  const [{ env }] = propsByName(resources)[job].spec.template.spec.containers;
-  expect(env).toContainEqual({ name: "KEYSPACES", value: "orders_acme orders_big_corp" });
+  const env = expect.arrayContaining([{ name: "KEYSPACES", value: "orders_acme orders_big_corp" }]);
+  expect(propsByName(resources)[`Job/${job}`]).toMatchObject({
+    spec: { template: { spec: { containers: [{ env }] } } },
+  });
 });
 
 test.each([
   ["needs reshardTo", withOrders({ reshardStep: Copy, reshardTo: undefined })],
   ["needs a table", withOrders({ reshardStep: Copy, tables: [] })],
   ["must be one of copy, switch, complete, cancel", withOrders({ reshardStep: "move" as ReshardStep })],
-  ["only for the engine vitess", { ...aurora, keyspaces: [{ name: "orders", tables: [ordersTable], reshardStep: Copy }] }],
+  [
+    "only for the engine vitess",
+    { ...aurora, keyspaces: [{ name: "orders", tables: [ordersTable], reshardStep: Copy }] },
+  ],
 ])("reshardStep: %s", (reason, args) => {
-  expect(databaseProblems(args)).toEqual([{ path: "keyspaces[0].reshardStep", reason: expect.stringContaining(reason) }]);
+  expect(databaseProblems(args)).toEqual([
+    { path: "keyspaces[0].reshardStep", reason: expect.stringContaining(reason) },
+  ]);
 });

@@ -164,7 +164,8 @@ async function whileWritesAreStopped(from: string, to: string, job: RunningJob, 
     await connection.query("BEGIN");
     await connection.query(`SELECT COUNT(*) FROM ${keyspace}.orders FOR UPDATE`);
     const port = updates.vitess.metricsPorts.get(`${keyspace}/${from}`) ?? 0;
-    const isStopped = async () => /^vttablet_tablet_server_state.*NOT_SERVING/m.test((await get(port, "/metrics")).body);
+    const isStopped = async () =>
+      /^vttablet_tablet_server_state.*NOT_SERVING/m.test((await get(port, "/metrics")).body);
     await waitFor("writes to stop", isStopped, 60);
     await interrupt();
   } finally {
@@ -184,7 +185,10 @@ describe("with interruptions, where tenants share the tables", () => {
     await succeeds(Copy, "first copy");
     await serverOf("-40").query(`UPDATE ${keyspace}.orders SET code = 'wrong' WHERE id LIKE 'seeded-%' LIMIT 1`);
     await serverOf("c0-").query(`DELETE FROM ${keyspace}.orders WHERE id LIKE 'seeded-%' LIMIT 2`);
-    await isRefused(Switch, /Table orders:\s+MismatchedRows: +1\s+ExtraRowsSource: +2\s+shop: old and new shards differ/);
+    await isRefused(
+      Switch,
+      /Table orders:\s+MismatchedRows: +1\s+ExtraRowsSource: +2\s+shop: old and new shards differ/,
+    );
     await expectServing(oldShards);
     await succeeds(Cancel, "cancel");
     expect(updates.vitess.servers.size).toBe(2);
@@ -208,7 +212,9 @@ describe("with interruptions, where tenants share the tables", () => {
 
   test("a reversal that lost vtctld while writes were stopped continues when its locks are removed", async () => {
     const { vitess } = updates;
-    const lost = await updates.take(Copy, (job) => whileWritesAreStopped("-40", "-80", job, () => vitess.killControl()));
+    const lost = await updates.take(Copy, (job) =>
+      whileWritesAreStopped("-40", "-80", job, () => vitess.killControl()),
+    );
     expect(lost.code).not.toBe(0);
     // As docs/databases.md says. The keyspace's lock would end by itself after two minutes.
     expect(await vitess.deleteFromTopology(`internal/named_locks/${keyspace}`)).toBe(1);

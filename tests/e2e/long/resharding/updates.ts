@@ -84,7 +84,8 @@ export class Updates {
     if (job === undefined || cluster === undefined) throw new Error("the plan lacks the Job or the cluster");
     const [planned] = (cluster.props.spec as VitessClusterArgs["spec"]).keyspaces;
     const shards = planned?.partitionings.flatMap(({ equal }) => shardRanges(equal.parts)) ?? [];
-    const [container] = (job.props.spec as { template: { spec: { containers: [Container] } } }).template.spec.containers;
+    const [container] = (job.props.spec as { template: { spec: { containers: [Container] } } }).template.spec
+      .containers;
     // A resource is registered after those that it depends on.
     const isJobFirst = resources.indexOf(job) < resources.indexOf(cluster);
     if (!isJobFirst) await this.vitess.setShards(keyspace, shards);
@@ -97,7 +98,10 @@ export class Updates {
   private async run({ command, env }: Container, meanwhile?: (job: RunningJob) => Promise<void>): Promise<Outcome> {
     const [file, ...args] = command;
     const variables = Object.fromEntries(env.map(({ name, value }) => [name, value]));
-    const child = spawn(file, args, { env: { ...variables, ...this.control, HOME: this.control.PATH }, detached: true });
+    const child = spawn(file, args, {
+      env: { ...variables, ...this.control, HOME: this.control.PATH },
+      detached: true,
+    });
     const job = {
       output: "",
       hasEnded: false,

@@ -48,10 +48,22 @@ export class Writers {
   }
 
   async start(): Promise<void> {
-    await this.pool.query(...this.insert("aggregates", "id, changes", aggregates.map((id) => [id, 0])));
+    await this.pool.query(
+      ...this.insert(
+        "aggregates",
+        "id, changes",
+        aggregates.map((id) => [id, 0]),
+      ),
+    );
     for (let first = 0; first < seededRows; first += 1000) {
       const ids = Array.from({ length: 1000 }, (_, index) => `seeded-${first + index}`);
-      await this.pool.query(...this.insert("orders", "id, code", ids.map((id) => [id, `code-${id}`])));
+      await this.pool.query(
+        ...this.insert(
+          "orders",
+          "id, code",
+          ids.map((id) => [id, `code-${id}`]),
+        ),
+      );
       this.orders.push(...ids);
     }
     this.outbox.start();
@@ -86,7 +98,10 @@ export class Writers {
 
   private insert(table: string, columns: string, rows: [string, unknown][]): [string, unknown[]] {
     if (this.tenants === undefined) return [`INSERT INTO ${table} (${columns}) VALUES ?`, [rows]];
-    return [`INSERT INTO ${table} (tenant_id, ${columns}) VALUES ?`, [rows.map((row) => [this.tenantOf(row[0]), ...row])]];
+    return [
+      `INSERT INTO ${table} (tenant_id, ${columns}) VALUES ?`,
+      [rows.map((row) => [this.tenantOf(row[0]), ...row])],
+    ];
   }
 
   private async insertOrders(writer: number): Promise<void> {
@@ -114,7 +129,12 @@ export class Writers {
         await connection.query(`UPDATE aggregates SET changes = changes + 1 WHERE ${where}`, key);
         const [rows] = await connection.query(`SELECT changes FROM aggregates WHERE ${where}`, key);
         const change = String((rows as [{ changes: number }])[0].changes);
-        await this.outbox.add(connection, { ...orderCreated(change), aggregateId: id, metadata: cause.metadata, cause });
+        await this.outbox.add(connection, {
+          ...orderCreated(change),
+          aggregateId: id,
+          metadata: cause.metadata,
+          cause,
+        });
       });
       const event = this.publisher.envelope({ ...orderCreated(id), metadata: { tenantId: tenantId ?? "acme" } });
       await this.confirmed(async () => handle(event));
@@ -133,7 +153,9 @@ export class Writers {
         break;
       } catch (error) {
         if (this.hasEnded) return;
-        const message = String(error).replace(/[0-9a-f]*-[0-9a-f]*\.primary|\d+/g, "…").slice(0, 160);
+        const message = String(error)
+          .replace(/[0-9a-f]*-[0-9a-f]*\.primary|\d+/g, "…")
+          .slice(0, 160);
         this.period.failures.set(message, (this.period.failures.get(message) ?? 0) + 1);
         await sleep(100);
       }
