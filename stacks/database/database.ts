@@ -23,7 +23,7 @@ import { isMonitored } from "../configuration/operator-needs";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { DataLayout, LayoutOutput } from "../configuration/previous";
-import { contentErrors, keyspacesOf, reshardingsOf } from "./shard-layout";
+import { contentErrors, keyspacesOf, reshardingsOf, shardLayout } from "./shard-layout";
 import { apartTenants, isolationsOf } from "../tenancy/lifecycle";
 import { allowancesOf } from "../tenancy/tier-pools";
 import { protectsData } from "../protection";
@@ -176,7 +176,7 @@ export interface RegionDatabase {
   databaseOf(service: DatabaseService): ShardedDatabase | undefined;
   keyspaces: ShardedDatabaseArgs["keyspaces"];
   /** For the stack's layout. */
-  reshardings: NonNullable<LayoutOutput["reshardings"]>;
+  layout: Pick<LayoutOutput, "shards" | "reshardings">;
   connectionOf(service: DatabaseService): StoreConnection | undefined;
 }
 
@@ -196,11 +196,15 @@ export function buildDatabases(
   if (first === undefined) throw new pulumi.RunError("database: has no keyspaces");
   const databaseOf: RegionDatabase["databaseOf"] = ({ name, database: used }) =>
     used && built.find(({ users }) => users.includes(name))?.component;
+  const reshardings = built.flatMap((part) => Object.entries(part.reshardings));
   return {
     component: first.component,
     databaseOf,
     keyspaces: first.keyspaces,
-    reshardings: Object.fromEntries(built.flatMap(({ reshardings }) => Object.entries(reshardings))),
+    layout: {
+      shards: shardLayout(section),
+      ...(reshardings.length === 0 ? {} : { reshardings: Object.fromEntries(reshardings) }),
+    },
     connectionOf: (service) => {
       const { name, database: used, pool } = service;
       const connection = databaseOf(service)?.connectionOf(name);
@@ -225,7 +229,7 @@ function buildDatabase(
   region: RegionSection,
   { authority, inCluster, dependsOn, cloud }: DatabaseContext,
   further: FurtherTables,
-): Pick<RegionDatabase, "component" | "keyspaces" | "reshardings"> {
+): Pick<RegionDatabase, "component" | "keyspaces"> & Required<Pick<LayoutOutput, "reshardings">> {
   const { name, section, services, clientsNamespace } = part;
   const protectData = protectsData(config);
   const labels = { "omega-platform/environment": config.environment, "omega-platform/region": region.name };
