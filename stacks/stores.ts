@@ -15,7 +15,6 @@ import { isMonitored } from "./configuration/operator-needs";
 import type { RegionOperators } from "./operators/operators";
 import { protectsData } from "./protection";
 import { type RegionSection, Scope, type Workload } from "./schema";
-import { shardLayout } from "./database/shard-layout";
 import { podRole } from "./foundation/pod-role";
 import { clientsOf } from "./configuration/team-clients";
 
@@ -129,7 +128,7 @@ export function buildStores(
     caches,
     events: bus,
     database: stored,
-    layout: { partitions: bus?.partitions ?? {}, shards: database === undefined ? {} : shardLayout(database) },
+    layout: { partitions: bus?.partitions ?? {}, shards: {}, ...stored?.layout },
   };
 }
 
