@@ -2,6 +2,10 @@
 config:
   omega:edge:
     purgeOnDeploy: true
+    modules:
+      - { path: /delivery, file: examples/shop/edge/delivery.ts, configuration: { WORKING_DAYS: 3 } }
+  omega:flags:
+    express-delivery: { tiers: { enterprise: on } }
   omega:services:
     - { name: catalog, routes: [{ path: /catalog, isPublic: true }] }
     - { name: cart, database: { keyspace: shop } }

@@ -170,6 +170,13 @@ async function showRelease() {
   find("release").textContent = `Catalog ${version}, from ${origin}.`;
 }
 
+/** A module in the edge's Worker answers it. */
+async function showDelivery() {
+  const { isExpress, arrives } = (await ask("/delivery")).answer;
+  const day = new Date(arrives).toLocaleDateString("en", { weekday: "long", timeZone: "UTC" });
+  find("delivery").textContent = `${isExpress ? "Express" : "Standard"} delivery: it arrives on ${day}.`;
+}
+
 void showRelease();
 find("order").addEventListener("click", order);
 try {
@@ -178,6 +185,7 @@ try {
   showCart();
   [...orders.keys()].forEach(showOrder);
   void follow();
+  showDelivery().catch((error) => say(`The day of delivery can't be shown: ${error.message}`));
 } catch (error) {
   say(`The products can't be shown: ${error.message}`);
 }

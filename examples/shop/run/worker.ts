@@ -1,12 +1,5 @@
 import type { Readable } from "node:stream";
-import {
-  Miniflare,
-  type ModuleDefinition,
-  type Request,
-  type Response,
-  type SharedOptions,
-  type WorkerOptions,
-} from "miniflare";
+import { Miniflare, type ModuleDefinition, type Request, type Response } from "miniflare";
 import type { PlannedResource } from "../../../plan/plan";
 import { fillStores } from "./stores";
 
@@ -15,6 +8,14 @@ export interface DeclaredBinding {
   type: string;
   bucketName?: unknown;
   queueName?: unknown;
+}
+
+interface FurtherOptions {
+  /** Connection strings by binding. */
+  hyperdrives?: Record<string, string>;
+  /** Folder of the data centre's cache. */
+  cachePersist?: string;
+  handleRuntimeStdio?: (stdout: Readable, stderr: Readable) => void;
 }
 
 /** What is read of a resource. */
@@ -50,7 +51,7 @@ export async function startWorker(
   declared: readonly DeclaredResource[],
   change: (settings: Settings<RegionSettings>) => Promise<object> = () => Promise.resolve({}),
   outbound?: (request: Request) => Promise<Response>,
-  further: SharedOptions & Pick<WorkerOptions, "hyperdrives"> = {},
+  further: FurtherOptions = {},
 ): Promise<Miniflare> {
   const { props } = only(declared, "WorkerVersion");
   const bindings = props.bindings as DeclaredBinding[];

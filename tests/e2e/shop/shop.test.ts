@@ -59,6 +59,7 @@ function inPods(): void {
     const { page, until } = await open("/");
     await until("#products", /Kettle/);
     await until("#release", /Catalog 1\.0\.0/);
+    await until("#delivery", /Express delivery: it arrives on (Mon|Tues|Wednes|Thurs|Fri)day/);
     await page.click('button[aria-label="Add Kettle to the cart"]');
     await page.click("#order");
     await until("#orders", /On its way to you/);
@@ -85,6 +86,12 @@ function inPods(): void {
   ])("an order with %s is refused with the reason", async (_, body, reason) => {
     const { status, answer } = await customer.ask<{ error: string }>("/orders", { method: "POST", body });
     expect([status, answer.error]).toEqual([400, expect.stringContaining(reason)]);
+  });
+
+  test("the edge's module answers by the tenant's flag, and only with a token", async () => {
+    const other = await new Customer(shop.address).signIn("globex");
+    expect((await other.ask("/delivery")).answer).toMatchObject({ tenant: "globex", isExpress: false });
+    expect((await fetch(`${shop.address}/delivery`)).status).toBe(401);
   });
 
   test("nobody orders without a token", async () => {
