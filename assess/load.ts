@@ -23,7 +23,7 @@ export interface Load {
   cacheGigabytes: number;
   nodeType: string;
   regions: Record<string, number>;
-  services: Record<string, { requestsPercent?: number; cpuMilliseconds?: number }>;
+  services: Record<string, { requestsPercent?: number; cpuMilliseconds?: number; awakePercent?: number }>;
   tenants: Record<string, { count: number; requestsPercent: number }>;
   transactions: Record<string, number>;
 }
@@ -112,6 +112,8 @@ const secondsPerMonth = 730 * 3600;
 
 /** A region's load in a month of 730 hours, at one multiple. */
 export interface Usage {
+  /** The multiple of the stated load. */
+  factor: number;
   /** Requests from clients to the edge. */
   requests: number;
   /** Requests from the edge to the services. */
@@ -136,6 +138,7 @@ export function usageOf(load: Load, factor: number, share: number): Usage {
   const originRequests = requests * (1 - load.cacheHitPercent / 100);
   const events = load.eventsPerSecond * secondsPerMonth * times;
   return {
+    factor,
     requests,
     originRequests,
     originPerSecond: originRequests / secondsPerMonth,

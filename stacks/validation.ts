@@ -28,12 +28,14 @@ import { lenient } from "./configuration/lenient";
 import { type DataLayout, emptyLayout } from "./configuration/previous";
 import { patchErrors } from "./patches/rules";
 import { previewErrors } from "./previews/rules";
+import { isProduction } from "./protection";
 import { ClusterSource, type PlatformSections, platformSchema, Scope, type SecretKey } from "./schema";
 import { sagaErrors } from "./events/sagas";
 import { registryNodes, schemaRegistryErrors } from "./events/schema-registry";
 import { clusterSecretErrors } from "./secrets/cluster-secrets";
 import { secretErrors } from "./secrets/secrets";
 import { workloadErrors } from "./service/rules";
+import { withWakingLag } from "./service/scale-to-zero";
 import { contractOf } from "./service/services";
 import { smallStackErrors } from "./configuration/small-stack";
 import { suggestion } from "../components/shared/suggestion";
@@ -63,7 +65,7 @@ export function validate(
   previous: DataLayout = emptyLayout,
   relatedStacks: RelatedStacks = noRelatedStacks,
 ): Validation {
-  const input = withDatabaseReplicas(given);
+  const input = withWakingLag(withDatabaseReplicas(given));
   const result = platformSchema.safeParse(input, { reportInput: true });
   const schemaErrors = result.success ? [] : result.error.issues.flatMap(describeIssue);
   const lenientSections = lenientPlatform.parse(input);
@@ -198,7 +200,7 @@ function errorsBetweenSections(
     ...membershipErrors(sections, relatedStacks),
     ...previewErrors(sections, relatedStacks),
     ...callErrors(sections, relatedStacks),
-    ...workloadErrors(sections),
+    ...workloadErrors(sections, isProduction(sections) || needsDigests(sections, relatedStacks)),
     ...jobErrors(sections),
     ...egressErrors(sections),
     ...patchErrors(sections),
@@ -232,8 +234,12 @@ function errorsBetweenSections(
 const reservedNames = ["chaos-traffic", "default", "default-deny"];
 const digest = /@sha256:[0-9a-f]{64}$/;
 
+/** Whether its services run in the regions of production. */
+const needsDigests = ({ scope }: PlatformSections, { joined }: RelatedStacks): boolean =>
+  scope === Scope.Region || scope === Scope.Global || joined?.platform.needsDigests === true;
+
 function serviceErrors(sections: PlatformSections, relatedStacks: RelatedStacks): ConfigurationError[] {
-  const { services, scope } = sections;
+  const { services } = sections;
   const errors = duplicates("services", services);
   const graph = [...services, ...registryNodes(sections), ...foreignNodes(sections, relatedStacks)];
   errors.push(...placed("services", contractGraphProblems(graph)));
@@ -248,9 +254,7 @@ function serviceErrors(sections: PlatformSections, relatedStacks: RelatedStacks)
     const contract = contractOf(service);
     const problems = [...contractProblems(contract), ...healthPortProblems({ ...service, contract })];
     errors.push(...placed({ contract: at }, problems));
-    const isProduction =
-      scope === Scope.Region || scope === Scope.Global || relatedStacks.joined?.platform.needsDigests === true;
-    if (isProduction && !digest.test(service.image)) {
+    if (needsDigests(sections, relatedStacks) && !digest.test(service.image)) {
       const reason = "must end in @sha256:<digest>, because the image behind a tag can change";
       errors.push({ path: `${at}.image`, reason });
     }

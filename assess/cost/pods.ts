@@ -1,7 +1,7 @@
 import { quantity } from "../../plan/shared/quantity";
 import { type Design, metadata, ofKind, type Resource, selects } from "../design";
 import type { Load } from "../load";
-import { minCopies, maxCopies, scalerOf } from "../parts/kubernetes";
+import { minCopies, maxCopies, scalerOf, scalesToZero } from "../parts/kubernetes";
 import { at, groupBy, isRecord, listAt, numberAt, type Properties, recordAt, sum, textAt } from "../values";
 import { assumptions, type Situation } from "./charge";
 import { gibibytes, type MachineSize, machineSize } from "./sizes";
@@ -126,7 +126,7 @@ export const claimedGigabytes = (value: unknown, copies = 1): number =>
 export const roundUp = (number: number): number => Math.ceil(Number(number.toFixed(6)));
 
 export interface Copies {
-  /** Running copies, within the bounds of the autoscaler. */
+  /** Running copies, within the bounds of the autoscaler. An average, if it scales to zero. */
   needed: number;
   /** Busy copies at the autoscaler's target, as a fraction and without bounds. */
   busy: number;
@@ -152,7 +152,15 @@ export function copiesFor(resource: Resource, situation: Situation): Copies {
   const busy = (perSecond * milliseconds) / 1000 / each;
   if (scaler === undefined) return { needed: least, busy, most: least };
   const most = maxCopies(scaler);
-  return { needed: Math.min(Math.max(least, roundUp(busy)), most ?? Infinity), busy, most };
+  const running = Math.min(Math.max(1, least, roundUp(busy)), most ?? Infinity);
+  const awake = scalesToZero(scaler) ? awakeShare(metadata(resource).name, situation) : 1;
+  return { needed: running * awake, busy, most };
+}
+
+/** A multiple of the load is that many independent loads, and a service sleeps only while none of them has events for it. */
+function awakeShare(service: string, { load, usage }: Situation): number {
+  const { awakePercent = 100 } = load.services[service] ?? {};
+  return 1 - (1 - awakePercent / 100) ** usage.factor;
 }
 
 export const cpuOf = (service: string, load: Load): number =>

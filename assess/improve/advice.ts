@@ -99,9 +99,10 @@ export interface MeasuredReplicas extends Setting {
 
 /**
  * Advice for the minimum. If more replicas always run, they should be there from the start, so that a failed one matters less.
+ * Scaling to zero stays: it costs nothing while the service is busy.
  */
 export const minReplicasAdvice = (service: MeasuredReplicas): Advice | undefined =>
-  service.quiet > service.value
+  service.value > 0 && service.quiet > service.value
     ? advice(service, smallStep(service.value, service.quiet), "no wait for replicas that are always needed")
     : undefined;
 

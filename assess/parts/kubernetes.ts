@@ -10,7 +10,8 @@ export const workload: Recognise = (resource, design) => {
   const { name } = metadata(resource);
   const scaler = scalerOf(resource, design);
   const copies = minCopies(resource, scaler);
-  if (copies === 0) return undefined;
+  const sleeps = scalesToZero(scaler);
+  if (copies === 0 && !sleeps) return undefined;
   const pod = recordAt(props, "spec.template.spec");
   const labels = recordAt(props, "spec.template.metadata.labels");
   const budget = ofKind(design, "kubernetes:PodDisruptionBudget").find(
@@ -33,8 +34,9 @@ export const workload: Recognise = (resource, design) => {
     copies,
     unit: "pod",
     onlyZone,
-    weakness,
-    recovery,
+    // Nobody waits for its answer.
+    weakness: sleeps ? undefined : weakness,
+    recovery: sleeps ? "it scales to zero: its work waits until KEDA has started a pod" : recovery,
     isOnEveryPath: isGateway(resource, design),
     attached: [...(scaler ? [scaler] : []), ...(budget ? [budget] : []), ...attachedTo(resource, labels, design)],
   };
@@ -59,6 +61,10 @@ export function minCopies(resource: Resource, scaler: Resource | undefined): num
   if (scaler === undefined) return stated;
   return numberAt(scaler.props, "spec.minReplicas") ?? numberAt(scaler.props, "spec.minReplicaCount") ?? 1;
 }
+
+/** Whether KEDA stops all pods while there is no work, and starts one when there is. */
+export const scalesToZero = (scaler: Resource | undefined): boolean =>
+  numberAt(scaler?.props, "spec.minReplicaCount") === 0;
 
 export const maxCopies = (scaler: Resource): number | undefined =>
   numberAt(scaler.props, "spec.maxReplicas") ?? numberAt(scaler.props, "spec.maxReplicaCount");

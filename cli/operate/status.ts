@@ -1,3 +1,4 @@
+import { scaleToZeroAnnotation } from "../../components/kubernetes/names";
 import { belongsTo, selectorOf, type Workload, workloadNamed } from "./deployed";
 import { type Job, type Live, type LiveObject, ofKind, type Pod } from "./kubectl";
 import { isReady, joined, reasonOf } from "./reasons";
@@ -58,6 +59,9 @@ function serviceRow({ name }: Workload, objects: readonly LiveObject[]): Row {
   const ready = pods.filter(isReady);
   // With a canary release the Deployment has no replicas, and a Rollout has the pods.
   const wanted = deployment.spec?.replicas || pods.length;
+  if (wanted === 0 && deployment.metadata?.annotations?.[scaleToZeroAnnotation] !== undefined) {
+    return { state: "scaled to zero", image, notes: [] };
+  }
   const others = ready.map(({ spec }) => imageIn(spec, name)).filter((each) => each !== image);
   const failures = (deployment.status?.conditions ?? []).filter(
     ({ type, status: value }) => type === "ReplicaFailure" || (type === "Progressing" && value === "False"),

@@ -65,7 +65,7 @@ export function summary(
       ? [
           kubectlLine(stack, "get deploy,hpa,pdb,netpol,destinationrule -A"),
           `${kubectlLine(stack, patch(autoscaler))}, then ${commandLine("refresh", { stack })} and ${commandLine("up", { stack })}: drift, found and undone`,
-          `set replicas.min of a service to 1 and run ${commandLine("up", { stack })}: refused, with the path and the reason`,
+          `set replicas.min of a service to 0 and run ${commandLine("up", { stack })}: refused, with the path and the reason`,
         ]
       : [
           `change ${basename(stackFilePath(projectRoot, stack))}, and run ${commandLine("preview", { stack })}: what an update would do`,

@@ -2,6 +2,13 @@ import { type Alert, alertGroup } from "../observability/alerts";
 import { type RuleGroup, Severity } from "../observability/prometheus-operator";
 import { kafkaJob } from "./monitoring";
 
+/** A consumer group that has members only while events wait for it. */
+export interface SleepingGroup {
+  group: string;
+  /** All that it reads, retry topics too. */
+  topics: string[];
+}
+
 export interface EventAlertRulesArgs {
   /** Name of the bus's namespace. */
   namespace: string;
@@ -10,6 +17,8 @@ export interface EventAlertRulesArgs {
   hasOwnBrokers: boolean;
   /** Consumer groups that must always have a member. Default none. */
   groups?: string[];
+  /** Consumer groups of services that scale to zero. They must have a member while events wait. Default none. */
+  sleepingGroups?: SleepingGroup[];
   /** Regions whose topics MirrorMaker replicates here. Default none. */
   mirroredRegions?: string[];
   runbooksUrl: string;
@@ -25,8 +34,8 @@ const lag = "sum by (consumergroup, topic) (clamp_min(kafka_consumergroup_lag, 0
 const missing = (series: string, label: string, value: string): string =>
   `label_replace(absent(${series}), "${label}", "${value}", "", "")`;
 
-const consumers = (groups: string[]): Alert[] => [
-  ...(groups.length === 0 ? [] : [consumerMissing(groups)]),
+const consumers = (groups: string[], sleeping: SleepingGroup[]): Alert[] => [
+  ...(groups.length + sleeping.length === 0 ? [] : [consumerMissing(groups, sleeping)]),
   {
     alert: "ConsumerLagGrowing",
     expr:
@@ -60,13 +69,26 @@ const consumers = (groups: string[]): Alert[] => [
   },
 ];
 
+const memberless = (group: string): string =>
+  missing(`kafka_consumergroup_members{consumergroup="${group}"} > 0`, "consumergroup", group);
+
+/** Whether events wait for a group. In a partition for which it never committed, all of them do. */
+function waitingFor({ group, topics }: SleepingGroup): string {
+  const own = `topic=~"${topics.map((topic) => topic.replaceAll(".", "[.]")).join("|")}"`;
+  const byPartition = (series: string) => `max by (topic, partition) (${series})`;
+  const committed = `kafka_consumergroup_current_offset{consumergroup="${group}"}`;
+  const next = byPartition(`${committed} or kafka_topic_partition_oldest_offset{${own}}`);
+  return `${byPartition(`kafka_topic_partition_current_offset{${own}}`)} > ${next}`;
+}
+
 /** A group that never committed has no lag, however many events wait for it. */
-const consumerMissing = (groups: string[]): Alert => ({
+const consumerMissing = (groups: string[], sleeping: SleepingGroup[]): Alert => ({
   alert: "ConsumerMissing",
   // Without the exporter all groups seem to be missing. KafkaNotScraped reports that instead.
-  expr: `(${groups
-    .map((group) => missing(`kafka_consumergroup_members{consumergroup="${group}"} > 0`, "consumergroup", group))
-    .join(" or ")}) and on () kafka_brokers`,
+  expr: `(${[
+    ...groups.map(memberless),
+    ...sleeping.map((each) => `(${memberless(each.group)} and on () ${waitingFor(each)})`),
+  ].join(" or ")}) and on () kafka_brokers`,
   for: "15m",
   labels: ticket,
   summary: "{{ $labels.consumergroup }} has no consumers",
@@ -182,9 +204,9 @@ function ownBrokers({ namespace, mirroredRegions = [] }: EventAlertRulesArgs): A
 }
 
 export function eventAlertGroups(args: EventAlertRulesArgs): RuleGroup[] {
-  const { hasOwnBrokers, groups = [], runbooksUrl } = args;
+  const { hasOwnBrokers, groups = [], sleepingGroups = [], runbooksUrl } = args;
   return [
-    alertGroup("omega-events-consumers", consumers(groups), runbooksUrl),
+    alertGroup("omega-events-consumers", consumers(groups, sleepingGroups), runbooksUrl),
     alertGroup("omega-events-brokers", [...partitions(args), ...(hasOwnBrokers ? ownBrokers(args) : [])], runbooksUrl),
   ];
 }

@@ -5,7 +5,9 @@ import { derived, type FieldInputs } from "../shared/inputs";
 import { type EventAlertRulesArgs, eventAlertGroups } from "./alert-rules";
 import type { EventBus } from "./event-bus";
 
-export interface EventAlertsArgs extends FieldInputs<Pick<EventAlertRulesArgs, "groups" | "mirroredRegions">> {
+export interface EventAlertsArgs extends FieldInputs<
+  Pick<EventAlertRulesArgs, "groups" | "sleepingGroups" | "mirroredRegions">
+> {
   bus: EventBus;
   /** Address at which docs/runbooks.md is served. Default: its path in the repository. */
   runbooksUrl?: pulumi.Input<string>;

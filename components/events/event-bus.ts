@@ -192,7 +192,11 @@ export class EventBus extends pulumi.ComponentResource {
   /** Source of the lag by which KEDA scales a service. Undefined if it consumes nothing. */
   lagOf(client: EventClientPlan, messagesPerReplica: number): ConsumerLag | undefined {
     if (client.subscriptions.length === 0) return undefined;
-    const subscriptions = client.subscriptions.map(({ topic, group }) => ({ topic, group }));
+    const subscriptions = client.subscriptions.map(({ topic, group, retryTopics }) => ({
+      topic,
+      group,
+      retryTopics: retryTopics.map((retry) => retry.topic),
+    }));
     return { ...this.engine.lagOf(client), subscriptions, messagesPerReplica };
   }
 }

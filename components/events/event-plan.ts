@@ -117,12 +117,13 @@ export function eventsVariable({ publishes, maxMessageBytes, subscriptions }: Ev
   return JSON.stringify({
     publishes,
     maxMessageBytes,
-    subscriptions: subscriptions.map(({ topic, types, group, retryTopics, deadLetterTopic }) => ({
+    subscriptions: subscriptions.map(({ topic, types, group, retryTopics, deadLetterTopic, scalesToZero }) => ({
       topic,
       types,
       group,
       retryTopics,
       deadLetterTopic,
+      scalesToZero,
     })),
   });
 }

@@ -15,6 +15,8 @@ export interface Subscription {
   /** In the order in which a failed message passes through them. */
   retryTopics: RetryTopic[];
   deadLetterTopic: string;
+  /** Whether the consumer has no pods until events wait. Dead letters may then be resent while it has none. Default false. */
+  scalesToZero?: boolean;
 }
 
 export interface RetryTopic {

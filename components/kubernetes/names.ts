@@ -59,3 +59,6 @@ function sizeProblems(path: string, values: readonly unknown[], most: number, li
 
 /** Label of the pods of `omega-platform run`. They also have the labels of their service. */
 export const runLabel = "omega-platform/run";
+
+/** Annotation of a Deployment that has no replicas while no events wait for it. */
+export const scaleToZeroAnnotation = "omega-platform/scale-to-zero";

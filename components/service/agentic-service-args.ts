@@ -24,7 +24,10 @@ export interface AgenticServiceArgs extends WorkloadArgs {
   protocol?: pulumi.Input<Protocol>;
   /** Further ports. */
   ports?: DeepInput<FurtherPort[]>;
-  /** Default 2 to 100. With exactly one, the old pod stops before the new one starts. 0 to 0 stops the service. */
+  /**
+   * Default 2 to 100. With exactly one, the old pod stops before the new one starts. 0 to 0 stops the service. From 0 to more, it
+   * has pods only while `consumerLag` shows events.
+   */
   replicas?: Replicas;
   /** When the autoscaler adds replicas. */
   autoscaling?: DeepInput<Autoscaling>;

@@ -3,7 +3,7 @@ import { type ArgumentProblem, boundsProblems, ifKnown, ifUnwrapped } from "../s
 import { Protocol } from "../mesh/bulkheads";
 import { isPlain, picked } from "../shared/inputs";
 import { type AgenticServiceArgs, serviceBounds } from "./agentic-service-args";
-import { autoscalingBounds, consumerLagBounds, isSingle, isStopped, maxReplicas, replicaProblems } from "./autoscaling";
+import { autoscalingBounds, consumerLagBounds, isSingle, isStopped, maxReplicas, scalesToZero } from "./autoscaling";
 import { contractProblems, type HealthCheck } from "./contract";
 import { filledContract } from "./contract-args";
 import { egressProblems, httpHostPaths } from "./egress";
@@ -50,6 +50,20 @@ export function singleProblems({
     : [];
 }
 
+function serviceReplicaProblems(args: AgenticServiceArgs): ArgumentProblem[] {
+  const { replicas, isAutoscaled = true, consumerLag, callers = [] } = args;
+  if (replicas === undefined || isSingle(replicas) || isStopped(replicas)) return [];
+  const problems = boundsProblems("replicas.", replicas, {
+    min: [isAutoscaled ? 0 : 2, replicas.max],
+    max: [1, maxReplicas],
+  });
+  if (!scalesToZero(replicas)) return problems;
+  const report = (reason: string) => problems.push({ path: "replicas.min", reason: `is 0, but ${reason}` });
+  if (consumerLag === undefined) report("only events wake a service: set consumerLag, or raise it");
+  if (callers.length > 0) report("the service has callers, and no request wakes it: raise it");
+  return problems;
+}
+
 /**
  * All problems of the arguments, in their order.
  *
@@ -68,10 +82,8 @@ export function argumentProblems(args: AgenticServiceArgs, component = ""): Argu
     ...ifKnown({ ...ports, contract: { health: contract.health } }, healthPortProblems),
   );
   problems.push(...boundsProblems("", args, serviceBounds));
-  if (args.replicas !== undefined && !isSingle(args.replicas) && !isStopped(args.replicas)) {
-    problems.push(...replicaProblems(args.replicas, maxReplicas));
-  }
   problems.push(
+    ...serviceReplicaProblems(args),
     ...singleProblems(args),
     ...ifKnown(picked(args, "release", "replicas", "port", "protocol"), releaseProblems),
   );

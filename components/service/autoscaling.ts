@@ -4,7 +4,10 @@ import { type ArgumentProblem, boundsProblems } from "../shared/arguments";
 import { text } from "../shared/inputs";
 
 export interface Replicas {
-  /** Default 2. A single replica is a single point of failure, so 1 is only possible if `max` is 1 too, and 0 if it is 0. */
+  /**
+   * Default 2, because one replica is a single point of failure. A service may have 1 outside production, or if `max` is 1 too. With
+   * 0 it has no pods until `consumerLag` shows events.
+   */
   min: number;
   /** Default 100. */
   max: number;
@@ -15,6 +18,9 @@ export const isSingle = ({ min, max }: Replicas): boolean => min === 1 && max ==
 
 /** Whether it has no pods, and keeps its address and volumes. */
 export const isStopped = ({ min, max }: Replicas): boolean => min === 0 && max === 0;
+
+/** Whether it has no pods while no events wait for it. */
+export const scalesToZero = ({ min, max }: Replicas): boolean => min === 0 && max > 0;
 
 export const defaultReplicas: Replicas = { min: 2, max: 100 };
 /** Without an autoscaler, for clusters that may not measure their pods. */
@@ -30,7 +36,12 @@ export const defaultAutoscaling: Autoscaling = { cpuPercent: 70 };
 export const autoscalingBounds = { cpuPercent: [1, 100], memoryPercent: [1, 100] } as const;
 
 export const defaultMessagesPerReplica = 100;
-export const consumerLagBounds = { messagesPerReplica: [1, 1_000_000] } as const;
+export const wakingDefaults = { pollingSeconds: 10, cooldownSeconds: 300 };
+export const consumerLagBounds = {
+  messagesPerReplica: [1, 1_000_000],
+  pollingSeconds: [1, 300],
+  cooldownSeconds: [10, 86_400],
+} as const;
 
 export interface Autoscaling {
   /** Adds replicas if they use more than this percentage of their requested CPU. From 1 to 100. */
@@ -52,6 +63,10 @@ export interface ConsumerLag {
    * One replica is added for each this many unread messages, up to the number of partitions. Default 100, from 1 to 1,000,000.
    */
   messagesPerReplica?: pulumi.Input<number>;
+  /** With replicas.min 0: seconds between two looks for events that wake the service. Default 10, from 1 to 300. */
+  pollingSeconds?: pulumi.Input<number>;
+  /** With replicas.min 0: seconds without waiting events after which the last pod stops. Default 300, from 10 to 86,400. */
+  cooldownSeconds?: pulumi.Input<number>;
   /** TriggerAuthentication in the namespace, with credentials and the CA. Default: no TLS and no credentials. */
   authentication?: pulumi.Input<string>;
   /** AWS region of brokers with IAM sign-in. Default: another kind of sign-in. */
@@ -62,6 +77,8 @@ export interface ConsumedTopic {
   topic: pulumi.Input<string>;
   /** Consumer group of the service. */
   group: pulumi.Input<string>;
+  /** Topics from which the group reads failed events again. They wake a service that has no pods. Default none. */
+  retryTopics?: pulumi.Input<string>[];
 }
 
 /** The object that an autoscaler changes. */
@@ -132,8 +149,13 @@ export interface ScaledObjectSpec {
   scaleTargetRef: { name: string } & Partial<ScaleTarget>;
   minReplicaCount: number;
   maxReplicaCount: number;
+  pollingInterval?: pulumi.Input<number>;
+  cooldownPeriod?: pulumi.Input<number>;
   fallback: { failureThreshold: number; replicas: number; behavior: "currentReplicasIfHigher" };
-  advanced: { horizontalPodAutoscalerConfig: { name?: string; behavior: typeof consumerBehavior } };
+  advanced: {
+    restoreToOriginalReplicaCount?: boolean;
+    horizontalPodAutoscalerConfig: { name?: string; behavior: typeof consumerBehavior };
+  };
   triggers: {
     type: "cpu" | "memory" | "kafka";
     metricType?: "Utilization" | "AverageValue";
@@ -148,26 +170,41 @@ export interface ScaledObjectSpec {
  */
 export const allowKedaTakeover = { "validations.keda.sh/hpa-ownership": "false" };
 
+/** Annotations of an autoscaler that may go below two replicas, with the reason that the policy `minimum-replicas` asks for. */
+export const idleAnnotations = ({ min }: Replicas): Record<string, string> | undefined =>
+  min < 2 ? { "omega-policies/idle": `its configuration says replicas.min: ${min}` } : undefined;
+
 /**
  * KEDA creates the HorizontalPodAutoscaler `keda-hpa-<name>` from it. It scales by the same use and by the lag of each topic, and
  * the highest result counts.
  */
 export function scaledObjectSpec(args: AutoscalingArgs, lag: ConsumerLag): ScaledObjectSpec {
   const { name, target, replicas, autoscaling } = args;
+  const sleeps = scalesToZero(replicas);
+  const { pollingSeconds = wakingDefaults.pollingSeconds, cooldownSeconds = wakingDefaults.cooldownSeconds } = lag;
+  const watched = lag.subscriptions.flatMap(({ topic, group, retryTopics = [] }) =>
+    [topic, ...(sleeps ? retryTopics : [])].map((each) => ({ topic: each, group })),
+  );
   return {
     scaleTargetRef: { ...target, name },
     minReplicaCount: replicas.min,
     maxReplicaCount: replicas.max,
-    // While the brokers don't answer, all replicas stay: scaling in without data would add to the outage.
-    fallback: { failureThreshold: 3, replicas: replicas.min, behavior: "currentReplicasIfHigher" },
-    advanced: { horizontalPodAutoscalerConfig: { behavior: consumerBehavior } },
+    pollingInterval: sleeps ? pollingSeconds : undefined,
+    cooldownPeriod: sleeps ? cooldownSeconds : undefined,
+    // While the brokers don't answer, all replicas stay: scaling in without data would add to the outage. With 0 KEDA would stop all.
+    fallback: { failureThreshold: 3, replicas: Math.max(1, replicas.min), behavior: "currentReplicasIfHigher" },
+    advanced: {
+      // A HorizontalPodAutoscaler that takes over leaves a Deployment without replicas alone.
+      restoreToOriginalReplicaCount: sleeps ? true : undefined,
+      horizontalPodAutoscalerConfig: { behavior: consumerBehavior },
+    },
     triggers: [
       ...useTargets(autoscaling).map(({ type, percent }) => ({
         type,
         metricType: "Utilization" as const,
         metadata: { value: String(percent) },
       })),
-      ...lag.subscriptions.map(({ topic, group }) => ({
+      ...watched.map(({ topic, group }) => ({
         type: "kafka" as const,
         metricType: "AverageValue" as const,
         metadata: {

@@ -1,6 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { runLabel } from "../kubernetes/names";
+import { runLabel, scaleToZeroAnnotation } from "../kubernetes/names";
 import { Bulkhead, priorityClassName, Protocol, tierPriorityClassName } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
 import { derived, isPending, picked, type Plain, unwrapped } from "../shared/inputs";
@@ -10,10 +10,12 @@ import {
   defaultAutoscaling,
   defaultReplicas,
   horizontalPodAutoscalerSpec,
+  idleAnnotations,
   isSingle,
   isStopped,
   ScaledObject,
   scaledObjectSpec,
+  scalesToZero,
 } from "./autoscaling";
 import { disruptionBudgetSpec, oneAtATime, rollingUpdate } from "./availability";
 import { contractAnnotations, healthBounds, metricsPath } from "./contract";
@@ -168,6 +170,7 @@ export function createDeployment(
           ...contractAnnotations(known.contract),
           ...annotations,
           ...(service.isSingle ? { "omega-policies/single-replica": "its configuration says exactly one" } : {}),
+          ...(scalesToZero(replicas) ? { [scaleToZeroAnnotation]: "true" } : {}),
           ...(isProbed(known) ? {} : { "omega-policies/unprobed": "it has no port, and its configuration no command" }),
         })),
       },
@@ -217,14 +220,15 @@ export function createAutoscaler(service: ServiceObjects, deployment: pulumi.Res
     ...(service.release === undefined ? {} : { target: rolloutKind }),
   }));
   const options = { ...child, dependsOn: [deployment] };
+  const annotations = idleAnnotations(replicas);
   if (consumerLag !== undefined) {
     const spec = derived(scaling, (known) => unwrapped(consumerLag, (lag) => scaledObjectSpec(known, lag)));
-    new ScaledObject(`${name}-scaled-object`, { metadata, spec }, options);
+    new ScaledObject(`${name}-scaled-object`, { metadata: { ...metadata, annotations }, spec }, options);
   } else if (!service.isSingle) {
     new kubernetes.autoscaling.v2.HorizontalPodAutoscaler(
       `${name}-autoscaler`,
       {
-        metadata: { ...metadata, annotations: allowKedaTakeover },
+        metadata: { ...metadata, annotations: { ...allowKedaTakeover, ...annotations } },
         spec: derived(scaling, horizontalPodAutoscalerSpec),
       },
       options,

@@ -2,7 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, boundsProblems, wholeNumberProblems } from "../shared/arguments";
 import { Protocol } from "../mesh/bulkheads";
-import { isSingle, type Replicas } from "./autoscaling";
+import { isSingle, type Replicas, scalesToZero } from "./autoscaling";
 import { rollingUpdate } from "./availability";
 import { noPort } from "./ports";
 
@@ -41,7 +41,12 @@ export function releaseProblems({ release, replicas, port, protocol }: ReleasedS
   if (replicas !== undefined && isSingle(replicas)) {
     problems.push({ path: "release", reason: "needs two replicas or more, an old and a new one: change replicas" });
   }
-  if (port === noPort || protocol === Protocol.Tcp) {
+  if (replicas !== undefined && scalesToZero(replicas)) {
+    problems.push({
+      path: "release",
+      reason: "needs requests, which a service with replicas.min 0 can't get: leave it out",
+    });
+  } else if (port === noPort || protocol === Protocol.Tcp) {
     problems.push({ path: "release", reason: "needs HTTP requests, whose errors are measured: leave it out" });
   }
   return problems;

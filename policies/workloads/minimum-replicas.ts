@@ -1,7 +1,9 @@
-import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { stacksSetting } from "../pack/config";
+import { definePolicy, isInStacks, type Finding, type Resource } from "../pack/policy";
 import { aws } from "../resources/aws";
 import {
   autoscalers,
+  hasReason,
   isSingleReplica,
   kindOf,
   minReplicasOf,
@@ -21,6 +23,7 @@ import { at, isMissing, unknown } from "../resources/values";
 
 interface ReplicasConfig {
   minReplicas: number;
+  stacks: string[];
 }
 
 /**
@@ -40,14 +43,15 @@ export const minimumReplicas = definePolicy<ReplicasConfig>({
   url: "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/",
   settings: {
     minReplicas: { type: "integer", minimum: 1, default: 2, description: "Minimum number of replicas." },
+    stacks: stacksSetting("Stacks in which the annotation omega-policies/idle allows only scaling to zero"),
   },
-  resource: (resource, { minReplicas }) => [
+  resource: (resource, { minReplicas, stacks }) => [
     ...replicatedWorkloads([resource])
       .filter((workload) => !isStored(workload) && !mayBeTemplate(workload) && !ignoresReplicas(workload))
       .flatMap((workload) => checkReplicas(workload, minReplicas)),
     ...autoscalers([resource]).flatMap((autoscaler) => {
       const { path, minimum } = minReplicasOf(autoscaler);
-      return typeof minimum === "number" && minimum < minReplicas
+      return typeof minimum === "number" && minimum < minReplicas && !mayIdle(autoscaler, minimum, stacks)
         ? [
             {
               resource,
@@ -82,6 +86,12 @@ export const minimumReplicas = definePolicy<ReplicasConfig>({
       return minReplicas > 1 ? [{ resource, path: replicasPath.join("."), reason }] : [];
     }),
 });
+
+/** With a reason, KEDA may stop all pods of a worker, whose work waits in a queue. Outside production any minimum will do. */
+function mayIdle(autoscaler: Resource, minimum: number, production: string[]): boolean {
+  if (hasReason(at(autoscaler.props, "metadata", "annotations"), "idle") === false) return false;
+  return (minimum === 0 && kindOf(autoscaler) === "keda.sh:ScaledObject") || !isInStacks(autoscaler, production);
+}
 
 /** A Deployment with no replicas may only hold the template of a Rollout, which the rule for the stack can see. */
 const mayBeTemplate = (workload: Resource): boolean =>

@@ -9,8 +9,8 @@ async function membersOf(admin: Admin, group: string): Promise<GroupDescription[
 }
 
 /** @throws if the group that reads the retry topics has no members, because letters would expire there unread */
-export async function refuseUnread(admin: Admin, { group, retryTopics }: Subscription): Promise<void> {
-  if ((await membersOf(admin, group)).length > 0) return;
+export async function refuseUnread(admin: Admin, { group, retryTopics, scalesToZero }: Subscription): Promise<void> {
+  if (scalesToZero === true || (await membersOf(admin, group)).length > 0) return;
   const topic = retryTopics[0]?.topic ?? "the retries";
   throw new Error(
     `Nobody reads ${topic}: the group ${group} has no members. Nothing was sent; start its consumer first.`,

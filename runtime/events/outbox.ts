@@ -56,6 +56,7 @@ export class EventOutbox<Pool extends SqlPool = SqlPool> {
   private readonly database: Database<Pool>;
   private readonly log: Log;
   private isStopping = false;
+  private isStopped = false;
   /** Ends the pause between two reads. */
   private wake: () => void = () => undefined;
   private relaying: Promise<void> = Promise.resolve();
@@ -102,10 +103,12 @@ export class EventOutbox<Pool extends SqlPool = SqlPool> {
     this.relaying = this.relay();
   }
 
+  /** First publishes what is written, because this may be the service's last replica. */
   async stop(): Promise<void> {
     this.isStopping = true;
     this.wake();
     await Promise.race([this.relaying, sleep(stopMilliseconds, undefined, { ref: false })]);
+    this.isStopped = true;
   }
 
   /** Microseconds by the database's clock, which is the same for all replicas. */
@@ -129,12 +132,16 @@ export class EventOutbox<Pool extends SqlPool = SqlPool> {
 
   /** Between two reads the connection is the service's again, which may have only one. */
   private async relay(): Promise<void> {
-    while (!this.isStopping) {
+    while (!this.isStopped) {
+      // Only a read that began after the last write shows that nothing is left.
+      const mayBeLast = this.isStopping;
       try {
         const published = await this.database.connected((connection) => this.publishAll(connection));
+        if (published === 0 && mayBeLast) return;
         if (published === 0) await this.pause(this.isExpecting ? pauseMilliseconds : idleMilliseconds);
       } catch (error) {
         this.log({ level: "error", message: "outbox is not published", error: String(error) });
+        if (mayBeLast) return;
         await this.pause(idleMilliseconds);
       }
     }

@@ -10,6 +10,8 @@ const subscription = z.object({
   group: z.string(),
   retryTopics: z.array(retryTopic),
   deadLetterTopic: z.string(),
+  /** Whether an event in a retry topic starts the consumer. */
+  scalesToZero: z.boolean().optional(),
 });
 
 const events = z.object({

@@ -1,4 +1,5 @@
 import { placed } from "../../components/shared/arguments";
+import { scalesToZero } from "../../components/service/autoscaling";
 import { jobProblems } from "../../components/service/service-job";
 import { noPort } from "../../components/service/ports";
 import { Isolation } from "../../components";
@@ -25,6 +26,10 @@ export const scheduleOf = ({ runs }: Pick<JobRun, "runs">): string | undefined =
 
 /** Whether it answers requests, which jobs and workers don't. */
 export const isServing = ({ port }: Pick<Workload, "port">): boolean => port !== noPort;
+
+/** A service that scales to zero gets no requests, and often has no pods that could be scraped. */
+export const hasObjective = (workload: Pick<Workload, "port" | "replicas">): boolean =>
+  isServing(workload) && !scalesToZero(workload.replicas);
 
 const bare = lenient(serviceSchema).parse({});
 

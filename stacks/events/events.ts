@@ -22,6 +22,7 @@ import { eventBusProblems } from "../../components/events/event-bus";
 import { eventPlan, eventProblems } from "../../components/events/event-plan";
 import { connectionWarning } from "../../components/events/msk/connections";
 import { partitionsFor } from "../../components/events/topics";
+import { scalesToZero } from "../../components/service/autoscaling";
 import { listPlaces, placed } from "../../components/shared/arguments";
 import type { RegionCloud } from "../foundation/cluster";
 import type { PlatformConfig } from "../configuration/platform-config";
@@ -243,7 +244,8 @@ export function buildEvents(
       podRole(client.service, namespaceOf(client.service, config), [bus.connectionOf(client)], cloud);
     }
   }
-  buildEventOperator(bus, plan, section, { namespace: config.namespace, options: withOperators, cloud });
+  const sleeping = config.services.filter(({ replicas }) => scalesToZero(replicas)).map(({ name }) => name);
+  buildEventOperator(bus, plan, section, { namespace: config.namespace, options: withOperators, cloud, sleeping });
   archive?.deliver(bus, topics);
   const sources = sourcesOf(section, config, region);
   if (sources.length > 0) {
@@ -253,7 +255,10 @@ export function buildEvents(
     const { runbooksUrl } = config.observability ?? {};
     const after = { ...withOperators, dependsOn: [...withOperators.dependsOn, ...prometheus] };
     const watched = {
-      groups: plan.clients.flatMap(({ groups }) => groups),
+      groups: plan.clients.flatMap(({ service, groups }) => (sleeping.includes(service) ? [] : groups)),
+      sleepingGroups: plan.clients
+        .flatMap(({ service, subscriptions }) => (sleeping.includes(service) ? subscriptions : []))
+        .map(({ group, topic, retryTopics }) => ({ group, topics: [topic, ...retryTopics.map((each) => each.topic)] })),
       mirroredRegions: sources.map((source) => source.region),
     };
     new EventAlerts("events", { bus, ...watched, runbooksUrl }, after);

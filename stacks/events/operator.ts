@@ -20,6 +20,8 @@ export interface EventOperatorOptions {
   options: pulumi.ComponentResourceOptions;
   /** Where MSK runs. Undefined without a cloud. */
   cloud: RegionCloud | undefined;
+  /** Names of the services that scale to zero. */
+  sleeping: readonly string[];
 }
 
 /** Creates the account and the job for dead letters, if any service consumes events. */
@@ -27,9 +29,11 @@ export function buildEventOperator(
   bus: EventBus,
   plan: EventPlan,
   { redrive }: Pick<EventsSection, "redrive">,
-  { namespace, options, cloud }: EventOperatorOptions,
+  { namespace, options, cloud, sleeping }: EventOperatorOptions,
 ): void {
-  const subscriptions = subscriptionsOf(plan);
+  const subscriptions = subscriptionsOf(plan).map((each) =>
+    sleeping.includes(each.consumer) ? { ...each, scalesToZero: true } : each,
+  );
   if (subscriptions.length === 0) return;
   const args = { bus, namespace, subscriptions, image: redrive?.image };
   const { connection } = new EventOperator(operatorName, args, options);

@@ -98,7 +98,9 @@ const ownSettings = (own: Settings, name: string): Settings => ({
 function previewWorkload(entry: Settings, named: Settings, parent: PreviewParent, stack: string): Settings {
   const { replicas, routes, volumes, configuration = {} } = entry;
   const most = isRecord(replicas) ? replicas.max : replicas;
-  const left = [...ofParent, ...(typeof most === "number" && most <= fixedReplicas.max ? [] : ["replicas"])];
+  // Scaling to zero needs `consumerLag`.
+  const isKept = typeof most === "number" && most <= fixedReplicas.max && recordOf(replicas).min !== 0;
+  const left = [...ofParent, ...(isKept ? [] : ["replicas"])];
   const host = previewHost(parent, stack);
   const atPreview = (route: unknown): unknown =>
     isRecord(route) && Array.isArray(route.hosts)

@@ -40,6 +40,11 @@ const loadSchema = z
           cpuMilliseconds: amount
             .exactOptional()
             .describe("CPU time in milliseconds for a request. Default: load.cpuMilliseconds"),
+          awakePercent: share
+            .exactOptional()
+            .describe(
+              "For a service that scales to zero: percentage of the time in which it has pods. Default: all of it",
+            ),
         }),
       )
       .default({})

@@ -12,6 +12,7 @@ import {
   defaultReplicas,
   fixedReplicas,
   maxReplicas,
+  wakingDefaults,
 } from "../../components/service/autoscaling";
 import { healthBounds, healthDefaults } from "../../components/service/contract";
 import { unprivilegedId, userBounds } from "../../components/service/pod";
@@ -70,7 +71,11 @@ const replicas = z
     [
       whole([0, maxReplicas]),
       z.strictObject({
-        min: replicaNumber.default(defaultReplicas.min).describe("Fewest replicas: at least 2, or 1 if max is 1 too"),
+        min: whole([0, maxReplicas])
+          .default(defaultReplicas.min)
+          .describe(
+            "Fewest replicas. 1 is for stacks outside production, unless max is 1 too. 0: a consumer has no pods until events wait (docs/events.md)",
+          ),
         max: replicaNumber
           .default(defaultReplicas.max)
           .describe("Most replicas. With database.engine postgres the default is lower (docs/databases.md)"),
@@ -281,10 +286,12 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
   }).default(defaultAutoscaling),
   consumerLag: argumentsOf("ConsumerLag", {
     messagesPerReplica: whole(consumerLagBounds.messagesPerReplica).default(defaultMessagesPerReplica),
+    pollingSeconds: whole(consumerLagBounds.pollingSeconds).default(wakingDefaults.pollingSeconds),
+    cooldownSeconds: whole(consumerLagBounds.cooldownSeconds).default(wakingDefaults.cooldownSeconds),
   })
     .exactOptional()
     .describe(
-      "Also adds replicas while unread messages wait in the topics that the service consumes. Default: only their use counts",
+      "Also adds replicas while unread messages wait in the topics that the service consumes. Default: only their use counts, unless replicas.min is 0",
     ),
   bulkhead: z.enum(Bulkhead).default(Bulkhead.Standard),
   breaker: argumentsOf("BreakerArgs", {

@@ -9,19 +9,20 @@ import type { ConfigurationError } from "../configuration/configuration-error";
 import { namespaceOf } from "../configuration/isolation";
 import { isJob, isServing } from "../configuration/job-sections";
 import { ClusterSource, type PlatformSections, type Workload } from "../schema";
+import { scaleToZeroErrors } from "./scale-to-zero";
 
 /** Problems of the services' settings, and calls to services that accept none. */
-export function workloadErrors({
-  services,
-  cluster,
-  observability,
-  namespace,
-}: Pick<PlatformSections, "services" | "cluster" | "observability" | "namespace">): ConfigurationError[] {
+export function workloadErrors(sections: PlatformSections, isProduction: boolean): ConfigurationError[] {
+  const { services, cluster, observability, namespace } = sections;
   const workers = services.filter((service) => !isServing(service)).map(({ name }) => name);
   const claims = new Map<string, string>();
   return services.flatMap((service, index) => {
     const { awsPolicies, dependencies, routes } = service;
-    const errors = [...(isJob(service) ? [] : problemsOf(service)), ...tierPoolProblems(service)];
+    const errors = [
+      ...(isJob(service) ? [] : problemsOf(service, isProduction)),
+      ...scaleToZeroErrors(service, sections),
+      ...tierPoolProblems(service),
+    ];
     if (awsPolicies !== undefined && cluster.source !== ClusterSource.Eks) {
       errors.push({ path: "awsPolicies", reason: "need a cluster on AWS: set cluster.source to eks" });
     }
@@ -64,14 +65,14 @@ export function workloadErrors({
   });
 }
 
-function problemsOf(service: Workload): ConfigurationError[] {
+function problemsOf(service: Workload, isProduction: boolean): ConfigurationError[] {
   const { replicas } = service;
   return [
     ...(replicas.max < replicas.min
       ? [{ path: "replicas.max", reason: `must be at least replicas.min, which is ${replicas.min}` }]
       : []),
-    ...(replicas.min === 1 && !isSingle(replicas)
-      ? [{ path: "replicas.min", reason: "must be at least 2. For exactly one replica, set replicas: 1" }]
+    ...(isProduction && replicas.min === 1 && !isSingle(replicas)
+      ? [{ path: "replicas.min", reason: "must be at least 2 in production. For exactly one replica, set replicas: 1" }]
       : []),
     ...portProblems(service),
     ...singleProblems(service),

@@ -108,7 +108,7 @@ function serviceArgs(
     replicas: isAwaited(service.image) ? { min: 0, max: 0 } : service.replicas,
     tier: pool?.tier,
     isAutoscaled: isAutoscaled(service),
-    consumerLag: lag,
+    consumerLag: lag && { ...lag, ...consumerLag },
     protectData: protectsData(config),
     contract: contractOf(service),
     callers: [

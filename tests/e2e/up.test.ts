@@ -36,10 +36,10 @@ describe("the dev stack", () => {
   const objects = async () => (await project.json<List<Named>>("-n", "shop", "get", ours)).items;
 
   test("a wrong configuration is refused with every error, before anything exists", async () => {
-    const undo = project.edit("Pulumi.dev.yaml", replicas, "replicas: { min: 1, max: 12 }\n      port: 0");
+    const undo = project.edit("Pulumi.dev.yaml", replicas, "replicas: { min: 0, max: 12 }\n      port: 0");
     const { code, output } = await project.omega("up");
     undo();
-    expect(output).toContain("services[0].replicas.min: must be at least 2");
+    expect(output).toContain("services[0].replicas.min: is 0, but only events wake a service");
     expect(output).toContain("services[0].port: must be at least 1");
     expect(output).not.toMatch(/^\s+at /m);
     expect(code).toBe(1);

@@ -41,7 +41,18 @@ const fetches = (task: number) =>
 const failedTasks = `kafka_connect_connect_worker_metrics_connector_failed_task_count{${mirror}, connector="${connector}"}`;
 
 /** What the alerts are made for. */
-export const watched = { groups: ["shipping.orders"], mirroredRegions: ["eu-west"] };
+export const watched = {
+  groups: ["shipping.orders"],
+  sleepingGroups: [{ group: "mailer.mails", topics: ["mails", "mails.mailer.retry-1"] }],
+  mirroredRegions: ["eu-west"],
+};
+
+/** A topic of the consumer that scales to zero, whose first three events have expired. */
+const mails = (topic: string, end: string, position?: string) => ({
+  [partition("oldest_offset", topic)]: always(3),
+  [partition("current_offset", topic)]: end,
+  [committed.replace("shipping.orders", "mailer.mails").replace('"orders"', `"${topic}"`)]: position,
+});
 
 export const healthy: Record<string, string> = {
   [lag]: always(20),
@@ -124,6 +135,25 @@ export const scenarios: Scenario[] = [
     minutes: 19,
     fires: [],
     almost: "ConsumerMissing",
+  },
+  {
+    name: "a consumer at zero has handled all events",
+    changes: { ...mails("mails", always(9), always(9)), ...mails("mails.mailer.retry-1", always(3)) },
+    minutes: 30,
+    fires: [],
+    almost: "ConsumerMissing",
+  },
+  {
+    name: "a consumer at zero that never committed isn't woken by its first event",
+    changes: mails("mails", from(10, 3, 4)),
+    minutes: 30,
+    fires: ["ConsumerMissing"],
+  },
+  {
+    name: "a consumer at zero isn't woken by a retry",
+    changes: { ...mails("mails", always(9), always(9)), ...mails("mails.mailer.retry-1", from(10, 3, 4), always(-1)) },
+    minutes: 30,
+    fires: ["ConsumerMissing"],
   },
   {
     name: "one message failed three times",

@@ -27,7 +27,7 @@ test("every problem of the arguments is reported, each with its path", () => {
     ...args,
     contract: { ...args.contract, version: "one" },
     port: -1,
-    replicas: { min: 1, max: 100_000 },
+    replicas: { min: -1, max: 100_000 },
     autoscaling: { cpuPercent: 0, memoryPercent: 101 },
     breaker: { consecutiveFailures: 0, ejectionSeconds: 0.5 },
     rolloutSeconds: 0,

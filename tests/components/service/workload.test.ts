@@ -34,7 +34,9 @@ test("of exactly one replica the old pod ends before the new one starts, and not
 });
 
 test("one replica at least and more at most is refused", () => {
-  expect(argumentProblems({ ...args, replicas: { min: 1, max: 3 } }).map(({ path }) => path)).toEqual(["replicas.min"]);
+  expect(
+    argumentProblems({ ...args, replicas: { min: 1, max: 3 }, isAutoscaled: false }).map(({ path }) => path),
+  ).toEqual(["replicas.min"]);
 });
 
 test("a worker has no Service, and is checked by a command or not at all", async () => {

@@ -26,3 +26,20 @@ test("an outbox leaves a service its only connection", async () => {
   release();
   await outbox.stop();
 });
+
+test("an outbox that stops first publishes what was just written, which no other replica may be there for", async () => {
+  let rows: object[] = [];
+  const query = async (sql: string) => {
+    if (sql.startsWith("DELETE")) rows = [];
+    return [sql.includes("aggregate_id, event FROM") ? rows : sql.includes("GET_LOCK") ? [{ isTaken: 1 }] : []];
+  };
+  const pool = { getConnection: async () => ({ query, release: () => undefined, destroy: () => undefined }) };
+  const send = jest.fn();
+  const publisher = { service: "order", send } as unknown as EventPublisher;
+  const outbox = new EventOutbox({ publisher, database: { pool } });
+  outbox.start();
+  await new Promise((resolve) => setImmediate(resolve));
+  rows = [{ id: "event-1", aggregate_id: "order-1", event: '{"id":"event-1"}' }];
+  await outbox.stop();
+  expect(send.mock.calls).toEqual([[{ id: "event-1" }, "order-1"]]);
+});

@@ -34,7 +34,7 @@ test.each([
 });
 
 test("a wrong value is reported where the region's file has it", async () => {
-  const wrong = planned("prod-us-east", { "omega:serviceOverrides": { catalog: { replicas: { min: 0 } } } });
+  const wrong = planned("prod-us-east", { "omega:serviceOverrides": { catalog: { replicas: { min: -1 } } } });
   await expect(wrong).rejects.toThrow(/^ {2}serviceOverrides\.catalog\.replicas\.min: must be [^(]*$/m);
 });
 

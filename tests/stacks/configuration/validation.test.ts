@@ -31,8 +31,8 @@ describe("a wrong configuration", () => {
   test.each([
     [
       "too few replicas",
-      { services: [{ ...service, replicas: { min: 1 } }] },
-      "services[0].replicas.min: must be at least 2. For exactly one replica, set replicas: 1",
+      { environment: "prod", services: [{ ...service, replicas: { min: 1 } }] },
+      "services[0].replicas.min: must be at least 2 in production. For exactly one replica, set replicas: 1",
     ],
     [
       "a wrong type",
