@@ -7,6 +7,9 @@ const step = 0.1;
 /** Bounds of both thresholds, as multiples of the configured ones. */
 const bounds = { consecutiveFailures: [0.6, 4], ejectionSeconds: [0.1, 1] } as const;
 
+/** Where calls fail at random, single failures are several times as common as long runs. */
+const singlesOfNoise = 2;
+
 export type Thresholds = CallSettings["breaker"];
 
 /**
@@ -14,7 +17,8 @@ export type Thresholds = CallSettings["breaker"];
  *
  * - A short outage ends before the first probe. After one, the breaker opens sooner and for less time.
  * - A failed probe, or opening again soon, moves both thresholds back towards the configured ones.
- * - A run of failures that ends just before the breaker opens is noise. After one, it tolerates more.
+ * - A run of failures that ends just before the breaker opens is noise, if single failures came before it. After one, it tolerates
+ *   more. Without them it was an outage that few calls met.
  */
 export class AdaptiveBreaker implements IBreaker, IBackoff<unknown> {
   /** Cockatiel's name for what it saves of a breaker: the failures in a row. */
@@ -23,6 +27,8 @@ export class AdaptiveBreaker implements IBreaker, IBackoff<unknown> {
   private closedAt = -Infinity;
   private failedAt = -Infinity;
   private wasShort = false;
+  /** Failures between two successes, since the last long run. */
+  private singles = 0;
 
   constructor(private readonly configured: Thresholds) {
     this.thresholds = { ...configured };
@@ -38,10 +44,12 @@ export class AdaptiveBreaker implements IBreaker, IBackoff<unknown> {
   }
 
   success(state: CircuitState): void {
+    if (this.state === 1) this.singles += 1;
     if (state === CircuitState.HalfOpen) {
       this.closedAt = Date.now();
     } else if (this.state >= Math.max(1, this.limit - 2) && this.state < this.limit) {
-      if (this.isLongAgo(this.closedAt)) this.move("consecutiveFailures", Infinity);
+      if (this.singles >= singlesOfNoise && this.isLongAgo(this.closedAt)) this.move("consecutiveFailures", Infinity);
+      if (this.state > 1) this.singles = 0;
     } else if (this.state === 0 && this.isLongAgo(this.failedAt)) {
       this.afterQuietTime();
     }
@@ -53,6 +61,7 @@ export class AdaptiveBreaker implements IBreaker, IBackoff<unknown> {
     this.failedAt = Date.now();
     const isProbe = state === CircuitState.HalfOpen;
     if (!isProbe && ++this.state < this.limit) return false;
+    this.singles = 0;
     this.wasShort = !isProbe && this.isLongAgo(this.closedAt);
     if (!this.wasShort) {
       this.move("consecutiveFailures", 1);
