@@ -29,7 +29,18 @@ export const enough = { days: 7, samples: 10_000 };
 export const isPreliminary = ({ windowDays, samples }: Omit<Evidence, "queries">): boolean =>
   windowDays < enough.days || samples < enough.samples;
 
-function advice(setting: Setting, value: number, effect: string): Advice | undefined {
+/** Advice that is no number of the stack file, so that the patch doesn't have it. */
+export interface Suggestion extends Evidence, Pick<Advice, "path" | "of" | "isPreliminary"> {
+  /** What to do, and why. */
+  text: string;
+}
+
+export const suggestion = (about: Omit<Setting, "value">, text: string): Suggestion => ({
+  ...{ ...about, text, windowDays: Math.round(about.windowDays) },
+  isPreliminary: isPreliminary({ ...about, windowDays: Math.round(about.windowDays) }),
+});
+
+export function advice(setting: Setting, value: number, effect: string): Advice | undefined {
   const { path, of, value: old, queries, windowDays, samples } = setting;
   if (value === old) return undefined;
   return { path, of, old, new: value, effect, queries, windowDays, samples, isPreliminary: isPreliminary(setting) };
@@ -43,7 +54,7 @@ export interface Setting extends Evidence {
 }
 
 /** Changes a value by half of it at most, so that the measurements show each change before the next one. */
-const smallStep = (old: number, wanted: number): number =>
+export const smallStep = (old: number, wanted: number): number =>
   Math.min(Math.max(wanted, Math.ceil(old / 2)), Math.max(old + 1, Math.floor(old * 1.5)));
 
 export interface MeasuredTimeout extends Setting {

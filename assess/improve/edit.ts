@@ -54,6 +54,7 @@ function replaced(text: string, { range }: Node, content: string): string | unde
 
 /** Inserted after the nearest earlier key of the schema, or at the end. */
 function inserted(text: string, map: YAMLMap, place: Key[], key: string, content: string): string | undefined {
+  if (map.items.length === 0) return replaced(text, map, `{ ${key}: ${content} }`);
   const order = keysIn(place);
   const positionOf = (pair: Pair) => order.indexOf(String(pair.key));
   const before = map.items.filter((pair) => positionOf(pair) < order.indexOf(key));

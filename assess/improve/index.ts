@@ -17,11 +17,12 @@ import {
 import { projectRoot } from "../../plan/shared/paths";
 import { designOfPlan } from "../stack";
 import { listAt } from "../values";
-import type { Advice } from "./advice";
+import type { Advice, Suggestion } from "./advice";
 import { withSetting } from "./edit";
 import { type Kept, lessonsOf } from "./learn";
-import { dateOf, daySeconds, requiredMetrics, Measurements, type Period } from "./measure";
+import { requiredMetrics, Measurements } from "./measure";
 import type { Prometheus } from "./prometheus";
+import { dateOf, daySeconds, type Period } from "./queries";
 import { isSharedByLike, settingsOf } from "./settings";
 
 export interface Improvement {
@@ -33,6 +34,7 @@ export interface Improvement {
   period: Period;
   advice: Advice[];
   kept: Kept[];
+  suggestions: Suggestion[];
   /** The file's text, before and after the changes. */
   text: string;
   changed: string;
@@ -61,7 +63,10 @@ export async function improve({
 }: ImproveArgs): Promise<Improvement> {
   const own = readStackFile(directory, stack);
   const source = sourceOf(directory, stack);
-  const services = listAt(readStackFile(directory, source).config, "omega:services");
+  const { config: written } = readStackFile(directory, source);
+  const services = listAt(written, "omega:services");
+  // The patch is for one file.
+  const cache = sourceOf(directory, stack, "omega:cache") === source ? written["omega:cache"] : undefined;
   const file = relative(directory, stackFilePath(directory, source));
   const text = readFileSync(stackFilePath(directory, source), "utf8");
   const [region] = regionalStacks(directory, stack);
@@ -82,7 +87,7 @@ export async function improve({
   const measurements = new Measurements(prometheus);
   // Checked before the plan, which takes seconds.
   if (!(await measurements.has(period))) throw new UserError(await absence(measurements, period));
-  const settings = settingsOf(designOfPlan(stack, await planOf(text)), services);
+  const settings = settingsOf(designOfPlan(stack, await planOf(text)), services, cache);
   if (settings.services.length === 0) throw new UserError(`${stack} has no services, and so no settings to improve`);
   const namespaces = [...new Set(settings.services.map(({ namespace }) => namespace))];
   if (!(await measurements.has(period, namespaces))) {
@@ -96,6 +101,7 @@ export async function improve({
   const { advice, kept, changed } = await acceptable(lessons.advice, services, text, planOf);
   return {
     ...{ stack, file, period, advice, kept: [...lessons.kept, ...kept], text, changed },
+    suggestions: lessons.suggestions,
     sharedWith: stackNames(directory).filter(
       (name) => name !== stack && name !== source && sourceOf(directory, name) === source,
     ),
@@ -108,11 +114,11 @@ async function absence(measurements: Measurements, { days, end }: Period): Promi
     : `Prometheus has neither ${requiredMetrics.join(" nor ")}: does it scrape the services' proxies and kube-state-metrics?`;
 }
 
-/** The stack whose file has the services. */
-function sourceOf(directory: string, stack: string): string {
+/** The stack whose file has a section. */
+function sourceOf(directory: string, stack: string, section = "omega:services"): string {
   const configOf = (name: string) => readStackFile(directory, name).config;
   const chain = [stack, ...inheritedStacks(directory, configOf(stack))];
-  return chain.find((name) => configOf(name)["omega:services"] !== undefined) ?? stack;
+  return chain.find((name) => configOf(name)[section] !== undefined) ?? stack;
 }
 
 /** Advice that can be written to the file, and that the stack's rules allow. */

@@ -7,9 +7,14 @@ import {
   poolAdvice,
   retryAdvice,
   type Setting,
+  type Suggestion,
   timeoutAdvice,
 } from "./advice";
-import { daySeconds, type Measurements, type Period } from "./measure";
+import { ejectionAdvice, failuresAdvice, measureBreaker } from "./breakers";
+import { lifetimeAdvice, measureLifetime, valuesToPreload } from "./caches";
+import { uselessFallbacks } from "./fallbacks";
+import type { Measurements } from "./measure";
+import { daySeconds, type Period } from "./queries";
 import { withinBounds } from "./schema";
 import type { Settings } from "./settings";
 
@@ -23,6 +28,7 @@ export interface Kept {
 export interface Lessons {
   advice: Advice[];
   kept: Kept[];
+  suggestions: Suggestion[];
 }
 
 /** The last day is for the check: the results of the other days must hold on it. */
@@ -75,7 +81,10 @@ function timeoutLesson(call: MeasuredTimeout): Lesson {
 
 /** Results of a period's metrics for a stack's settings, in the order of its file. */
 export async function lessonsOf(settings: Settings, measurements: Measurements, period: Period): Promise<Lessons> {
+  const { prometheus } = measurements;
+  const { lifetime, cacheUsers } = settings;
   const found: Lesson[] = [];
+  const suggestions: Suggestion[] = [];
   // One by one, because Prometheus also has to evaluate alerts.
   for (const call of settings.calls) {
     if (call.isOneOfSeveral) {
@@ -85,7 +94,18 @@ export async function lessonsOf(settings: Settings, measurements: Measurements, 
       found.push(await learn(period, (days) => measurements.timeout(call, days), timeoutLesson));
     }
     found.push(await learn(period, (days) => measurements.retries(call, days), retryAdvice));
+    suggestions.push(...(await uselessFallbacks(prometheus, call, period)));
   }
+  for (const breaker of settings.breakers) {
+    found.push(
+      await learn(period, (days) => measureBreaker(prometheus, breaker, "consecutiveFailures", days), failuresAdvice),
+      await learn(period, (days) => measureBreaker(prometheus, breaker, "ejectionSeconds", days), ejectionAdvice),
+    );
+  }
+  if (lifetime !== undefined && cacheUsers.length > 0) {
+    found.push(await learn(period, (days) => measureLifetime(prometheus, lifetime, cacheUsers, days), lifetimeAdvice));
+  }
+  for (const user of cacheUsers) suggestions.push(...(await valuesToPreload(prometheus, user, period)));
   for (const replicas of settings.replicas) {
     found.push(await learn(period, (days) => measurements.replicas(replicas, "min", days), minReplicasAdvice));
     found.push(await learn(period, (days) => measurements.replicas(replicas, "max", days), maxReplicasAdvice));
@@ -99,5 +119,6 @@ export async function lessonsOf(settings: Settings, measurements: Measurements, 
   return {
     advice: inOrder.filter((lesson) => "new" in lesson),
     kept: inOrder.filter((lesson) => "reason" in lesson),
+    suggestions,
   };
 }

@@ -1,17 +1,7 @@
 import type { MeasuredPool, MeasuredReplicas, MeasuredRetries, MeasuredTimeout } from "./advice";
 import type { Prometheus } from "./prometheus";
+import { countOf, daysOf, from, increase, most, type Period, quantile, select, to, total } from "./queries";
 import type { CallSettings, Place, PoolSettings, ReplicaSettings } from "./settings";
-
-export const daySeconds = 86_400;
-
-/** Whole days, in UTC. */
-export interface Period {
-  days: number;
-  /** Seconds since 1970. */
-  end: number;
-}
-
-export const dateOf = (seconds: number): string => new Date(seconds * 1000).toISOString().slice(0, 10);
 
 /** Statistics of the proxies that are needed in addition to those for alerts and dashboards. */
 export const proxyStatistics = [
@@ -22,38 +12,12 @@ export const proxyStatistics = [
 ] as const;
 const [waiting, refused, retried, retriedWell] = proxyStatistics;
 
-type Labels = Record<string, string>;
-
-const matchers = (labels: Labels): string[] => Object.entries(labels).map(([name, value]) => `${name}="${value}"`);
-const select = (metric: string, labels: Labels, ...further: string[]) =>
-  `${metric}{${[...matchers(labels), ...further].join(", ")}}`;
-
-/** A proxy's own labels are the caller's, and these are the callee's. */
-const to = ({ namespace, name }: Place): Labels => ({
-  destination_service_namespace: namespace,
-  destination_service_name: name,
-});
-const from = ({ namespace, name }: Place): Labels => ({ reporter: "source", namespace, service: name });
-
-/**
- * Evaluates step by step, so that Prometheus needs only an hour of a series in memory. The query contains its time, so it has the
- * same result tomorrow.
- */
-const over = (step: "1h" | "10m", expression: string, { days, end }: Period) =>
-  `(${expression})[${days}d:${step}] @ ${end}`;
-const total = (expression: string, period: Period) => `sum_over_time(${over("1h", expression, period)})`;
-const most = (expression: string, period: Period) => `max_over_time(${over("1h", expression, period)})`;
-const quantile = (share: number, expression: string, period: Period) =>
-  `quantile_over_time(${share}, ${over("10m", expression, period)})`;
-
-const increase = (selected: string, by = "") => `sum${by}(increase(${selected}[1h]))`;
-
 /** A stack with services has at least one of these. */
 export const requiredMetrics = ["istio_requests_total", "kube_horizontalpodautoscaler_status_current_replicas"];
 const existence = (selector: string) => requiredMetrics.map((metric) => `count(${metric}${selector})`).join(" or ");
 
 export class Measurements {
-  constructor(private readonly prometheus: Prometheus) {}
+  constructor(readonly prometheus: Prometheus) {}
 
   /** Whether any service has metrics, or any in these namespaces. */
   async has(period: Period, namespaces: readonly string[] = [".*"]): Promise<boolean> {
@@ -66,20 +30,14 @@ export class Measurements {
     return (await this.prometheus.value(existence(""))) !== undefined;
   }
 
-  /** Days on which an expression has values. Undefined if there are none. */
-  private async daysOf(expression: string, period: Period): Promise<number | undefined> {
-    const hours = await this.prometheus.value(`count_over_time(${over("1h", expression, period)})`);
-    return hours === undefined ? undefined : hours / 24;
-  }
-
-  private async count(expression: string, period: Period): Promise<number> {
-    return Math.round((await this.prometheus.value(total(expression, period))) ?? 0);
+  private count(expression: string, period: Period): Promise<number> {
+    return countOf(this.prometheus, total(expression, period));
   }
 
   async timeout(call: CallSettings, period: Period): Promise<MeasuredTimeout | undefined> {
     const labels = { ...from(call.caller), ...to(call.callee) };
     const requests = increase(select("istio_requests_total", labels));
-    const windowDays = await this.daysOf(requests, period);
+    const windowDays = await daysOf(this.prometheus, requests, period);
     if (windowDays === undefined) return undefined;
     const answers = select("istio_request_duration_milliseconds_bucket", labels, 'response_flags="-"');
     const durations = total(increase(answers, " by (le) "), period);
@@ -127,7 +85,7 @@ export class Measurements {
   async retries(call: CallSettings, period: Period): Promise<MeasuredRetries | undefined> {
     const labels = { namespace: call.caller.namespace, service: call.caller.name, ...to(call.callee) };
     const tries = (metric: string) => increase(select(metric, { ...labels, bulkhead: call.bulkhead }));
-    const windowDays = await this.daysOf(tries(retried), period);
+    const windowDays = await daysOf(this.prometheus, tries(retried), period);
     if (windowDays === undefined) return undefined;
     const [samples, repeated, successful] = await Promise.all([
       this.count(increase(select("istio_requests_total", { ...from(call.caller), ...to(call.callee) })), period),
@@ -186,7 +144,7 @@ export class Measurements {
     const [quiet, busy, windowDays] = await Promise.all([
       this.prometheus.value(queries.quiet),
       this.prometheus.value(queries.busy),
-      this.daysOf(expression, period),
+      daysOf(this.prometheus, expression, period),
     ]);
     if (quiet === undefined || busy === undefined || windowDays === undefined) return undefined;
     return { quiet: Math.floor(quiet), busy: Math.round(busy), queries, windowDays };

@@ -1,5 +1,5 @@
 import { type Design, labelsOf, metadata, ofKind, type Resource } from "../design";
-import { at, listAt, numberAt, type Properties, textAt } from "../values";
+import { at, listAt, numberAt, type Properties, textAt, textsAt } from "../values";
 import { settingSchema } from "./schema";
 
 /** Name of a service in metrics. A host outside the mesh is in its caller's namespace. */
@@ -25,6 +25,8 @@ export interface CallSettings extends Own {
   tries: number;
   /** Whether the caller calls it in other classes too: Istio's metrics don't separate these. */
   isOneOfSeveral: boolean;
+  /** Names of the services that the library tries next. */
+  fallbacks: string[];
 }
 
 export interface ReplicaSettings extends Own {
@@ -41,19 +43,39 @@ export interface PoolSettings extends Own {
   connections: number;
 }
 
+export interface BreakerSettings extends Own {
+  service: Place;
+  consecutiveFailures: number;
+  ejectionSeconds: number;
+}
+
+/** A service that uses the region's cache. */
+export interface CacheUser extends Own {
+  service: Place;
+}
+
+/** How long the region's cache keeps a value. */
+export interface LifetimeSettings extends Own {
+  seconds: number;
+}
+
 export interface Settings {
   services: Place[];
   calls: CallSettings[];
   replicas: ReplicaSettings[];
   pools: PoolSettings[];
+  breakers: BreakerSettings[];
+  cacheUsers: CacheUser[];
+  lifetime: LifetimeSettings | undefined;
 }
 
 /**
  * Settings of a stack's services, including defaults.
  *
  * @param services the section of the stack file
+ * @param cache that section, if the same file has it
  */
-export function settingsOf(design: Design, services: readonly unknown[]): Settings {
+export function settingsOf(design: Design, services: readonly unknown[], cache?: unknown): Settings {
   const found = services.flatMap((service, index) => {
     const name = textAt(service, "name");
     const workload = ofKind(design, "kubernetes:Deployment", "kubernetes:StatefulSet").find(
@@ -71,12 +93,43 @@ export function settingsOf(design: Design, services: readonly unknown[]): Settin
     ]),
     replicas: found.flatMap(({ path, place }) => replicasOf(design, place, path)),
     pools: found.flatMap(({ path, place, workload }) => poolOf(workload, place, path)),
+    breakers: found.flatMap(({ path, place }) => breakerOf(design, place, path)),
+    cacheUsers: found
+      .filter(({ workload }) => variableOf(workload, "CACHE_HOST") !== undefined)
+      .map(({ path, place }) => ({ path: `${path}.cache`, of: place.name, service: place })),
+    lifetime: cache === undefined ? undefined : lifetimeOf(cache),
   };
+}
+
+function lifetimeOf(cache: unknown): LifetimeSettings {
+  const path = "cache.tiers.regionalSeconds";
+  return {
+    path,
+    of: "all services",
+    seconds: numberAt(cache, "tiers.regionalSeconds") ?? Number(settingSchema(path).default),
+  };
+}
+
+function breakerOf(design: Design, service: Place, path: string): BreakerSettings[] {
+  const rule = ofKind(design, "kubernetes:DestinationRule").find(
+    (each) => metadata(each).name === service.name && metadata(each).namespace === service.namespace,
+  );
+  const detection = at(rule?.props, "spec.trafficPolicy.outlierDetection");
+  const consecutiveFailures = numberAt(detection, "consecutive5xxErrors");
+  if (consecutiveFailures === undefined) return [];
+  const ejectionSeconds = Number.parseInt(textAt(detection, "baseEjectionTime") ?? "", 10);
+  return [{ path: `${path}.breaker`, of: service.name, service, consecutiveFailures, ejectionSeconds }];
+}
+
+function variableOf({ props }: Resource, name: string): unknown {
+  const variables = listAt(props, "spec.template.spec.containers").flatMap((each) => listAt(each, "env"));
+  return at(variables.find((each) => textAt(each, "name") === name) as Properties, "value");
 }
 
 /** Whether the service at a path takes the setting's key from another one, or another one from it. */
 export function isSharedByLike(services: readonly unknown[], path: string): boolean {
   const [, index, key = ""] = /^services\[(\d+)\]\.(\w+)/.exec(path) ?? [];
+  if (index === undefined) return false;
   const service = services[Number(index)];
   const takers = services.filter((each) => at(each, "like") !== undefined && at(each, key) === undefined);
   return takers.some((each) => each === service || at(each, "like") === at(service, "name"));
@@ -110,6 +163,7 @@ function callsOf(
         callee: { name, namespace: metadata(host).namespace },
         tries: isShared ? retries + 1 : 1,
         isOneOfSeveral: ways.length > 1,
+        fallbacks: textsAt(entry, "fallbacks"),
       },
     ];
   });
@@ -134,8 +188,7 @@ const scalesByMemory = ({ props }: Resource): boolean =>
   listAt(props, "spec.triggers").some((trigger) => textAt(trigger, "type") === "memory");
 
 function poolOf(workload: Resource, service: Place, path: string): PoolSettings[] {
-  const variables = listAt(workload.props, "spec.template.spec.containers").flatMap((each) => listAt(each, "env"));
-  const variable = (name: string) => at(variables.find((each) => textAt(each, "name") === name) as Properties, "value");
+  const variable = (name: string) => variableOf(workload, name);
   const connections = Number(variable("DATABASE_POOL_SIZE"));
   const hosts = [variable("DATABASE_WRITER_HOST"), variable("DATABASE_READER_HOST")];
   const known = [...new Set(hosts.filter((host) => typeof host === "string"))];

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Redis } from "ioredis";
 import { dropOldest } from "./bounded";
+import { type CacheCounts, CacheMetrics } from "./cache-metrics";
 import { missing } from "./missing";
 import type { CacheSettings } from "./settings";
 
@@ -13,6 +14,24 @@ interface Entry {
   /** Milliseconds that loading it took. */
   took: number;
 }
+
+/** One caller's question. */
+interface Wanted {
+  key: string;
+  load: () => Promise<unknown>;
+  counts: CacheCounts;
+}
+
+interface Copy extends Entry {
+  /** When the store was last asked. */
+  seen: number;
+  /** Its key in the store. */
+  place: string | undefined;
+  counts: CacheCounts;
+}
+
+/** A miss had to wait until the value was loaded. */
+type Answer = Entry & { isMiss?: boolean };
 
 /** Milliseconds between two reads while another replica loads the value. */
 const pollMilliseconds = 50;
@@ -26,9 +45,10 @@ const silentMilliseconds = 5_000;
  * Each replica also has copies of its own, which it uses while the store is down.
  */
 export class ServiceCache {
-  private readonly copies = new Map<string, Entry & { seen: number }>();
+  private readonly copies = new Map<string, Copy>();
+  private readonly counted = new CacheMetrics();
   /** Running reads, which all callers in this process share. */
-  private readonly asking = new Map<string, Promise<Entry>>();
+  private readonly asking = new Map<string, Promise<Answer>>();
   private readonly loading = new Map<string, Promise<Entry>>();
   /** Keys that the store couldn't forget yet. */
   private readonly unforgotten = new Set<string>();
@@ -43,18 +63,36 @@ export class ServiceCache {
     store.on("ready", () => void this.forgetRest().catch(() => undefined));
   }
 
-  /** @throws the error of `load`, if there is no older value */
-  async get<Value>(key: string, load: () => Promise<Value>): Promise<Value> {
+  /**
+   * @param name of such values in the metrics
+   * @throws the error of `load`, if there is no older value
+   */
+  async get<Value>(key: string, load: () => Promise<Value>, name?: string): Promise<Value> {
+    const counts = this.counted.of(name);
     const copy = this.copies.get(key);
     const now = Date.now();
     const asksAfter = 1_000 * this.settings.CACHE_GENERATION_SECONDS;
-    if (copy !== undefined && now < copy.expires && now < copy.seen + asksAfter) return copy.value as Value;
+    if (copy !== undefined && now < copy.expires && now < copy.seen + asksAfter) {
+      counts.hits += 1;
+      return copy.value as Value;
+    }
+    let isMiss = true;
     try {
-      return (await once(this.asking, key, () => this.ask(key, load, copy))).value as Value;
+      const answer = await once(this.asking, key, () => this.ask({ key, load, counts }, copy));
+      isMiss = answer.isMiss === true;
+      return answer.value as Value;
     } catch (error) {
       if (copy === undefined) throw error;
       return copy.value as Value;
+    } finally {
+      counts[isMiss ? "misses" : "hits"] += 1;
+      if (isMiss) counts.missSeconds += Math.max(0, Date.now() - now) / 1_000;
     }
+  }
+
+  /** In Prometheus' format. */
+  get metrics(): string {
+    return this.counted.text(this.copies.values());
   }
 
   /**
@@ -83,18 +121,21 @@ export class ServiceCache {
     this.store.disconnect();
   }
 
-  private async ask(key: string, load: () => Promise<unknown>, copy: Entry | undefined): Promise<Entry> {
+  private async ask(wanted: Wanted, copy: Copy | undefined): Promise<Answer> {
+    const { key } = wanted;
     const { forgotten } = this;
     const place = await this.placeOf(key).catch(() => undefined);
-    for (;;) {
+    for (let isMiss = false; ; isMiss = true) {
       // Without the store, this replica's copy must do.
       const known = place === undefined ? copy : await this.read(place).catch(() => copy);
-      if (known !== undefined && this.isFresh(known)) return this.keep(key, known, forgotten);
+      if (known !== undefined && this.isFresh(known)) return { ...this.keep(wanted, known, place, forgotten), isMiss };
       const lock = place && (await this.lock(place));
       if (place === undefined || lock !== undefined) {
-        const loading = once(this.loading, key, () => this.load(key, load, place, lock));
+        // A copy from another place was forgotten, so its lifetime didn't end it.
+        const expiring = known ?? (copy?.place === place ? copy : undefined);
+        const loading = once(this.loading, key, () => this.load(wanted, place, lock, expiring));
         if (known === undefined || Date.now() > known.expires + 1_000 * this.settings.CACHE_STALE_SECONDS)
-          return loading;
+          return { ...(await loading), isMiss: true };
         loading.catch(() => undefined);
       }
       if (known !== undefined) return known;
@@ -107,32 +148,35 @@ export class ServiceCache {
     return Date.now() - this.settings.CACHE_EARLY_REFRESH * took * Math.log(Math.random()) < expires;
   }
 
-  private keep(key: string, entry: Entry, forgotten: number): Entry {
+  private keep({ key, counts }: Wanted, entry: Entry, place: string | undefined, forgotten: number): Entry {
     if (forgotten !== this.forgotten) return entry;
     this.copies.delete(key);
-    this.copies.set(key, { ...entry, seen: Date.now() });
+    this.copies.set(key, { ...entry, seen: Date.now(), place, counts });
     dropOldest(this.copies);
     return entry;
   }
 
   private async load(
-    key: string,
-    load: () => Promise<unknown>,
+    wanted: Wanted,
     place: string | undefined,
     lock: string | undefined,
+    expiring: Entry | undefined,
   ): Promise<Entry> {
     const { CACHE_TTL_SECONDS: seconds, CACHE_JITTER_PERCENT: jitter, CACHE_STALE_SECONDS: stale } = this.settings;
     const { forgotten } = this;
     const began = Date.now();
     try {
-      const value = await load();
+      const value = await wanted.load();
       // Values that were loaded together expire at different times.
       const lifetime = Math.ceil(1_000 * seconds * (1 - (Math.random() * jitter) / 100));
       const entry = { value, took: Date.now() - began, expires: Date.now() + lifetime };
       if (place !== undefined) {
+        if (expiring !== undefined) {
+          wanted.counts[JSON.stringify(value) === JSON.stringify(expiring.value) ? "unchanged" : "changed"] += 1;
+        }
         await this.store.set(place, JSON.stringify(entry), "PX", lifetime + 1_000 * stale).catch(() => undefined);
       }
-      return this.keep(key, entry, forgotten);
+      return this.keep(wanted, entry, place, forgotten);
     } finally {
       if (lock !== undefined) await this.store.eval(releaseLock, 1, `${place}:lock`, lock).catch(() => undefined);
     }
@@ -184,7 +228,7 @@ export class ServiceCache {
 }
 
 /** Callers that come during a running read get its result. */
-function once(all: Map<string, Promise<Entry>>, key: string, start: () => Promise<Entry>): Promise<Entry> {
+function once<Result>(all: Map<string, Promise<Result>>, key: string, start: () => Promise<Result>): Promise<Result> {
   const known = all.get(key);
   if (known !== undefined) return known;
   const started = start();

@@ -2,7 +2,7 @@ import { AsyncResource } from "node:async_hooks";
 import { SpanKind } from "@opentelemetry/api";
 import { bulkhead, CircuitState, wrap } from "cockatiel";
 import { breakerMetrics, breakerOf } from "./breaker";
-import { escalate } from "./escalation";
+import { type Attempt, escalate, unlessAborted } from "./escalation";
 import { ServiceError } from "./errors";
 import { type InnerScope, inSpan, traceparentOf } from "./scope";
 import type { CallSettings } from "./settings";
@@ -27,6 +27,8 @@ export const extraMilliseconds = 100;
 export class ServiceCalls {
   /** By class and address. */
   private readonly targets = new Map<string, ReturnType<typeof targetOf>>();
+  /** Tries of fallbacks, by their labels. */
+  private readonly tries = new Map<string, { succeeded: number; failed: number }>();
 
   constructor(
     private readonly service: string,
@@ -35,6 +37,9 @@ export class ServiceCalls {
   ) {
     for (const call of calls) {
       for (const url of call.urls) this.targets.set(`${call.bulkhead} ${url}`, targetOf(call, url, areAdaptive));
+      // Prometheus doesn't count the first value of a series.
+      for (const url of [...call.urls.slice(1), undefined])
+        this.tries.set(fallbackLabels(call, url), { succeeded: 0, failed: 0 });
     }
   }
 
@@ -48,7 +53,7 @@ export class ServiceCalls {
       const attempts = [
         ...call.urls.map((url) => (signal: AbortSignal) => this.fetch(call, url, path, { ...init, headers, signal })),
         ...fallbacks,
-      ];
+      ].map((attempt, index) => (index === 0 ? attempt : this.counted(call, call.urls[index], attempt, scope.signal)));
       return escalate(attempts, { ...call, extraMilliseconds, name, signal: scope.signal });
     });
   }
@@ -62,7 +67,13 @@ export class ServiceCalls {
 
   /** In Prometheus' format. */
   get metrics(): string {
-    return breakerMetrics([...this.targets.values()]);
+    if (this.tries.size === 0) return "";
+    const name = "omega_fallbacks_total";
+    const samples = [...this.tries].flatMap(([labels, counts]) =>
+      Object.entries(counts).map(([result, count]) => `${name}{${labels},result="${result}"} ${count}\n`),
+    );
+    const help = `# HELP ${name} Tries of fallbacks.\n# TYPE ${name} counter\n`;
+    return `${breakerMetrics([...this.targets.values()])}${help}${samples.join("")}`;
   }
 
   /** Names of all declared services. */
@@ -76,6 +87,26 @@ export class ServiceCalls {
     const known = this.calls.map((each) => `${each.service} (${each.bulkhead})`).join(", ") || "none";
     const wanted = chosen === undefined ? name : `${name} (${chosen})`;
     throw new Error(`${this.service} has no dependency ${wanted} in its stack; it has ${known}.`);
+  }
+
+  /** A try that times out has failed, also if it answers later. One that the caller didn't wait for doesn't count. */
+  private counted(
+    call: CallSettings,
+    url: string | undefined,
+    attempt: Attempt<Response>,
+    caller: AbortSignal,
+  ): Attempt<Response> {
+    return async (signal) => {
+      const counts = this.tries.get(fallbackLabels(call, url));
+      let result: "succeeded" | "failed" = "failed";
+      try {
+        const response = await unlessAborted(signal, attempt(signal));
+        result = "succeeded";
+        return response;
+      } finally {
+        if (counts !== undefined && !caller.aborted) counts[result] += 1;
+      }
+    };
   }
 
   private async fetch(call: CallSettings, url: string, path: string, init: RequestInit): Promise<Response> {
@@ -93,6 +124,10 @@ export class ServiceCalls {
     return target.policy.execute(send, init.signal ?? undefined);
   }
 }
+
+/** @param url undefined for the fallbacks in the service's code */
+const fallbackLabels = ({ service, bulkhead: name }: CallSettings, url: string | undefined): string =>
+  `dependency="${service}",bulkhead="${name}",fallback="${url === undefined ? "code" : new URL(url).host}"`;
 
 function targetOf(call: CallSettings, url: string, isAdaptive: boolean) {
   const breaker = breakerOf(call.breaker, isAdaptive);

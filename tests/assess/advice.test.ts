@@ -7,6 +7,8 @@ import {
   type Setting,
   timeoutAdvice,
 } from "../../assess/improve/advice";
+import { ejectionAdvice, failuresAdvice } from "../../assess/improve/breakers";
+import { lifetimeAdvice } from "../../assess/improve/caches";
 
 const seen: Setting = { path: "x", of: "a", value: 1000, queries: ["q"], windowDays: 7, samples: 10_000 };
 const options = { seed: 11, numRuns: 500 };
@@ -77,4 +79,36 @@ test("a pool grows where it is full at times, and gives back what it doesn't use
   expect(poolAdvice({ ...seen, value: 20, quiet: 2, busy: 4 })).toMatchObject({ new: 10 });
   // It keeps all of them open, used or not.
   expect(poolAdvice({ ...seen, value: 5, quiet: 5, busy: 5 })).toBeUndefined();
+});
+
+test("a breaker changes one threshold at a time, and none for refusing calls in outages", () => {
+  const calls = fc.nat(2_000);
+  const breakers = fc.record({
+    ...{ refusedBriefly: calls, refusedInOutages: calls, unprotected: calls, consecutiveFailures: whole(30) },
+    usualErrors: fc.constantFrom(0, 0.001, 0.1, 0.3, 0.5, 1),
+  });
+  fc.assert(
+    fc.property(breakers, whole(120), (breaker, seconds) => {
+      const failures = failuresAdvice({ ...seen, ...breaker, value: breaker.consecutiveFailures });
+      const ejection = ejectionAdvice({ ...seen, ...breaker, value: seconds });
+      expect([failures, ejection]).toContain(undefined);
+      expect(failures?.new ?? 3).toBeGreaterThanOrEqual(Math.min(3, breaker.consecutiveFailures + 1));
+      expect(ejection?.new ?? 10).toBeGreaterThanOrEqual(10);
+      if (breaker.refusedInOutages < breaker.refusedBriefly) return;
+      expect(ejection).toBeUndefined();
+      expect(failures?.new ?? 0).toBeLessThan(breaker.consecutiveFailures);
+    }),
+    options,
+  );
+});
+
+test("the cache's lifetime grows only if no value changes, and shrinks only while loads are rare", () => {
+  const lifetime = (...refreshes: [all: number, changed: number][]) =>
+    lifetimeAdvice({ ...seen, samples: 100_000, refreshes: refreshes.map(([all, changed]) => ({ all, changed })) })
+      ?.new;
+  expect(lifetime([10_000, 20])).toBe(1500);
+  expect(lifetime([10_000, 20], [10, 5])).toBeUndefined();
+  expect(lifetime([500, 0])).toBeUndefined();
+  expect(lifetime([500, 400])).toBe(500);
+  expect(lifetime([5_000, 4_000])).toBeUndefined();
 });

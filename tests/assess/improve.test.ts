@@ -87,6 +87,12 @@ describe("a setting in a stack file", () => {
     expect(withSetting(changed, "services[0].replicas.max", 9)).toBe(`${changed}      replicas: { max: 9 }\n`);
   });
 
+  test("is added to an empty map", () => {
+    expect(withSetting("config:\n  omega:cache: {} # all defaults\n", "cache.tiers.regionalSeconds", 60)).toBe(
+      "config:\n  omega:cache: { tiers: { regionalSeconds: 60 } } # all defaults\n",
+    );
+  });
+
   test.each([
     ["an anchor", "    - name: a\n      replicas: &usual { min: 2, max: 9 }\n"],
     ["a merge key", "    - { name: a, <<: { replicas: { min: 2, max: 9 } } }\n"],

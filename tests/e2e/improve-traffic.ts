@@ -1,13 +1,16 @@
 import { createWriteStream, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { finished } from "node:stream/promises";
-import { daySeconds } from "../../assess/improve/measure";
+import { ejections } from "../../assess/improve/breakers";
+import { daySeconds } from "../../assess/improve/queries";
 import { provideTools } from "../harness/tools";
 import { freePort } from "../../rehearsal/shared/ports";
 import { RunningProgram } from "../../rehearsal/shared/processes";
 import { run, succeeded } from "./support";
 
 const stepSeconds = 600;
+/** A rate over ten minutes needs two samples in them. */
+const finerSeconds = 300;
 const requestsPerStep = 100;
 const namespace = "shop";
 
@@ -29,7 +32,17 @@ export interface CallTraffic {
   retries?: { repeated: number; successful: number };
 }
 
+/** Of a hundred calls to a service, how many it fails and how many its open breaker refuses. */
+export interface BreakerTraffic {
+  failed: Curve;
+  refused: Curve;
+}
+
 export interface Traffic {
+  /** By service. */
+  breakers: Record<string, BreakerTraffic>;
+  /** By service, what its library prints after each ten minutes, with counters that began at 0. */
+  library: Record<string, string>;
   calls: CallTraffic[];
   /** By service. */
   replicas: Record<string, { running: Curve; min: number; max: number }>;
@@ -43,6 +56,8 @@ interface Series {
   /** Of a counter how much it grows in each step, or a gauge's value. */
   values: Curve;
   isCounter: boolean;
+  /** Default: `stepSeconds`. */
+  everySeconds?: number;
 }
 
 const counter = (name: string, labels: Series["labels"], growth: number | Curve): Series => ({
@@ -81,8 +96,36 @@ function seriesOfCall(call: CallTraffic): Series[] {
   ];
 }
 
-function seriesOf({ calls, replicas, connections }: Traffic): Series[] {
+function seriesOfBreaker([callee, { failed, refused }]: [string, BreakerTraffic]): Series[] {
+  const call = {
+    ...{ namespace, service: "front", pod: "front-1" },
+    ...{ destination_service_namespace: namespace, destination_service_name: callee },
+  };
+  const requests = (code: number, flags: string, growth: Curve) =>
+    counter(
+      "istio_requests_total",
+      { ...call, reporter: "source", response_code: code, response_flags: flags },
+      growth,
+    );
   return [
+    requests(200, "-", (day, hour) => requestsPerStep - failed(day, hour) - refused(day, hour)),
+    requests(500, "-", failed),
+    requests(503, "UH", refused),
+    gauge(ejections, { ...call, bulkhead: "standard" }, (day, hour) => (refused(day, hour) > 0 ? 2 : 0)),
+  ].map((series) => ({ ...series, everySeconds: finerSeconds }));
+}
+
+const seriesOfLibrary = ([service, text]: [string, string]): Series[] =>
+  [...text.matchAll(/^(\w+){(.*)} (.+)$/gm)].map(([, name = "", labels = "", value]) => {
+    const own = Object.fromEntries([...labels.matchAll(/(\w+)="(.*?)"/g)].map(([, label, each]) => [label, each]));
+    const ofType = text.includes(`# TYPE ${name} counter`) ? counter : gauge;
+    return ofType(name, { ...own, namespace, service, pod: `${service}-1` }, Number(value));
+  });
+
+function seriesOf({ calls, breakers, library, replicas, connections }: Traffic): Series[] {
+  return [
+    ...Object.entries(breakers).flatMap(seriesOfBreaker),
+    ...Object.entries(library).flatMap(seriesOfLibrary),
     ...calls.flatMap(seriesOfCall),
     ...Object.entries(replicas).flatMap(([service, { running, min, max }]) => {
       const labels = { namespace, horizontalpodautoscaler: service };
@@ -123,11 +166,11 @@ export async function prometheusWith(
   const end = Math.floor(Date.now() / 1000 / daySeconds) * daySeconds;
   const metrics = join(folder, "metrics.txt");
   const file = createWriteStream(metrics);
-  for (const { name, labels, values, isCounter } of seriesOf(traffic)) {
+  for (const { name, labels, values, isCounter, everySeconds = stepSeconds } of seriesOf(traffic)) {
     const text = Object.entries(labels).map(([label, value]) => `${label}="${value}"`);
     const lines: string[] = [];
     let value = 0;
-    for (let seconds = 0; seconds <= days * daySeconds; seconds += stepSeconds) {
+    for (let seconds = 0; seconds <= days * daySeconds; seconds += everySeconds) {
       const now = values(Math.floor(seconds / daySeconds), Math.floor((seconds % daySeconds) / 3600));
       value = isCounter ? value + now : now;
       lines.push(`${name}{${text.join(",")}} ${value} ${end - days * daySeconds + seconds}\n`);

@@ -3,9 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { improve, type Improvement } from "../../assess/improve";
 import { Prometheus } from "../../assess/improve/prometheus";
+import { improvementReport } from "../../assess/improve/report";
 import { commandFile, projectRoot } from "../../plan/shared/paths";
 import { plannedFile } from "../stacks/planned";
 import type { RunningProgram } from "../../rehearsal/shared/processes";
+import { cacheMetrics, fallbackMetrics } from "./improve-library";
 import { prometheusWith, type Traffic } from "./improve-traffic";
 import { run, succeeded } from "./support";
 
@@ -13,6 +15,7 @@ jest.setTimeout(600_000);
 
 const days = 8;
 const stackFile = `config:
+  omega:cache: {}
   omega:database:
     engine: external
     keyspaces: [{ name: shop }]
@@ -28,10 +31,12 @@ const stackFile = `config:
     # Calls all others.
     - name: front
       image: registry.example.com/front:1.0.0
+      cache: {}
       dependencies:
         - { service: slow, timeoutMilliseconds: 1000 } # reports
         - { service: quick, timeoutMilliseconds: 1000 }
         - service: broken # for years
+          fallbacks: [spare]
         - { service: fine }
         - { service: full, timeoutMilliseconds: 1000 }
         - { service: hot, timeoutMilliseconds: 1000 }
@@ -58,12 +63,35 @@ const stackFile = `config:
       image: registry.example.com/ledger:1.0.0
       replicas: { min: 2, max: 8 }
       database: { keyspace: shop, connectionsPerReplica: 10 }
+    - { name: spare, image: "registry.example.com/spare:1.0.0" }
+    - { name: noisy, image: "registry.example.com/noisy:1.0.0" }
+    - { name: bursty, image: "registry.example.com/bursty:1.0.0" }
+    - { name: down, image: "registry.example.com/down:1.0.0" }
+    - name: patient
+      image: registry.example.com/patient:1.0.0
+      breaker: { consecutiveFailures: 100 }
 `;
 
 const byDay = (night: number, day: number) => (_: number, hour: number) => (hour >= 8 && hour < 18 ? day : night);
 const always = (value: number) => () => value;
 
+const atNoon = (value: number) => (_: number, hour: number) => (hour === 12 ? value : 0);
+
+const cached = {
+  prices: { hits: 70, misses: 30, missSeconds: 12, unchanged: 30, keys: 40 },
+  // Too many to preload, and too quick to be worth it.
+  profiles: { hits: 70, misses: 30, missSeconds: 12, keys: 5_000 },
+  labels: { hits: 70, misses: 30, missSeconds: 0.3, keys: 40 },
+};
+
 const before: Traffic = {
+  breakers: {
+    noisy: { failed: always(20), refused: always(10) },
+    bursty: { failed: atNoon(3), refused: atNoon(15) },
+    down: { failed: atNoon(5), refused: atNoon(95) },
+    patient: { failed: atNoon(100), refused: always(0) },
+  },
+  library: {},
   calls: [
     { callee: "slow", milliseconds: 1000, cutOff: always(2) },
     { callee: "quick", milliseconds: 250 },
@@ -84,6 +112,8 @@ const before: Traffic = {
 
 /** With the settings that the advice leads to, and what was ill repaired. */
 const after: Traffic = {
+  breakers: { noisy: { failed: always(20), refused: always(0) } },
+  library: { front: cacheMetrics({ prices: { hits: 100, unchanged: 2, keys: 40 } }) },
   calls: before.calls.map(({ callee, milliseconds }) => ({
     ...{ callee, milliseconds },
     retries: { repeated: 2, successful: 1 },
@@ -112,6 +142,7 @@ beforeAll(async () => {
     programs.push(program);
     return address;
   };
+  before.library.front = `${await fallbackMetrics()}${cacheMetrics(cached)}`;
   addresses = { before: await start("before", before), after: await start("after", after) };
 });
 
@@ -126,12 +157,16 @@ const improved = (address: string, stack = "shop", window = days, directory = st
 test("each kind of advice appears once, and what is healthy or overloaded stays", async () => {
   const { advice, kept } = await improved(addresses.before);
   expect(advice.map(({ of, path, old, new: value }) => [of, path, old, value])).toEqual([
+    ["all services", "cache.tiers.regionalSeconds", 3600, 5400],
     ["front → slow", "services[0].dependencies[0].timeoutMilliseconds", 1000, 1500],
     ["front → quick", "services[0].dependencies[1].timeoutMilliseconds", 1000, 500],
     ["front → broken", "services[0].dependencies[2].retries", 2, 1],
     ["wide", "services[8].replicas.min", 2, 3],
     ["narrow", "services[9].replicas.max", 4, 6],
     ["orders", "services[10].database.connectionsPerReplica", 5, 7],
+    ["noisy", "services[13].breaker.consecutiveFailures", 5, 7],
+    ["bursty", "services[14].breaker.ejectionSeconds", 30, 15],
+    ["patient", "services[16].breaker.consecutiveFailures", 100, 50],
   ]);
   // 14,400 calls a day, and Prometheus interpolates.
   const evidence = advice.map(({ windowDays, samples, isPreliminary }) => [
@@ -139,7 +174,7 @@ test("each kind of advice appears once, and what is healthy or overloaded stays"
     Math.floor(samples / 1000),
     isPreliminary,
   ]);
-  expect(evidence.slice(0, 3)).toEqual(Array(3).fill([days, 115, false]));
+  expect(evidence.slice(1, 4)).toEqual(Array(3).fill([days, 115, false]));
   expect(kept.map(({ of, reason }) => [of, reason])).toEqual([
     ["front → full", expect.stringContaining("overloaded")],
     ["front → hot", expect.stringContaining("overloaded")],
@@ -148,16 +183,34 @@ test("each kind of advice appears once, and what is healthy or overloaded stays"
   ]);
 });
 
+test("a fallback that never helps and values to preload are named with their evidence, and no others", async () => {
+  const improvement = await improved(addresses.before);
+  const { suggestions } = improvement;
+  expect(suggestions.map(({ of, path, windowDays, text }) => [of, path, windowDays, text])).toEqual([
+    [
+      ...["front → broken", "services[0].dependencies[2].fallbacks[0]", days],
+      expect.stringMatching(/^mend or remove the fallback spare: 0 of 11,5\d\d tries succeeded/),
+    ],
+    [
+      ...["front", "services[0].cache", days],
+      'preload the cached values "prices", up to 40 keys: 30 % of their reads wait 400 ms for a load',
+    ],
+  ]);
+  for (const part of suggestions.flatMap(({ text, queries }) => [text, ...queries])) {
+    expect(improvementReport(improvement)).toContain(part);
+  }
+});
+
 test("a few days make advice preliminary", async () => {
   const { advice } = await improved(addresses.before, "shop", 3);
-  expect(advice).toHaveLength(6);
+  expect(advice).toHaveLength(10);
   expect(advice.filter(({ isPreliminary }) => !isPreliminary)).toEqual([]);
 });
 
 test("each query can be asked again by hand", async () => {
-  const { advice } = await improved(addresses.before, "shop", 3);
+  const { advice, suggestions } = await improved(addresses.before, "shop", 3);
   const prometheus = new Prometheus(addresses.before, undefined);
-  for (const query of advice.flatMap(({ queries }) => queries)) {
+  for (const query of [...advice, ...suggestions].flatMap(({ queries }) => queries)) {
     expect([query, (await prometheus.query(query)).length > 0]).toEqual([query, true]);
   }
 });
@@ -184,12 +237,16 @@ test("the command writes a patch that git and patch take; with its settings ther
   expect(readFileSync(join(copy, "Pulumi.shop.yaml"), "utf8")).toBe(changed);
   const lines = stackFile.split("\n");
   expect(changed.split("\n").filter((line) => !lines.includes(line))).toEqual([
+    "  omega:cache: { tiers: { regionalSeconds: 5400 } }",
     "        - { service: slow, timeoutMilliseconds: 1500 } # reports",
     "        - { service: quick, timeoutMilliseconds: 500 }",
     "          retries: 1",
     "      replicas: { max: 20, min: 3 }",
     "        max: 6",
     "      database: { keyspace: shop, connectionsPerReplica: 7 }",
+    '    - { name: noisy, image: "registry.example.com/noisy:1.0.0", breaker: { consecutiveFailures: 7 } }',
+    '    - { name: bursty, image: "registry.example.com/bursty:1.0.0", breaker: { ejectionSeconds: 15 } }',
+    "      breaker: { consecutiveFailures: 50 }",
   ]);
 
   expect(await command(addresses.after)).toContain("Nothing to learn");

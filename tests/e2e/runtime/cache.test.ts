@@ -92,6 +92,36 @@ test("1,000 callers in four replicas cause one load, of what is missing and of w
   expect(counted.loads).toBe(2);
 });
 
+test("hits, misses and whether an expired value had changed are counted by name, without keys", async () => {
+  const [cache, other] = await Promise.all([replica(), replica()]);
+  const read = (value: string) => cache.get("ann@example.com", async () => value, "profile");
+  const counted = () => cache.metrics.match(/^omega_cache_(reads|refreshes|keys).+/gm);
+  await read("old");
+  await read("old");
+  for (const [value, result] of [
+    ["old", "unchanged"],
+    ["new", "changed"],
+  ] as const) {
+    expire();
+    await read(value);
+    while (!cache.metrics.includes(`result="${result}"} 1`)) await sleep(20);
+    // The store answers in order, so by the second answer the load has ended.
+    for (let turn = 0; turn < 2; turn += 1) await cache.check();
+  }
+  // A forgotten value says nothing about lifetimes.
+  await other.forget("ann@example.com");
+  expire();
+  await read("newest");
+  expect(counted()).toEqual([
+    'omega_cache_reads_total{name="profile",result="hit"} 3',
+    'omega_cache_reads_total{name="profile",result="miss"} 2',
+    'omega_cache_refreshes_total{name="profile",result="changed"} 1',
+    'omega_cache_refreshes_total{name="profile",result="unchanged"} 1',
+    'omega_cache_keys{name="profile"} 1',
+  ]);
+  expect(cache.metrics).not.toContain("ann@");
+});
+
 test("with the store dead all get the old answer, also while the source is away, and the new one afterwards", async () => {
   const caches = await Promise.all([replica(), replica()]);
   const { counted, load } = source();

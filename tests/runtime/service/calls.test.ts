@@ -158,3 +158,21 @@ test("a breaker's state and thresholds are metrics", async () => {
   await expect(call(calls)).rejects.toThrow("all its fallbacks failed");
   expect(values()[0]?.[2]).toBe("1");
 });
+
+test("each try of a fallback is counted, and one that answers too late has failed", async () => {
+  const broken = () => servers.start((_, response) => response.writeHead(500).end());
+  const urls = [await broken(), await broken()];
+  const calls = new ServiceCalls("cart", [callTo(urls, { timeoutMilliseconds: 50 })]);
+  const counted = () => [...calls.metrics.matchAll(/^omega_fallbacks_total{.+fallback="(.+)",result="(\w+)"} (.+)$/gm)];
+  expect(counted().map(([, , , count]) => count)).toEqual(["0", "0", "0", "0"]);
+  const late = gate();
+  const fallbacks = [() => late.opened.then(() => new Response()), async () => new Response()];
+  await calls.call(scopeOf(), "catalog", "/", { fallbacks });
+  late.open();
+  await late.opened;
+  const { host } = new URL(urls[1] ?? "");
+  expect(counted().map((found) => found.slice(1).join(" "))).toEqual([
+    ...[`${host} succeeded 0`, `${host} failed 1`],
+    ...["code succeeded 1", "code failed 1"],
+  ]);
+});
