@@ -1,6 +1,6 @@
 import { replay, shapes, traceOf } from "../runtime/service/breaker-traces";
 
-/** The rules were chosen with the seeds 1 to 3, at 2 calls a second. */
+/** The rules were chosen with the seeds 1 to 12, at 0.5 and 2 calls a second. */
 const runs = [0.5, 2, 10].flatMap((perSecond) => [101, 102, 103, 104].map((seed) => ({ seed, perSecond })));
 const hours = 2;
 

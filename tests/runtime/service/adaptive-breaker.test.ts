@@ -31,3 +31,8 @@ test.each(names)("%s: thresholds start at 5 and 30 s, and move by a tenth at mos
     expect(Math.max(...values)).toBeLessThanOrEqual(most);
   }
 });
+
+test("outages that only a few calls meet aren't taken for noise", async () => {
+  const trace = traceOf("flapping", 1, 1, 0.5);
+  expect(await replay(trace, true)).toEqual(await replay(trace, false));
+});

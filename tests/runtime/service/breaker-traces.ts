@@ -20,7 +20,7 @@ export const shapes = {
     [between(60, 180), 1],
     [between(120, 300), 1, 0],
   ],
-  // The rules were chosen without looking at the following ones.
+  // The rules were chosen without looking at the following ones, except for flapping.
   "outages of 5 to 60 s": (between) => [
     [between(60, 300), 0],
     [between(5, 60), 1],
