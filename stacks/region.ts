@@ -36,6 +36,7 @@ import { definitionsOf } from "./teams/affected";
 import { withClients } from "./configuration/team-clients";
 import { contractsOf, platformOutput } from "./teams/contracts";
 import { buildOffboarding } from "./tenancy/lifecycle";
+import { buildStorage } from "./tenancy/storage";
 import { buildTiers } from "./tenancy/tier-pools";
 
 /** Increased when an output is removed or changes its meaning, but not for new outputs. */
@@ -130,6 +131,7 @@ export function buildRegion(
       afterPrometheus,
     );
   }
+  buildStorage(config, regional.providers.kubernetes, after(...mesh, ...operators.prometheus));
   if (config.chaos?.enabled === true) {
     new ChaosExperiments(
       "chaos",

@@ -9,6 +9,7 @@ export const images = {
   curl: "docker.io/curlimages/curl:8.17.0",
   /** The version that the operator's release was made for. */
   dragonfly: "docker.dragonflydb.io/dragonflydb/dragonfly:v1.39.0",
+  envoy: "docker.io/envoyproxy/envoy:v1.40.0",
   fortio: "docker.io/fortio/fortio:1.75.3",
   kafkaExporter: "docker.io/danielqsj/kafka-exporter:v1.9.0",
   mysql: "docker.io/library/mysql:8.4.6",

@@ -5,6 +5,8 @@ import { ownedBy } from "../events/database";
 import { EventValidator } from "../events/schemas";
 import { type ServiceDatabase, scopeOf } from "./database";
 import { ServiceError } from "./errors";
+import type { TenantStorage } from "./storage";
+import { fixedBytes } from "./storage-scan";
 
 export type EntityData = Record<string, unknown>;
 
@@ -48,6 +50,7 @@ interface EntityOptions {
   database: ServiceDatabase;
   schemas: EventSchemas;
   hooks: Readonly<Record<string, EntityHooks>>;
+  storage?: Pick<TenantStorage, "grow">;
   /** Publishes within the transaction. */
   publish: (event: Omit<NewEvent, "version">) => Promise<unknown>;
 }
@@ -72,7 +75,7 @@ export class Entities {
     for (const name of unknown) this.tableOf(name);
   }
 
-  /** @throws ServiceError with status 400 if the data don't match the entity's schema, 409 if the id exists */
+  /** @throws ServiceError with status 400 if the data don't match the entity's schema, 409 if the id exists, 403 past the tenant's storage quota */
   async create<Data extends object = EntityData>(
     type: string,
     data: Data,
@@ -86,6 +89,7 @@ export class Entities {
       const stored = await this.before(type, data, undefined);
       const record = { id, type, version: 1, createdAt: moment, updatedAt: moment, data: stored };
       this.assertRecord(record, "created");
+      this.options.storage?.grow(table, bytesOf(record));
       const sql = `INSERT INTO ${table} (${column}id, type, version, created_at, updated_at, data) VALUES (${mark}?, ?, ?, ?, ?, ?)`;
       const row = [...values, id, type, 1, now, now, JSON.stringify(stored)];
       await this.options.database.run(connection, sql, row).catch((error: unknown) => {
@@ -137,7 +141,7 @@ export class Entities {
   /**
    * @param change gets the present data, and returns the next. Other changes of the entity wait for it. If it returns undefined,
    * nothing changes.
-   * @throws ServiceError with status 404 if there is no such entity, 400 if the data don't match its schema
+   * @throws ServiceError with status 404 if there is no such entity, 400 if the data don't match its schema, 403 if they grow past the tenant's storage quota
    */
   async update<Data extends object = EntityData>(
     type: string,
@@ -156,9 +160,28 @@ export class Entities {
       const now = new Date(Math.max(Date.now(), Date.parse(old.updatedAt)));
       const record = { ...old, version: old.version + 1, updatedAt: now.toISOString(), data: stored };
       this.assertRecord(record, "updated");
+      this.options.storage?.grow(table, bytesOf(record) - bytesOf(old));
       const sql = `UPDATE ${table} SET version = ?, updated_at = ?, data = ? WHERE ${condition}id = ?`;
       await this.options.database.run(connection, sql, [record.version, now, JSON.stringify(stored), ...values, id]);
       return { record, old, change: "updated" };
+    });
+  }
+
+  /**
+   * Publishes no event and calls no hook. If others keep copies, publish an event of your own in the same transaction.
+   *
+   * @returns what was deleted, or undefined if there is no such entity
+   */
+  async delete<Data extends object = EntityData>(type: string, id: string): Promise<EntityRecord<Data> | undefined> {
+    const table = this.tableOf(type);
+    assertId(id);
+    return this.options.database.transaction(async (connection) => {
+      const old = await this.find(connection, table, id, " FOR UPDATE");
+      if (old === undefined) return undefined;
+      const { condition, values } = this.owner();
+      await this.options.database.run(connection, `DELETE FROM ${table} WHERE ${condition}id = ?`, [...values, id]);
+      this.options.storage?.grow(table, -bytesOf(old));
+      return old;
     });
   }
 
@@ -272,6 +295,10 @@ function assertFields(path: string, schema: AnySchemaObject, value: unknown): vo
     assertFields(`${path}.${name}`, known, field);
   }
 }
+
+/** Nearly what a scan finds for its row, with the version and two times. Databases add spaces to JSON. */
+const bytesOf = ({ id, type, data }: EntityRecord): number =>
+  3 * fixedBytes + Buffer.byteLength(`${id}${type}${JSON.stringify(data)}`);
 
 /** Drivers would turn an object into different SQL. */
 function assertId(id: unknown): void {

@@ -17,6 +17,31 @@ export class ServiceError extends Error {
   }
 }
 
+/**
+ * A write would take a tenant past the storage quota of its tier. The status is 403, because breakers and SLOs take 507 for a
+ * failure of the service.
+ *
+ * @example
+ * await service.entities.create("product", { name: "Cup" }).catch((error: unknown) => {
+ *   throw error instanceof StorageQuotaError ? new ServiceError(402, "Your plan is full.") : error;
+ * });
+ */
+export class StorageQuotaError extends ServiceError {
+  override readonly name = "StorageQuotaError";
+
+  constructor(
+    readonly tenant: string,
+    readonly usedBytes: number,
+    readonly quotaBytes: number,
+  ) {
+    const [used, quota] = [usedBytes, quotaBytes].map((bytes) => Number((bytes / 2 ** 30).toFixed(2)));
+    super(
+      403,
+      `Storage quota exceeded: ${tenant} uses ${used} of ${quota} GiB. Delete data, or change to a higher tier.`,
+    );
+  }
+}
+
 /** The caller no longer waits for the answer. Nothing that was called is at fault. */
 export class CallerGoneError extends ServiceError {
   override readonly name = "CallerGoneError";

@@ -3,7 +3,7 @@
 export type { EventEnvelope, EventHandler, EventSchemas, Log, LogLine } from "../events";
 export type { CallOptions } from "./calls";
 export type { Entities, EntityData, EntityHooks, EntityRecord, ListOptions } from "./entities";
-export { AllFallbacksExhaustedError, ServiceError } from "./errors";
+export { AllFallbacksExhaustedError, ServiceError, StorageQuotaError } from "./errors";
 export { escalate, type EscalationOptions } from "./escalation";
 export type { ServiceEvent } from "./event-work";
 export type { FlagValue } from "./flags";

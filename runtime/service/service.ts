@@ -15,6 +15,8 @@ import { type Dependency, HealthMonitor, type ServiceHealth } from "./health";
 import { boundedListener, type Listener } from "./requests";
 import { type InnerScope, neverAborted, type Scope, withScope } from "./scope";
 import { type ServiceSettings, serviceSettings, tenantsReader } from "./settings";
+import { TenantStorage } from "./storage";
+import { readStorageSettings } from "./storage-settings";
 import { startTelemetry } from "./telemetry";
 
 export interface ServiceOptions {
@@ -59,6 +61,7 @@ export class Service {
   private readonly log: Log;
   private readonly readTenants: () => readonly string[];
   private readonly database: ServiceDatabase | undefined;
+  private readonly storage: TenantStorage | undefined;
   private readonly calls: ServiceCalls;
   private readonly events: EventWork | undefined;
   private readonly owned: Entities | undefined;
@@ -81,6 +84,12 @@ export class Service {
     if (database !== undefined) {
       this.database = new ServiceDatabase(database, this.readTenants);
     }
+    if (this.database?.hasTenants === true && tenantsFile !== undefined) {
+      this.storage = new TenantStorage({
+        ...{ database: this.database, gibibytes: database?.DATABASE_TENANT_GIBIBYTES ?? {}, log },
+        settings: () => readStorageSettings(tenantsFile, name),
+      });
+    }
     if (hasEvents) {
       this.events = new EventWork({
         ...{ settings: this.settings, environment, log, schemas: this.schemas(schemas), database: this.database },
@@ -92,6 +101,7 @@ export class Service {
       this.owned = new Entities({
         ...{ service: name, tables: entities, database: this.database, schemas: this.schemas(schemas) },
         hooks: options.hooks ?? {},
+        storage: this.storage,
         publish: async (event) => this.events?.publish(event),
       });
     }
@@ -159,6 +169,15 @@ export class Service {
   async transaction<Result>(work: () => Promise<Result>): Promise<Result> {
     if (this.database === undefined) throw new Error(`${this.settings.name} has no database in its stack.`);
     return this.database.transaction(work);
+  }
+
+  /**
+   * For data that isn't an entity, e.g. before an upload. Entities are checked by themselves.
+   *
+   * @throws StorageQuotaError if the stack enforces storage quotas, and the current tenant has no room for so many bytes
+   */
+  assertStorage(bytes: number): void {
+    this.storage?.assertRoom(bytes);
   }
 
   async publish<Data extends object>(event: ServiceEvent<Data>): Promise<EventEnvelope<Data>> {
@@ -245,6 +264,7 @@ export class Service {
       }
     }
     await this.monitor.start();
+    this.storage?.start();
     if (this.state === "starting") this.state = "ready";
     return this;
   }
@@ -271,6 +291,7 @@ export class Service {
     clearTimeout(timer);
     await this.events?.stop();
     this.cache?.stop();
+    await this.storage?.stop();
     await this.database?.stop();
     await this.endTelemetry();
   }
@@ -306,7 +327,7 @@ export class Service {
   }
 
   private async metrics(): Promise<string> {
-    return `${this.monitor.metrics}${this.calls.metrics}${(await this.events?.metrics()) ?? ""}`;
+    return `${this.monitor.metrics}${this.calls.metrics}${this.storage?.metrics ?? ""}${(await this.events?.metrics()) ?? ""}`;
   }
 
   private dependencies(): Record<string, Dependency> {

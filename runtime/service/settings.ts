@@ -63,6 +63,7 @@ const database = z.object({
   DATABASE_REGION: z.string().optional(),
   DATABASE_POOL_SIZE: number,
   DATABASE_POOL_BY_BULKHEAD: json(z.record(z.string(), z.int().positive())).default({}),
+  DATABASE_TENANT_GIBIBYTES: json(z.record(z.string(), z.number().positive())).optional(),
   DATABASE_TENANT_ISOLATION: z
     .literal("shared-database", {
       error: "must be shared-database: the library knows no other way to keep tenants apart",

@@ -25,6 +25,7 @@ import type { ConfigurationError } from "../configuration/configuration-error";
 import type { DataLayout, LayoutOutput } from "../configuration/previous";
 import { contentErrors, keyspacesOf, reshardingsOf, shardLayout } from "./shard-layout";
 import { apartTenants, isolationsOf } from "../tenancy/lifecycle";
+import { withStorageTables } from "../tenancy/storage";
 import { allowancesOf } from "../tenancy/tier-pools";
 import { protectsData } from "../protection";
 import { type DatabaseSection, type PlatformSections, type RegionSection, Scope, type Workload } from "../schema";
@@ -190,7 +191,7 @@ export function buildDatabases(
 ): RegionDatabase {
   const built = databaseParts(section, config).map((part) => ({
     users: part.services.map(({ name }) => name),
-    ...buildDatabase(part, config, region, context, further),
+    ...buildDatabase(part, config, region, context, withStorageTables(further, config)),
   }));
   const [first] = built;
   if (first === undefined) throw new pulumi.RunError("database: has no keyspaces");

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { TenantIsolation } from "../../components";
 import { TenantTier } from "../../components/shared/tenant-tier";
+import { StorageQuota } from "../../components/tenancy/storage";
 import { allowanceBounds, defaultAllowances } from "../../components/tenancy/tiers";
 import { argumentsOf, dnsLabel, hostName, storeSecretKey, whole } from "./common";
 
@@ -84,6 +85,12 @@ export const tenancySchema = z
       .exactOptional()
       .describe(
         "Host that the platform creates in the edge's zone. Tenants point the CNAME records of their own domains to it",
+      ),
+    storageQuota: z
+      .enum(StorageQuota)
+      .default(StorageQuota.Warn)
+      .describe(
+        "warn: with the section observability, each tenant's data is counted, for a metric and alerts. enforce: the library also refuses writes past the tier's gibibytes. none: nothing is counted. Details: docs/tenants.md",
       ),
     tiers: z
       .strictObject({

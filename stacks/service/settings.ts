@@ -14,6 +14,7 @@ import { isServing } from "../configuration/job-sections";
 import { calledNamespace, type RegionNamespaces } from "../namespaces";
 import { foreignCallers } from "../teams/calls";
 import { telemetryUrl } from "../teams/contracts";
+import { storageConnections, storageFiles } from "../tenancy/storage";
 import type { Workload } from "../schema";
 
 const tenantsName = "tenants";
@@ -51,6 +52,7 @@ export function settingsOf(service: Workload, contract: ServiceContract, config:
       },
       configMapName: sharesTables ? tenantsName : undefined,
     },
+    ...storageConnections(service, config),
   ];
 }
 
@@ -59,11 +61,12 @@ export function buildTenantFiles(config: PlatformConfig, { shared, of }: RegionN
   const ids = config.tenants.filter(({ offboarding }) => !offboarding?.deleteData).map(({ id }) => id);
   const readers = config.services.filter((service) => hasTenants(service, config));
   for (const [parent, reader] of new Map(readers.map(({ name }) => [of(name), name]))) {
+    const here = readers.filter(({ name }) => of(name) === parent);
     new kubernetes.core.v1.ConfigMap(
       parent === shared ? tenantsName : `${reader}-${tenantsName}`,
       {
         metadata: { name: tenantsName, namespace: parent.namespaceName },
-        data: { "tenants.json": JSON.stringify(ids) },
+        data: { "tenants.json": JSON.stringify(ids), ...storageFiles(here, config) },
       },
       { parent },
     );

@@ -11,9 +11,10 @@ import type { ConfigurationError } from "../configuration/configuration-error";
 import { protectsData } from "../protection";
 import type { PlatformSections } from "../schema";
 import { tenantIsolationErrors } from "./lifecycle";
+import { storageErrors } from "./storage";
 import type { TenancySection, TenantsSection } from "../schema/tenants";
 
-interface Sections extends Pick<PlatformSections, "regions" | "gateway" | "database"> {
+interface Sections extends Pick<PlatformSections, "regions" | "gateway" | "database" | "entities" | "observability"> {
   tenants: TenantsSection;
   tenancy: TenancySection;
 }
@@ -36,12 +37,12 @@ export function tenantErrors(sections: Sections, edge: EdgeContext | undefined):
   if (edge !== undefined) {
     const args = { ...directoryArgs(sections), hosts: edge.hosts, zone: { name: edge.zone } };
     const errors = placed({ "": "tenancy", tenants: "tenants" }, directoryProblems(args, ratesByTier(sections)));
-    return [...errors, ...tenantIsolationErrors(sections)];
+    return [...errors, ...tenantIsolationErrors(sections), ...storageErrors(sections)];
   }
   const around = { hosts: [], regions: sections.regions.map(({ name }) => name), limits: ratesByTier(sections) };
   return [
     ...Object.keys(tenancy)
-      .filter((key) => key !== "tiers")
+      .filter((key) => key !== "tiers" && key !== "storageQuota")
       .map((key) => ({
         path: `tenancy.${key}`,
         reason: "needs the section edge, which is missing",
@@ -53,6 +54,7 @@ export function tenantErrors(sections: Sections, edge: EdgeContext | undefined):
         : [{ path: `tenants[${index}].customDomains`, reason: "need the section edge, which is missing" }],
     ),
     ...tenantIsolationErrors(sections),
+    ...storageErrors(sections),
   ];
 }
 

@@ -95,9 +95,9 @@ const tenant = "    - { id: initech, tier: pro, dataRegion: us-east, customDomai
 test.each<[kind: string, below: string, lines: string[], made: number, updated: number]>([
   ["service", "  omega:services:", service, 19, 11],
   ["topic", "    topics:", ["      - { name: returns, events: [return.*] }"], 1, 0],
-  ["tenant", "  omega:tenants:", [tenant], 3, 2],
+  ["tenant", "  omega:tenants:", [tenant], 3, 3],
   ["flag", "  omega:flags:", ["    gift-wrapping: { rollout: [{ variant: on, percent: 10 }] }"], 0, 1],
-  ["entity", "  omega:entities:", entity, 5, 12],
+  ["entity", "  omega:entities:", entity, 5, 13],
 ])("a %s is a few lines", async (_, below, lines, made, updated) => {
   const files = new StackFiles().add("dev", below, ...lines);
   const { added, removed, changed } = compare(await planned("dev", {}, false), await files.plan("dev"));

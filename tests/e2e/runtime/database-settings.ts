@@ -12,3 +12,12 @@ export function databaseSettings({ dialect, connection }: Store): DatabaseSettin
     DATABASE_TENANT_ISOLATION: "shared-database",
   };
 }
+
+/** The same as a container's variables. */
+export const databaseVariables = (settings: DatabaseSettings): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(settings).map(([name, value]) => [
+      name,
+      typeof value === "object" ? JSON.stringify(value) : String(value),
+    ]),
+  );

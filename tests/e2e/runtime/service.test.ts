@@ -11,7 +11,7 @@ import { declare } from "../kafka/declared";
 import { startStrimzi } from "../../../rehearsal/operators/kafka/operators";
 import { orderCreated, recordsOf, schemas, Services } from "../kafka/services";
 import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
-import { databaseSettings } from "./database-settings";
+import { databaseSettings, databaseVariables } from "./database-settings";
 
 jest.setTimeout(600_000);
 
@@ -41,12 +41,8 @@ beforeAll(async () => {
       name: service,
       accepts: { standard: { inFlight: 10, queued: 50, timeoutMilliseconds: 2_000 } },
     });
-    const texts = Object.entries(databaseSettings(store)).map(([name, value]) => [
-      name,
-      typeof value === "object" ? JSON.stringify(value) : String(value),
-    ]);
     return {
-      ...Object.fromEntries(texts),
+      ...databaseVariables(databaseSettings(store)),
       ...{ HOST: "127.0.0.1", OMEGA_SERVICE: JSON.stringify(settings), OMEGA_TENANTS_FILE: tenantsFile },
       ...{ KAFKA_BOOTSTRAP_SERVERS: brokers.join(), KAFKA_SECURITY_PROTOCOL: "SASL_SSL" },
       ...{ KAFKA_SASL_MECHANISM: "SCRAM-SHA-512", KAFKA_USERNAME: service, KAFKA_PASSWORD: password },

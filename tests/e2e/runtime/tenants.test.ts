@@ -8,10 +8,14 @@ import { Entities, type EntityRecord } from "../../../runtime/service/entities";
 import { ServiceError } from "../../../runtime/service/errors";
 import { withScope } from "../../../runtime/service/scope";
 import type { DatabaseSettings } from "../../../runtime/service/settings";
-import { scopeOf } from "../../runtime/service/fixture";
+import { createService, type Service } from "../../../runtime/service/service";
+import { scopeOf, settingsOf } from "../../runtime/service/fixture";
+import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
 import { startMySql, startPostgreSql } from "../kafka/databases";
-import { databaseSettings } from "./database-settings";
+import { databaseSettings, databaseVariables } from "./database-settings";
+import { endReplicas, mountedFiles, pageSchemas, quotaBytes, replicaOn, storageTables, testStorage } from "./storage";
+import { startTotals } from "./storage-totals";
 
 jest.setTimeout(300_000);
 
@@ -40,12 +44,13 @@ const databases: ServiceDatabase[] = [];
 
 beforeAll(async () => {
   for (const start of [startPostgreSql, startMySql]) {
-    const store = await start(place, [entityTable(note)], true);
+    const store = await start(place, [entityTable(note), ...storageTables], true);
     settings[store.dialect] = databaseSettings(store);
   }
 });
 afterAll(async () => {
   await Promise.all(databases.map((database) => database.stop()));
+  await endReplicas();
   await place.remove();
 });
 
@@ -83,6 +88,8 @@ const text = fc.oneof(
 );
 
 describe.each(["postgresql", "mysql"])("on %s", (dialect) => {
+  describe("storage", () => testStorage(() => settings[dialect] as DatabaseSettings));
+
   test("an integer above 2^53 keeps its digits", async () => {
     const { database, as } = serviceOn(dialect);
     const { rows } = await as("acme", () =>
@@ -256,5 +263,62 @@ test("PostgreSQL itself refuses what a statement without the filter asks for", a
     await pool.query("ROLLBACK");
   } finally {
     await pool.end();
+  }
+});
+
+test("a quota is the sum over all services' stores, and writes go on without Prometheus", async () => {
+  const { postgresql, mysql } = settings as Record<"postgresql" | "mysql", DatabaseSettings>;
+  let stored = 0;
+  for (const each of [postgresql, mysql]) {
+    const { write, storage, bytesOf } = await replicaOn(each, ["spread"]);
+    await write("old", 420_000);
+    await storage.round();
+    await storage.round();
+    stored += bytesOf();
+  }
+  const services: Service[] = [];
+  const start = async (database: DatabaseSettings, keyspace: string, totalsUrl?: string) => {
+    const environment = {
+      ...databaseVariables({ ...database, DATABASE_TENANT_GIBIBYTES: { free: quotaBytes / 2 ** 30 } }),
+      OMEGA_SERVICE: JSON.stringify(settingsOf({ name: "pages", entities: { page: "pages" } })),
+      OMEGA_TENANTS_FILE: mountedFiles(keyspace, ["spread"], { totalsUrl }),
+      HOST: "127.0.0.1",
+    };
+    const service = createService({ environment, schemas: pageSchemas, log: () => undefined });
+    services.push(service);
+    return service.start(async (request, response) => {
+      service.assertStorage(Number(request.url?.slice(1)));
+      response.end();
+    });
+  };
+  const pods = [await start(postgresql, "here"), await start(postgresql, "here"), await start(mysql, "there")];
+  const totals = await startTotals(
+    place,
+    pods.map(({ port }) => port),
+    "spread",
+  );
+  try {
+    expect(await totals.total(2)).toBe(stored);
+    for (const path of ["?query=up", "api/v1/query?query=up", "metrics"]) {
+      expect([path, (await fetch(`${totals.url}${path}`)).status]).toEqual([path, 404]);
+    }
+    expect((await fetch(totals.url, { method: "POST" })).status).toBe(404);
+
+    const { port } = await start(postgresql, "here", totals.url);
+    const upload = (bytes: number) =>
+      fetch(`http://127.0.0.1:${port}/${bytes}`, { headers: { "x-omega-tenant": "spread" } });
+    await waitFor("a refusal", async () => (await upload(quotaBytes - stored + 1)).status === 403, 60);
+    expect(await (await upload(quotaBytes)).text()).toContain("Storage quota exceeded: spread uses");
+    expect((await upload(quotaBytes - stored)).status).toBe(200);
+
+    const { storage, write, log } = await replicaOn(postgresql, ["spread"], { totalsUrl: totals.url });
+    await storage.round();
+    await expect(write("new", 420_000)).rejects.toThrow("Storage quota exceeded");
+    await totals.prometheus.stop();
+    await storage.round();
+    await write("new", 420_000);
+    expect(log).toMatchObject([{ message: "storage is not counted", step: "totals" }]);
+  } finally {
+    await Promise.all([totals.stop(), ...services.map((service) => service.stop())]);
   }
 });

@@ -8,17 +8,22 @@ import { EventInbox, EventOutbox, EventPublisher, SagaTable } from "../../../run
 import { documentedTables, serviceTables } from "../kafka/databases";
 import { orderCreated, schemas } from "../kafka/services";
 import { declaredDatabase } from "../../../rehearsal/operators/vitess/declared";
+import { databaseSettings } from "../runtime/database-settings";
+import { endReplicas, storageTables, testStorage } from "../runtime/storage";
+import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
 import { Vitess } from "../../harness/vitess";
 
 jest.setTimeout(600_000);
 
 const tables = [...documentedTables(), ...serviceTables];
 const keyspaces = [
-  { name: "shared", shards: 2, tenantIsolation: TenantIsolation.SharedDatabase, tables },
+  { name: "shared", shards: 2, tenantIsolation: TenantIsolation.SharedDatabase, tables: [...tables, ...storageTables] },
   { name: "sharded", shards: 2, tables },
 ];
 
+const place = new Workplace();
 let vitess: Vitess;
+let password: string;
 
 beforeAll(async () => {
   const declared = await declaredDatabase(() => {
@@ -39,12 +44,26 @@ beforeAll(async () => {
       protectData: false,
     });
   });
+  password = (JSON.parse(declared.users) as { shared: [{ Password: string }] }).shared[0].Password;
   vitess = new Vitess(declared);
   await vitess.start();
   await vitess.migrate();
 });
 
-afterAll(() => vitess.remove());
+afterAll(async () => {
+  await endReplicas();
+  await Promise.all([vitess.remove(), place.remove()]);
+});
+
+describe("storage", () =>
+  testStorage(() => {
+    const { host, port, certificateAuthority } = vitess.address;
+    const connection = { host, port, user: "shared", password, database: "shared" };
+    return {
+      ...databaseSettings({ dialect: "mysql", connection }),
+      ...{ DATABASE_TLS: true, DATABASE_CA_FILE: place.file("ca.crt", certificateAuthority) },
+    };
+  }));
 
 test.each([
   ["shared", ["acme", "globex"]],

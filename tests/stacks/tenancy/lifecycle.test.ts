@@ -91,12 +91,15 @@ function newEntries(id: string, ...hosts: string[]): Pick<Difference, "added" | 
   return { added: all.filter((entry) => !there(entry)), changed: all.filter(there) };
 }
 
+/** They have the tier of each tenant whose storage is counted. */
+const ofStorage = ["ConfigMap tenants", "PrometheusRule tenant-storage"];
+
 test("a new tenant that shares its data is an entry at the edge and in the services' list, and nothing else changes", async () => {
   const initech = { id: "initech", tier: "pro", dataRegion: "eu-west" };
   const edge = newEntries("initech", "initech.workplace.example");
   expect(await differenceOf([...tenants, initech])).toEqual({
     added: edge.added,
-    changed: ["ConfigMap tenants", ...edge.changed],
+    changed: [...ofStorage, ...edge.changed],
     removed: [],
   });
 });
@@ -114,6 +117,7 @@ test("one whose data is apart gets its place, and those services alone are told 
     "Deployment document-enterprise-deployment",
     // Its content is in its name: the engine makes another job.
     "Job database-migration-job",
+    "PrometheusRule tenant-storage",
     "ResourceQuota tiers-enterprise-quota",
     ...edge.changed,
   ]);
@@ -122,7 +126,11 @@ test("one whose data is apart gets its place, and those services alone are told 
 test("an upgrade changes what the edge knows and the tier's quota, and replaces nothing", async () => {
   expect(await differenceOf(withTenant("globex", { tier: "enterprise" }))).toEqual({
     ...{ added: [], removed: [] },
-    changed: [...entries("globex", "globex.workplace.example"), "ResourceQuota tiers-enterprise-quota"].sort(),
+    changed: [
+      ...ofStorage,
+      ...entries("globex", "globex.workplace.example"),
+      "ResourceQuota tiers-enterprise-quota",
+    ].sort(),
   });
 });
 
@@ -160,7 +168,7 @@ describe("a tenant that leaves", () => {
       "TenantOffboarding offboarding-acme",
     ]);
     expect(removed).toEqual([]);
-    expect(changed).toEqual(entries("acme", "acme.workplace.example", "work.acme-tenant.net"));
+    expect(changed).toEqual([...ofStorage, ...entries("acme", "acme.workplace.example", "work.acme-tenant.net")]);
     const { resources } = await planOf(leaving, suspended());
     const key = hostKey("work.acme-tenant.net");
     const entry = resources.find(({ name }) => name === partOf(key));

@@ -6,8 +6,8 @@ import { hostKey, partKey } from "../../../components/tenancy/tenant";
 import { buildTenants, type EdgeContext, tenantErrors } from "../../../stacks/tenancy/tenants";
 import { recorded } from "../../components/tenancy/recorded";
 
-const { regions, gateway, database } = sections;
-const schema = z.strictObject({ tenants: tenantsSchema, tenancy: tenancySchema, regions, gateway, database });
+const { regions, gateway, database, entities } = sections;
+const schema = z.strictObject({ tenants: tenantsSchema, tenancy: tenancySchema, regions, gateway, database, entities });
 const acme = { id: "acme", tier: "pro", dataRegion: "us-east" };
 const dev = { regions: [{ name: "us-east" }, { name: "eu-west" }], tenants: [acme] };
 const edge: EdgeContext = { zone: "shop.example", hosts: ["api.shop.example"] };
@@ -26,7 +26,7 @@ test("a tenant is three words", () => {
       ...{ isolation: "shared-database", staysInRegion: false, suspended: false, customDomains: [], features: [] },
     },
   ]);
-  expect(tenancy).toEqual({ tiers: { free: {}, pro: {}, enterprise: {} } });
+  expect(tenancy).toEqual({ storageQuota: "warn", tiers: { free: {}, pro: {}, enterprise: {} } });
   expect(told({})).toEqual([]);
   expect(told({ tenancy: { domain: "shop.example", customDomainTarget: "customers.shop.example" } })).toEqual([]);
 });

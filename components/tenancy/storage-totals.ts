@@ -1,0 +1,136 @@
+import * as kubernetes from "@pulumi/kubernetes";
+import type * as pulumi from "@pulumi/pulumi";
+import { monitoringNamespace, prometheusUrl } from "../foundation/operators/monitoring";
+import { TcpBoundary } from "../mesh/tcp-boundary";
+import { rollingUpdate } from "../service/availability";
+import { inNamespace, toDns } from "../service/network-policy";
+import { limitDisruption, podAccount } from "../service/platform-pods";
+import { restricted, zoneSpread } from "../service/pod";
+import { resourceRequirements } from "../service/size";
+import { images } from "../shared/images";
+import type { StoreConnection } from "../shared/store-connection";
+import { storageSeries } from "./storage";
+
+const name = "storage-totals";
+const labels = { "app.kubernetes.io/name": name };
+const host = `${name}.${monitoringNamespace}.svc.cluster.local`;
+const port = 8080;
+
+export const totalsUrl = `http://${host}:${port}/`;
+
+/** Lets a service reach `totalsUrl`. */
+export const totalsConnection: StoreConnection = {
+  name,
+  endpoints: [{ host, port, pods: { namespace: monitoringNamespace, labels } }],
+  connectionsPerReplica: 2,
+  environment: {},
+  secrets: [],
+};
+
+const typed = (filter: string, type: string) => ({
+  name: `envoy.filters.${filter}`,
+  typed_config: { "@type": `type.googleapis.com/envoy.extensions.filters.${type}` },
+});
+
+/** Envoy's bootstrap. It answers `GET /`, without parameters, with one fixed query of Prometheus. */
+export function totalsBootstrap(listener: { address: string; port_value: number }, prometheus: URL): object {
+  const exactly = (header: string, exact: string) => ({ name: header, string_match: { exact } });
+  const route = {
+    match: { prefix: "/", headers: [exactly(":method", "GET"), exactly(":path", "/")] },
+    route: { cluster: "prometheus", prefix_rewrite: `/api/v1/query?query=${storageSeries.byStore}` },
+  };
+  const manager = typed("network.http_connection_manager", "network.http_connection_manager.v3.HttpConnectionManager");
+  const http = {
+    ...manager.typed_config,
+    stat_prefix: name,
+    route_config: { virtual_hosts: [{ name, domains: ["*"], routes: [route] }] },
+    http_filters: [typed("http.router", "http.router.v3.Router")],
+  };
+  const address = { socket_address: { address: prometheus.hostname, port_value: Number(prometheus.port) } };
+  return {
+    static_resources: {
+      listeners: [
+        { address: { socket_address: listener }, filter_chains: [{ filters: [{ ...manager, typed_config: http }] }] },
+      ],
+      clusters: [
+        {
+          name: "prometheus",
+          type: "LOGICAL_DNS",
+          dns_lookup_family: "V4_PREFERRED",
+          load_assignment: { cluster_name: "prometheus", endpoints: [{ lb_endpoints: [{ endpoint: { address } }] }] },
+        },
+      ],
+    },
+  };
+}
+
+/**
+ * Tells services what their tenants have in other stores. They can't read those, and must not reach Prometheus, which has no
+ * authorization: it would show them all metrics, and let them stop it.
+ *
+ * @param namespaces of the services that ask
+ */
+export function createStorageTotals(namespaces: readonly string[], options: pulumi.CustomResourceOptions): void {
+  const metadata = { name, namespace: monitoringNamespace, labels };
+  const prometheus = new URL(prometheusUrl);
+  const bootstrap = JSON.stringify(totalsBootstrap({ address: "0.0.0.0", port_value: port }, prometheus));
+  const probe = { tcpSocket: { port: "totals" }, periodSeconds: 5, timeoutSeconds: 2 };
+  const container = {
+    name,
+    image: images.envoy,
+    command: ["envoy", "--concurrency", "1", "--disable-hot-restart", "--config-yaml", bootstrap],
+    ports: [{ name: "totals", containerPort: port }],
+    resources: resourceRequirements({ cpu: "10m", memory: "128Mi" }),
+    // The image's user `envoy`.
+    securityContext: { runAsUser: 101, runAsGroup: 101, ...restricted },
+    startupProbe: { ...probe, failureThreshold: 30 },
+    readinessProbe: { ...probe, failureThreshold: 3 },
+    livenessProbe: { ...probe, failureThreshold: 6 },
+  };
+  const spec = {
+    serviceAccountName: podAccount(name, metadata, options).metadata.name,
+    automountServiceAccountToken: false,
+    securityContext: { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } },
+    topologySpreadConstraints: zoneSpread(labels),
+    containers: [container],
+  };
+  const deployment = new kubernetes.apps.v1.Deployment(
+    `${name}-deployment`,
+    {
+      metadata,
+      spec: {
+        replicas: 2,
+        selector: { matchLabels: labels },
+        strategy: rollingUpdate,
+        template: { metadata: { labels }, spec },
+      },
+    },
+    options,
+  );
+  new kubernetes.core.v1.Service(
+    `${name}-service`,
+    // Callers' proxies treat a store's port as TCP.
+    { metadata, spec: { selector: labels, ports: [{ name: "tcp", port, targetPort: "totals", appProtocol: "tcp" }] } },
+    { ...options, dependsOn: [deployment] },
+  );
+  limitDisruption(name, metadata, options);
+  const boundary = {
+    namespace: monitoringNamespace,
+    host,
+    connectionsPerProxy: totalsConnection.connectionsPerReplica,
+  };
+  new TcpBoundary(name, boundary, options);
+  new kubernetes.networking.v1.NetworkPolicy(
+    `${name}-network-policy`,
+    {
+      metadata,
+      spec: {
+        podSelector: { matchLabels: labels },
+        policyTypes: ["Ingress", "Egress"],
+        ingress: [{ from: namespaces.map(inNamespace), ports: [{ port, protocol: "TCP" }] }],
+        egress: [toDns, { to: [{ podSelector: {} }], ports: [{ port: Number(prometheus.port), protocol: "TCP" }] }],
+      },
+    },
+    options,
+  );
+}
