@@ -1,3 +1,4 @@
+import { buildWarnings } from "../plan/builds";
 import { unbuiltImages } from "../plan/images";
 import { manifestsOf } from "../plan/manifests";
 import { writeManifests } from "../plan/manifest-folder";
@@ -22,11 +23,19 @@ export async function plan(stack: string, folder: string | undefined): Promise<v
   // No file may have a made-up address.
   const planned = await planStack(projectRoot, stack, folder === undefined);
   warnAbout(assertObjects(planned.resources, workloads, projectRoot, patches));
+  const config = withInherited(projectRoot, readStackFile(projectRoot, stack).config);
+  warnAbout(buildWarnings(projectRoot, config));
   const rules = await loadPureRules();
-  const verdicts = rules.evaluate(planned.resources, await readPolicyConfig(projectRoot, rules));
-  const judgement = { verdicts, policies: rules.policies.length, unseen: rules.notChecked(planned.resources) };
+  const packConfig = await readPolicyConfig(projectRoot, rules);
+  const verdicts = rules.evaluate(planned.resources, packConfig);
+  const judgement = {
+    verdicts,
+    policies: rules.policies.length,
+    unseen: rules.notChecked(planned.resources),
+    production: rules.describeStacks(planned.resources, packConfig),
+  };
   console.log(planReport(stack, planned, configurationLines(projectRoot, stack), judgement));
-  const unbuilt = unbuiltImages(withInherited(projectRoot, readStackFile(projectRoot, stack).config));
+  const unbuilt = unbuiltImages(config);
   if (unbuilt.length > 0)
     console.log(`\nNot built yet: ${unbuilt.join(", ")}. Before pulumi up: ${commandLine("build", { stack })}`);
   if (verdicts.some(isMandatory)) process.exitCode = 1;

@@ -51,13 +51,24 @@ export function buildsOf(directory: string, config: Record<string, unknown>): Bu
     const dockerfile = resolve(context, given.dockerfile ?? buildDefaults.dockerfile);
     if (!existsSync(context) || !statSync(context).isDirectory()) {
       errors.push(`${path}.build: ${relative(directory, context)} is no folder: write its path from ${directory}`);
-    } else if (!existsSync(dockerfile)) {
+    } else if (!existsSync(dockerfile) || statSync(dockerfile).isDirectory()) {
       errors.push(`${path}.build: there is no ${relative(directory, dockerfile)}: add it, or set build.dockerfile`);
     }
     builds.set(name, { name, reference, context, dockerfile, target, args, platform });
   }
   if (errors.length > 0) throw new UserError(["These images can't be built:", ...errors].join("\n  "));
   return [...builds.values()];
+}
+
+/** What would stop a build. It doesn't stop a plan, because a job that only deploys may not have the sources. */
+export function buildWarnings(directory: string, config: Record<string, unknown>): string[] {
+  try {
+    buildsOf(directory, config);
+    return [];
+  } catch (error) {
+    if (error instanceof UserError) return [error.message];
+    throw error;
+  }
 }
 
 /** By the stack file's schema, because a build must not need all that a plan needs, such as other stacks' outputs. */

@@ -16,6 +16,7 @@ import {
   labelProblems,
 } from "../components/kubernetes/names";
 import type { ArgumentProblem } from "../components/shared/arguments";
+import { withoutRepeats } from "../components/shared/like-repeats";
 import type { PlannedResource } from "./plan";
 import { type Part, partsAt, podProblems, rangeProblems, refusedIf, repeatProblems } from "./pod-rules";
 import { UserError } from "./shared/errors";
@@ -36,7 +37,8 @@ export function assertObjects(
   patches: readonly WrittenWorkload[] = [],
 ): string[] {
   const placeOf = places(resources, workloads);
-  const [errors, warnings]: [string[], string[]] = [[], []];
+  const errors: string[] = [];
+  const found: (ArgumentProblem & { line: string; isWarning: boolean })[] = [];
   const makers = new Map<string, PlannedResource>();
   for (const resource of resources.filter(isObject)) {
     const { apiVersion, kind, metadata } = resource.props;
@@ -44,9 +46,14 @@ export function assertObjects(
     const isNamed = typeof name === "string" && typeof namespace === "string";
     const title = `${String(kind)} ${isNamed ? `${namespace}/${name}`.replace(/^\//, "") : resource.name}`;
     for (const { path, reason, unknown } of objectProblems(resource.props)) {
-      const at = `${placeOfPatch(patches, kind, name, path) ?? placeOf(resource, path)}: in ${title}, ${path}`;
-      if (unknown === undefined || !isInSdk(unknown, directory)) errors.push(`${at}: ${reason}`);
-      else warnings.push(`${at}: ${unknown.word} needs a Kubernetes newer than ${apiRelease}`);
+      const place = placeOfPatch(patches, kind, name, path) ?? placeOf(resource, path);
+      const isWarning = unknown !== undefined && isInSdk(unknown, directory);
+      const told = isWarning ? `${unknown.word} needs a Kubernetes newer than ${apiRelease}` : reason;
+      found.push({
+        // The same in a service's Deployment as in the Job or CronJob of a job that is like it.
+        ...{ path: place.replace(/[. ].*/, ""), reason: `${path.replace(/^.*\btemplate\./, "")}: ${told}` },
+        ...{ line: `${place}: in ${title}, ${path}: ${told}`, isWarning },
+      });
     }
     if (!isNamed) continue;
     const identity = `${resource.provider} ${String(apiVersion).replace(/[^/]*$/, "")} ${title}`;
@@ -58,6 +65,8 @@ export function assertObjects(
       errors.push(`${second}: makes ${title}, and so does ${first}: rename one of them`);
     }
   }
+  const warnings: string[] = [];
+  for (const { line, isWarning } of withoutRepeats(found, workloads)) (isWarning ? warnings : errors).push(line);
   if (errors.length > 0)
     throw new UserError(["The stack has objects that Kubernetes refuses:", ...errors.sort()].join("\n  "));
   return warnings.sort();

@@ -12,6 +12,7 @@ export interface PureRules {
   evaluate(resources: object[], config?: object): { message: string; level: string }[];
   readConfig(file: string): object;
   engineConfig(config: object): object;
+  describeStacks(resources: object[], config?: object): string[];
   notChecked(resources: object[]): string[];
 }
 

@@ -19,6 +19,8 @@ export interface Judgement {
   policies: number;
   /** What they couldn't see, one line for each reason. */
   unseen: string[];
+  /** Whether the stack counted as production, and why. */
+  production?: string[];
 }
 
 /** Lines of the stack's file, and of those that it inherits from. */
@@ -39,7 +41,7 @@ export function planReport(
   stack: string,
   { resources: all, shownOutputs: outputs, unchecked }: Pick<Plan, "resources" | "shownOutputs" | "unchecked">,
   lines: Lines,
-  { verdicts, policies, unseen }: Judgement,
+  { verdicts, policies, unseen, production = [] }: Judgement,
 ): string {
   // Providers and references to stacks create nothing.
   const resources = all.filter(({ type }) => !type.startsWith("pulumi:"));
@@ -57,7 +59,7 @@ export function planReport(
     "",
     `Policies: ${policies} checked`,
     ...(verdicts.length === 0 ? ["  no violation"] : [...violations, ...advice].map(lineOf)),
-    ...unseen.map((line) => `  ${line}`),
+    ...[...production, ...unseen].map((line) => `  ${line}`),
     "",
     "Outputs (docs/extend.md lists the others)",
     ...Object.entries(outputs)

@@ -4,7 +4,7 @@ import { about, readJson } from "./pack/json-file";
 import { assertLevels, expandedConfig, levelOf, packSettingsIn, settingsOf } from "./pack/levels";
 import { isEnforced } from "./pack/pack-settings";
 import { type Policy, type ResourceUnderTest, type Violation, withoutDuplicates } from "./pack/policy";
-import { inProduction, productionsOf } from "./pack/production";
+import { describeProduction, inProduction, productionsOf } from "./pack/production";
 import { describeUnchecked, describeUnreadTypes, uncheckedIn } from "./pack/unchecked";
 import * as all from "./policies";
 import { isChecked } from "./resources/kubernetes";
@@ -108,6 +108,10 @@ export function unreadTypes(resources: readonly ResourceUnderTest[]): string[] {
     .map(({ type }) => type)
     .sort();
 }
+
+/** Whether `evaluate` takes the resources' stack for production, and why: one line for each stack. */
+export const describeStacks = (resources: readonly ResourceUnderTest[], config: PackConfig = {}): string[] =>
+  productionsOf(resources, packSettingsIn(config)).map((stack) => describeProduction(stack, String));
 
 /** What `evaluate` can't see of these resources: one line for each reason. */
 export function notChecked(resources: readonly ResourceUnderTest[]): string[] {

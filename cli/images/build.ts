@@ -33,7 +33,7 @@ export async function build(stack: string, isLocal: boolean): Promise<void> {
     const digest = isLocal ? `sha256:${id}` : await builder.push(tagged);
     entries[each.name] = repository === each.name && hasRegistry(each.name) ? digest : `${repository}@${digest}`;
   }
-  release(stack, entries, isLocal ? `omega-platform rehearse up --no-build --stack ${stack}` : undefined);
+  release(stack, entries);
 }
 
 /** @throws UserError with each image that has no place */

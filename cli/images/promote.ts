@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { imageKeys, imagesIn } from "../../plan/images";
+import { imageKeys, imagesIn, ownRegistry } from "../../plan/images";
 import { stackFilePath } from "../../plan/project";
 import { UserError, warnAbout } from "../../plan/shared/errors";
 import { projectRoot } from "../../plan/shared/paths";
@@ -26,7 +26,7 @@ export function promote(from: string | undefined, stack: string): void {
 }
 
 /** Writes entries into the stack's own file, and says what has changed. */
-export function release(stack: string, entries: Record<string, string>, next = `pulumi up --stack ${stack}`): void {
+export function release(stack: string, entries: Record<string, string>): void {
   const before = imagesIn(configOf(stack));
   const file = stackFilePath(projectRoot, stack);
   const hasChanged = writeImages(file, entries);
@@ -35,5 +35,16 @@ export function release(stack: string, entries: Record<string, string>, next = `
     const change = former === undefined ? "" : former === version ? " (unchanged)" : `\n  was ${former}`;
     console.log(`${name}: ${version}${change}`);
   }
+  const next = nextStep(stack, { ...before, ...entries });
   console.log(hasChanged ? `Written to ${basename(file)}. Next: ${next}` : `${basename(file)} is up to date.`);
+}
+
+/** No real cluster can pull what `build --no-push` has made. @param images the stack's `omega:images` */
+export function nextStep(stack: string, images: Record<string, unknown>): string {
+  const local = Object.keys(images).filter((name) => String(images[name]).startsWith(`${ownRegistry}/`));
+  if (local.length === 0) return `pulumi up --stack ${stack}`;
+  return (
+    `omega-platform rehearse up --no-build --stack ${stack}\n` +
+    `Only this machine has ${local.join(", ")}. For a real cluster, run omega-platform build without --no-push.`
+  );
 }

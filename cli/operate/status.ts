@@ -78,8 +78,19 @@ function serviceRow({ name }: Workload, objects: readonly LiveObject[]): Row {
     .flatMap((pod) => pod.status?.containerStatuses ?? [])
     .reduce((sum, { restartCount = 0 }) => sum + restartCount, 0);
   const restarted = restarts === 0 ? "" : `, ${restarts} restart${restarts === 1 ? "" : "s"}`;
-  return { state: `${ready.length}/${wanted} ready${restarted}`, image, notes };
+  const progress = deployment.status?.conditions?.find(({ type }) => type === "Progressing");
+  // A release may change only variables. The condition names the newest ReplicaSet, whose pods begin with its name.
+  const [, newest] = (deployment.spec?.replicas && /replica ?set "([^"]+)"/i.exec(progress?.message ?? "")) || [];
+  const isNew = ({ metadata, spec }: Live<Pod>): boolean =>
+    newest === undefined ? imageIn(spec, name) === image : metadata?.name?.startsWith(podPrefix(newest)) === true;
+  const old = ready.filter((pod) => !isNew(pod)).length;
+  const phase = progress?.status === "False" ? "rollout failed: " : old > 0 ? "rollout incomplete: " : "";
+  const counts = `${ready.length - old}/${wanted} ${old === 0 ? "ready" : `new ready, ${old} old`}`;
+  return { state: `${phase}${counts}${restarted}`, image, notes };
 }
+
+/** Kubernetes keeps 58 characters of it in a generated name. */
+const podPrefix = (replicaSet: string): string => `${replicaSet}-`.slice(0, 58);
 
 /** One line for each reason, with the newest pod that has it. */
 function podNotes(pods: readonly Live<Pod>[], objects: readonly LiveObject[]): string[] {

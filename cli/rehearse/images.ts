@@ -12,7 +12,7 @@ import type { NodeTools } from "../../rehearsal/cluster/nodes/nodes";
 import { screen } from "../../rehearsal/shared/screen";
 
 /** `--no-build`: services run what `omega:images` says. */
-const builds = (): boolean => !process.env.OMEGA_NO_BUILD;
+export const builds = (): boolean => !process.env.OMEGA_NO_BUILD;
 
 /** The id in a reference that `build --no-push` has written. */
 const idIn = (reference: string): string | undefined =>

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { uncheckedLines } from "../../plan/answers";
-import { warnAbout } from "../../plan/shared/errors";
+import { UserError, warnAbout } from "../../plan/shared/errors";
 import { ownFilePath, stackFilePath } from "../../plan/project";
 import { checkStackFiles } from "../../plan/stack-checks";
 import { inRehearsal } from "../../rehearsal/providers/unlisted-type";
@@ -35,7 +35,8 @@ import { readFileIfExists, writePrivateFile } from "../../plan/shared/files";
 import { projectRoot } from "../../plan/shared/paths";
 import { rehearsalPaths, workFolder } from "../../rehearsal/shared/paths";
 import { PhaseTimes, screen } from "../../rehearsal/shared/screen";
-import { LocalImages } from "./images";
+import { releaseAdvice, withOwnCommands, workloadNames } from "./failed-release";
+import { builds, LocalImages } from "./images";
 import { summary } from "./summary";
 
 /** Only this stack, whatever others belong to it. @param isPart of a larger run, which prints the summary */
@@ -64,7 +65,15 @@ export async function up(stack: string, isPart = false): Promise<void> {
   } else {
     step(isChecked ? "Update" : "Update, with the policy pack");
     rmSync(lastUpdate, { force: true });
-    await times.measure("update", () => report(engine.update(session, resources, isChecked)));
+    const workloads = workloadNames(plan.resources);
+    const log = (line: string) => screen.log(withOwnCommands(line, stack, workloads));
+    await times
+      .measure("update", () => report(engine.update(session, resources, isChecked, log)))
+      .catch((error: unknown) => {
+        if (!(error instanceof UserError)) throw error;
+        const advice = releaseAdvice(error.message, stack, workloads, builds());
+        throw new UserError([withOwnCommands(error.message, stack, workloads), ...advice].join("\n"));
+      });
     writePrivateFile(lastUpdate, `${fingerprint}\n${JSON.stringify(images)}`);
   }
   forgetOrphans(session);

@@ -105,11 +105,11 @@ function checkValue(schema: Schema, value: unknown, path: string): string[] {
 }
 
 function checkString(schema: Schema & { type: "string" }, value: unknown, path: string): string[] {
+  if (schema.enum && !schema.enum.some((allowed) => allowed === value)) {
+    return [`${path} must be one of ${schema.enum.join(", ")}`];
+  }
   if (typeof value !== "string" || value.trim().length < (schema.minLength ?? 0)) {
     return [`${path} must be a text that isn't blank`];
-  }
-  if (schema.enum && !schema.enum.includes(value)) {
-    return [`${path} must be one of ${schema.enum.join(", ")}`];
   }
   return schema.format === "date" && !isDate(value) ? [`${path} must be a date such as 2030-01-31`] : [];
 }

@@ -29,11 +29,12 @@ export function preview(session: Session, expected: number): Promise<Observation
  * Makes the stack what the program says.
  *
  * @param isChecked whether the policy pack has seen all values. After a preview with changes some were unknown
+ * @param log gets the lines about its progress
  */
-export function update(session: Session, expected: number, isChecked: boolean): Promise<Observation> {
+export function update(session: Session, expected: number, isChecked: boolean, log = screen.log): Promise<Observation> {
   const { stack, policyPack, policyPackConfigs } = session;
   const policies = isChecked ? {} : { policyPacks: [policyPack], policyPackConfigs };
-  return follow(session, "update", expected, (options) => stack.up({ ...options, ...policies }));
+  return follow(session, "update", expected, (options) => stack.up({ ...options, ...policies }), engineVerbs, log);
 }
 
 /** Reads what exists. Changes are differences from the state. */
@@ -67,9 +68,10 @@ async function follow(
   expected: number,
   run: Run,
   verbs = engineVerbs,
+  log = screen.log,
 ): Promise<Observation> {
   const isPreview = operation === "preview";
-  const { observe, observation, describe } = observer(screen.log, isPreview, verbs, expected);
+  const { observe, observation, describe } = observer(log, isPreview, verbs, expected);
   const interruption = onInterrupt();
   let failure: unknown;
   try {

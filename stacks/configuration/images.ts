@@ -6,6 +6,7 @@ import {
   resolveImage,
   writtenImage,
 } from "../../components/shared/image-names";
+import { withoutRepeats } from "../../components/shared/like-repeats";
 import { isRecord } from "../../components/shared/records";
 import { suggestion } from "../../components/shared/suggestion";
 import type { ConfigurationError } from "./configuration-error";
@@ -32,15 +33,15 @@ export function resolveWorkloads(written: Sections): Resolved {
   const listOf = (section: unknown): unknown[] => (Array.isArray(section) ? section : []);
   const given = isRecord(written.images) ? written.images : {};
   const { services, errors, explain } = resolveLikes(listOf(written.services));
-  const uses = ["services", "jobs"].flatMap((section) =>
-    listOf(written[section]).flatMap((settings, index) => {
-      if (!isRecord(settings)) return [];
-      const image = writtenImage(settings);
-      return image === undefined
-        ? []
-        : [{ at: `${section}[${index}]`, image, build: settings.build, hasImage: "image" in settings }];
-    }),
+  const workloads = ["services", "jobs"].flatMap((section) =>
+    listOf(written[section]).flatMap((settings, index) =>
+      isRecord(settings) ? [{ path: `${section}[${index}]`, settings }] : [],
+    ),
   );
+  const uses = workloads.flatMap(({ path: at, settings }) => {
+    const image = writtenImage(settings);
+    return image === undefined ? [] : [{ at, image, build: settings.build, hasImage: "image" in settings }];
+  });
   const ofEcr = uses.filter(({ image, build }) => isRecord(written.ecr) && build !== undefined && !hasRegistry(image));
   const awaited = ofEcr.filter(({ image }) => hasNoVersion(resolveImage(image, given)));
   const images = { ...given, ...Object.fromEntries(awaited.map(({ image }) => [image, awaitedImage])) };
@@ -60,7 +61,7 @@ export function resolveWorkloads(written: Sections): Resolved {
     warnings: uses
       .filter(({ image }) => ![undefined, image].includes(imageKey(image, images)))
       .map(({ at, image }) => `${at}.image: images replaces its tag or digest: write only ${repositoryOf(image)}`),
-    explain,
+    explain: (found) => explain(withoutRepeats(found, workloads)),
   };
 }
 

@@ -1,5 +1,6 @@
 import { CacheEngine, DatabaseEngine, EventBusEngine } from "../../components";
 import { engineFacts } from "../../components/database/engines";
+import { withoutRepeats } from "../../components/shared/like-repeats";
 import { hasMesh } from "./operator-needs";
 import { ClusterSource, type DatabaseSection, type PlatformSections } from "../schema";
 
@@ -42,13 +43,17 @@ function unusedOfDatabase(database: DatabaseSection, isOnAws: boolean): string[]
  */
 export function unusedWithoutMesh(given: Record<string, unknown>, sections: PlatformSections): string[] {
   if (hasMesh(sections) || !Array.isArray(given.services)) return [];
-  return given.services.flatMap((service: unknown, index) =>
+  const reason = "does nothing without a mesh, which comes with dependencies or a gateway";
+  const unread = given.services.flatMap((service: unknown, index) =>
     ["breaker", "bulkhead"]
       .filter((key) => isSet(service, key))
-      .map(
-        (key) => `services[${index}].${key}: does nothing without a mesh, which comes with dependencies or a gateway`,
-      ),
+      .map((key) => ({ path: `services[${index}].${key}`, reason })),
   );
+  const services = sections.services.map(({ name, like }, index) => ({
+    path: `services[${index}]`,
+    settings: { name, like },
+  }));
+  return withoutRepeats(unread, services).map(({ path }) => `${path}: ${reason}`);
 }
 
 /** With a mesh only declared callers reach a service, whatever `networkPolicy` allows. */

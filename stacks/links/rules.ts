@@ -11,7 +11,7 @@ import type { PlatformConfig } from "../configuration/platform-config";
 import { ClusterSource, type Workload } from "../schema";
 import { dnsLabel } from "../schema/common";
 import { variable } from "../schema/service";
-import { workloadPlaces } from "../tenancy/tier-pools";
+import { placedOnce } from "../tenancy/tier-pools";
 import type { Link, LinkHost, Links } from "./link";
 
 export const programError = (errors: readonly ConfigurationError[]): pulumi.RunError =>
@@ -121,7 +121,7 @@ export function linkUseErrors(
       return reasons.map((reason) => ({ path: `services[${index}].links[${position}]`, reason }));
     });
   });
-  return placed(workloadPlaces(config.services), errors);
+  return placedOnce(config.services, errors);
 }
 
 function unknownLink(name: string, links: Links, { services }: PlatformConfig): string {
@@ -167,6 +167,13 @@ function useReasons(name: string, link: Link, { externalHosts }: Workload, { clu
     ...(awsStatements.length > 0 && cluster.source !== ClusterSource.Eks
       ? [`"${name}" has awsStatements, which need cluster.source eks: on another cluster, pass credentials as secrets`]
       : []),
+    ...hosts.flatMap(({ host }) =>
+      typeof host === "string" && /(^|[.-])undefined[.-].+\./.test(host)
+        ? [
+            `"${name}" has the host ${host}, in which a value is missing: awsRegion needs aws in the stack's entry of omega:regions`,
+          ]
+        : [],
+    ),
     ...called.map(
       ({ host }) => `"${name}" has the host ${host}, which externalHosts has with protocol http: remove it there`,
     ),

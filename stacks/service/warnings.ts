@@ -11,7 +11,7 @@ import type { LinkedStores } from "../links/links";
 import type { Workload } from "../schema";
 import { secretVariablesOf } from "../secrets/secret-variables";
 import { sagaEnvironment } from "../events/sagas";
-import { workloadPlaces } from "../tenancy/tier-pools";
+import { placedOnce } from "../tenancy/tier-pools";
 import { suggestion } from "../../components/shared/suggestion";
 
 /**
@@ -50,7 +50,7 @@ export function serviceWarnings(
           ]),
     ]);
   });
-  return placed(workloadPlaces(services), found).map(({ path, reason }) => `${path}: ${reason}`);
+  return placedOnce(services, found).map(({ path, reason }) => `${path}: ${reason}`);
 }
 
 /** Variables that Kubernetes always sets, and those of each Service that is older than the pod. */

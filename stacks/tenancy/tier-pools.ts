@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type MeshNamespace, TenantTier, TenantTiers } from "../../components";
-import { listPlaces, type Places } from "../../components/shared/arguments";
+import { listPlaces, placed, type Places } from "../../components/shared/arguments";
+import { withoutRepeats } from "../../components/shared/like-repeats";
 import { tiers } from "../../components/shared/tenant-tier";
 import { defaultAllowances, poolUnits, type TierAllowances, tierUnits } from "../../components/tenancy/tiers";
 import type { ConfigurationError } from "../configuration/configuration-error";
@@ -49,6 +50,20 @@ export const workloadPlaces = (services: readonly Workload[]): Places =>
       const owner = services.findIndex(({ name }) => name === pool.of);
       return { at: `services[${owner}].tierPools.${pool.tier}`, only: ["replicas", "size"] };
     }),
+  );
+
+/** Problems of these services at their places in the stack file, without those that `like` repeats. */
+export const placedOnce = (
+  services: readonly Workload[],
+  problems: readonly ConfigurationError[],
+): ConfigurationError[] =>
+  withoutRepeats(
+    placed(workloadPlaces(services), problems),
+    services.flatMap(({ name, like, job, pool }, index) =>
+      pool === undefined
+        ? [{ path: job === undefined ? `services[${index}]` : `jobs[${job.index}]`, settings: { name, like } }]
+        : [],
+    ),
   );
 
 /** What each tier may use. */

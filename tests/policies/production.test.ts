@@ -52,6 +52,12 @@ test.each<[string, (environment: string) => Record<string, unknown>]>([
   expect(levelIn("prod-test", current, inStack("prod-test", type, props("staging")))).toBe("");
 });
 
+test.each([0.2, true, null, "0.2", ""])("enforceVersion %j is answered with the allowed values", (enforceVersion) => {
+  expect(() => evaluate([], { pack: { enforceVersion } })).toThrow(
+    "enforceVersion must be one of 0.1.0, 0.2.0, latest",
+  );
+});
+
 test("a wrong setting is refused", () => {
   expect(() => evaluate([], { pack: { production: "prod", enforceVersion: "9" } })).toThrow(
     /enforceVersion must be one of 0.1.0, 0.2.0, latest; production must be a list/,

@@ -95,6 +95,17 @@ test("with a mesh each host has one entry, and only the proxies of linked servic
   expect(evaluate(plan.resources)).toEqual([]);
 });
 
+test("a host made from a region that the stack doesn't have is refused, where it is used", async () => {
+  const links = ({ awsRegion }: { awsRegion?: string }) => ({
+    mails: { hosts: [{ host: `sqs.${awsRegion}.amazonaws.com` }, { host: "api.undefined.example" }] },
+  });
+  expect(await errorsOf(planOf({ services: [worker("web")] }, { links }))).toEqual([]);
+  const services = [worker("web", { links: ["mails"] }), { name: "mailer", like: "web" }];
+  expect(await errorsOf(planOf({ services }, { links }))).toEqual([
+    expect.stringMatching(/^services\[0\].links\[0\]: .* sqs.undefined.amazonaws.com, .* aws in .*omega:regions$/),
+  ]);
+});
+
 test("errors in the use of links come together, each with its path", async () => {
   const links = {
     mails: { variables: { URL: "a" }, hosts: [{ host: sqs }] },

@@ -26,7 +26,7 @@ test("each service and job has a line, and under it why it isn't ready", () => {
       /^ {2}waiting-\S+: CreateContainerConfigError: secret "psp" not found$/,
       /^unready +dev +0\/1 ready /,
       /^ {2}unready-\S+: Unhealthy: Readiness probe failed: /,
-      /^large +dev +1\/1 ready +\S+valkey:10$/,
+      /^large +dev +rollout incomplete: 0\/1 new ready, 1 old +\S+valkey:10$/,
       /^ {2}1 ready with the image \S+valkey:9$/,
       /^ {2}large-\S+: Unschedulable: .* Insufficient cpu/,
       /^paused +dev +stopped +-$/,
@@ -37,6 +37,14 @@ test("each service and job has a line, and under it why it isn't ready", () => {
       /^stranger +dev +not run yet +\S+valkey:9$/,
     ].map((pattern) => expect.stringMatching(pattern)),
   );
+});
+
+test("a failed release says so first, also if its image is the same as before", () => {
+  const failed = JSON.stringify(objects)
+    .replaceAll("valkey:10", "valkey:9")
+    .replaceAll('"status":"True","reason":"ReplicaSetUpdated"', '"status":"False","reason":"ProgressDeadlineExceeded"');
+  const [, row] = statusReport([workload("large")], JSON.parse(failed), now).split("\n");
+  expect(row).toMatch(/^large +dev +rollout failed: 0\/1 new ready, 1 old /);
 });
 
 test("a program's last words can't control the terminal", () => {

@@ -1,0 +1,36 @@
+import type { PlannedResource } from "../../plan/plan";
+import { commandLine, kubectlLine } from "../../plan/shared/command-line";
+
+/** Names of a plan's services and jobs. */
+export const workloadNames = (resources: readonly PlannedResource[]): string[] =>
+  resources.filter(({ type }) => /^omega:index:(AgenticService|ServiceJob)$/.test(type)).map(({ name }) => name);
+
+const rehearsed = (stack: string, command: string): string => `npx omega-platform rehearse ${command} --stack ${stack}`;
+
+/** Replaces each `kubectl logs` that a provider or a job suggests: plain kubectl doesn't reach the rehearsed cluster. */
+export const withOwnCommands = (text: string, stack: string, workloads: readonly string[]): string =>
+  text.replace(
+    /kubectl (-n \S+ logs \S+ -c ([\w-]+)( --previous)?)/g,
+    (_, argv: string, container: string, previous: string = "") =>
+      workloads.includes(container) ? rehearsed(stack, `logs ${container}${previous}`) : kubectlLine(stack, argv),
+  );
+
+/**
+ * What to do after a failed update, if services or jobs failed it. Otherwise nothing.
+ *
+ * @param builds false with `--no-build`
+ */
+export function releaseAdvice(failure: string, stack: string, workloads: readonly string[], builds: boolean): string[] {
+  const failed = workloads.filter((name) =>
+    new RegExp(`^ +(Deployment ${name}-deployment|Rollout ${name}-rollout):|The job "${name}" failed`, "m").test(
+      failure,
+    ),
+  );
+  if (failed.length === 0) return [];
+  const again = builds ? commandLine("up", { stack }) : rehearsed(stack, "up --no-build");
+  return [
+    `The release of ${failed.join(", ")} failed, and the update isn't rolled back.`,
+    `  What runs now: ${rehearsed(stack, "status")}`,
+    `  To roll back, undo the change, e.g. with git revert, and run ${again}`,
+  ];
+}
