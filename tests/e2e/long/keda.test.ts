@@ -172,7 +172,6 @@ beforeAll(async () => {
   clients = new Services(cluster, new Map(routes), passwords);
   await rehearsal.startClusters(["one"], [definitionsOf("keda")]);
   removeStages(kubectl, ["scaledobject"]);
-  kubectl("create namespace keda");
   controller = new RunningProgram({
     ...{ command: tools["keda-operator"], folder: paths.root, logFile: join(paths.root, "controller.log") },
     args: [
