@@ -17,7 +17,7 @@ import { buildClusterSecret } from "./secrets/cluster-secrets";
 import type { PlatformConfig } from "./configuration/platform-config";
 import { buildGateway } from "./gateway";
 import { namespaceOf } from "./configuration/isolation";
-import { isServing } from "./configuration/job-sections";
+import { hasObjective } from "./configuration/job-sections";
 import type { PlatformArgs } from "./links/link";
 import { withLinks } from "./links/links";
 import { buildNamespaces } from "./namespaces";
@@ -121,7 +121,7 @@ export function buildRegion(
       {
         ...config.observability,
         namespace: monitoringNamespace,
-        objectives: config.services.filter(isServing).map(({ name, objective, bulkhead }) => ({
+        objectives: config.services.filter(hasObjective).map(({ name, objective, bulkhead }) => ({
           ...objective,
           bulkhead,
           service: name,

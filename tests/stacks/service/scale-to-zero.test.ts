@@ -81,6 +81,8 @@ describe("a planned stack", () => {
 
   test("doesn't alert on the missing pods of an idle consumer", () => {
     const rules = JSON.stringify(plan.resources.filter(({ type }) => type.endsWith(":PrometheusRule")));
+    expect(rules).toContain('"service":"small"');
+    expect(rules).not.toContain('"service":"mailer"');
     expect(rules).toContain("orders[.]mailer[.]retry-2");
   });
 
