@@ -201,15 +201,17 @@ export class Service {
   /**
    * A value of the current tenant that is slow to load. It is stored as JSON. In a transaction it is always loaded.
    *
+   * @param options `name` stands for values of this kind in the metrics, so it must hold no id
+   *
    * @example
-   * const products = await service.cached("products", () => service.entities.list("product"));
+   * const products = await service.cached("products", () => service.entities.list("product"), { name: "products" });
    */
-  async cached<Value>(key: string, load: () => Promise<Value>): Promise<Value> {
+  async cached<Value>(key: string, load: () => Promise<Value>, options: { name?: string } = {}): Promise<Value> {
     const scope = scopeOf("A cached value");
     // Uncommitted values must not be stored.
     if (this.cache === undefined || scope.connection !== undefined) return load();
     // Loading may outlive this request, because others wait for it too.
-    return this.cache.get(keyOf(scope, key), () => withScope({ ...scope, signal: neverAborted }, load));
+    return this.cache.get(keyOf(scope, key), () => withScope({ ...scope, signal: neverAborted }, load), options.name);
   }
 
   /** Removes a cached value. In a transaction, after it has been committed. */
@@ -327,7 +329,8 @@ export class Service {
   }
 
   private async metrics(): Promise<string> {
-    return `${this.monitor.metrics}${this.calls.metrics}${this.storage?.metrics ?? ""}${(await this.events?.metrics()) ?? ""}`;
+    const parts = [this.monitor, this.calls, this.cache, this.storage].map((part) => part?.metrics ?? "");
+    return `${parts.join("")}${(await this.events?.metrics()) ?? ""}`;
   }
 
   private dependencies(): Record<string, Dependency> {
