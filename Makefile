@@ -41,6 +41,10 @@ shop-release: node_modules
 shop-down: node_modules
 	@$(OMEGA) rehearse shop --stack $(STACK) down
 
+# The manual's screenshots. Needs chromium on PATH and a running shop: that of `make shop`, or SHOP=<address>.
+pictures: node_modules
+	@node --require tsx/cjs scripts/pictures.ts $(SHOP)
+
 # What a stack costs, and what its failures take down; STATE=<file> instead of a stack: an exported state of any program.
 assess: node_modules
 	@$(OMEGA) assess --stack "$(STACK)" $(if $(STATE),--state "$(STATE)") $(if $(LOAD),--load "$(LOAD)") \
