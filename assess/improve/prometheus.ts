@@ -14,6 +14,8 @@ const longestMilliseconds = 120_000;
 /** Client for the query API of Prometheus, or of a compatible server. */
 export class Prometheus {
   private readonly url: URL;
+  /** Several settings are learned from the same queries. */
+  private readonly answers = new Map<string, Promise<Sample[]>>();
 
   /**
    * @param address may have a path
@@ -37,7 +39,13 @@ export class Prometheus {
   }
 
   /** @throws UserError if it doesn't answer, or refuses */
-  async query(expression: string): Promise<Sample[]> {
+  query(expression: string): Promise<Sample[]> {
+    const answer = this.answers.get(expression) ?? this.ask(expression);
+    this.answers.set(expression, answer);
+    return answer;
+  }
+
+  private async ask(expression: string): Promise<Sample[]> {
     const { origin, pathname } = this.url;
     const response = await this.fetch(
       `${origin}${pathname.replace(/\/$/, "")}/api/v1/query?${new URLSearchParams({ query: expression }).toString()}`,

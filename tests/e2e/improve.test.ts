@@ -151,8 +151,17 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const improved = (address: string, stack = "shop", window = days, directory = stacks): Promise<Improvement> =>
-  improve({ directory, stack, prometheus: new Prometheus(address, undefined), days: window, plan: plannedFile });
+const improvements = new Map<string, Promise<Improvement>>();
+
+/** Once for all tests that ask the same. */
+function improved(address: string, stack = "shop", window = days): Promise<Improvement> {
+  const question = `${address} ${stack} ${window}`;
+  const prometheus = new Prometheus(address, undefined);
+  const found =
+    improvements.get(question) ?? improve({ directory: stacks, stack, prometheus, days: window, plan: plannedFile });
+  improvements.set(question, found);
+  return found;
+}
 
 test("each kind of advice appears once, and what is healthy or overloaded stays", async () => {
   const { advice, kept } = await improved(addresses.before);

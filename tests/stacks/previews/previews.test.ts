@@ -22,6 +22,18 @@ const errorsOf = (ofParent: object, own: object = {}): Promise<string> =>
     .plan("pr-12")
     .then(() => "", String);
 
+test("a consumer that scales to zero has fixed replicas in a preview, which needs no KEDA", async () => {
+  const worker = { name: "worker", image: web.image, publishes: ["order.*"], consumes: ["order.created"] };
+  const ofParent = {
+    events: { topics: [{ name: "orders", events: ["order.*"] }] },
+    services: [{ ...worker, port: "none", replicas: { min: 0, max: 2 } }],
+  };
+  const { plan } = project({ staging: { ...staging, ...ofParent }, preview });
+  const made = await plan("pr-12", { staging: (await plan("staging", {}, false)).outputs }, false);
+  expect(made.objects("ScaledObject")).toEqual([]);
+  expect(made.objects("Deployment")).toMatchObject([{ spec: { replicas: 2 } }]);
+}, 60_000);
+
 describe("beside a stack with a gateway", () => {
   const { plan } = project({ staging, preview });
   let parent: Awaited<ReturnType<typeof plan>>;

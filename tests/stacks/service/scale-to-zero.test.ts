@@ -10,7 +10,7 @@ import { projectRoot } from "../../../plan/shared/paths";
 import { readStackFile } from "../../../plan/stack-file";
 import { validate } from "../../../stacks/validation";
 import { evaluate } from "../../policies/evaluate";
-import { plannedFile } from "../planned";
+import { planned, plannedFile } from "../planned";
 
 const image = `registry.example.com/shop:1.0.0@sha256:${"0".repeat(64)}`;
 const order = { name: "order", image, publishes: ["order.*"] };
@@ -42,6 +42,11 @@ describe("the stack file", () => {
     expect(errors.filter((error) => error.startsWith("services[1].replicas.min: is 0"))).toEqual([
       expect.stringContaining(reason),
     ]);
+  });
+
+  test("can't scale a saga's coordinator to zero", async () => {
+    const change = { "omega:serviceOverrides": { order: { replicas: { min: 0, max: 4 } } } };
+    await expect(planned("dev", change)).rejects.toThrow("replicas.min: is 0, but it coordinates a saga");
   });
 });
 
