@@ -134,8 +134,8 @@ export class EdgeWorker extends pulumi.ComponentResource {
         accountId,
         workerId: worker.id,
         compatibilityDate,
-        // Database drivers and many other packages need Node's modules.
-        compatibilityFlags: args.modules === undefined ? undefined : ["nodejs_compat"],
+        // Database drivers and many other packages need Node's modules. The signal tells that a visitor has left.
+        compatibilityFlags: args.modules === undefined ? undefined : ["nodejs_compat", "enable_request_signal"],
         mainModule: derived(modules, ([main]) => main?.name ?? ""),
         modules,
         bindings: unwrapped(args.regionDatabaseIds ?? {}, (ids) => bindings(args, ids)),

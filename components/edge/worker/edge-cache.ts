@@ -73,17 +73,18 @@ export class EdgeCache {
   /**
    * Caches an answer while it streams to its reader.
    *
-   * @param isPaced whether the reader sets the pace, which keeps memory constant. It costs CPU time for each chunk
+   * @param pacedUntil with it, the reader sets the pace until it leaves. That keeps memory constant, and costs CPU time for each chunk
    * @returns the body for the reader, and a promise that resolves once the answer is cached or can't be
    */
   keep(
     key: string,
     response: Response,
     times: KeptTimes,
-    isPaced = false,
+    pacedUntil?: AbortSignal,
   ): { body: ReadableStream<Uint8Array> | null; stored: Promise<void> } {
     const source = response.body;
-    const [body, forOthers, done] = source === null ? [null, null] : isPaced ? teeInStep(source) : source.tee();
+    const [body, forOthers, done] =
+      source === null ? [null, null] : pacedUntil ? teeInStep(source, pacedUntil) : source.tee();
     // The older answer must not outlive this one.
     const stored = this.store(key, response, forOthers, times).catch(() => this.drop(key));
     return { body, stored: stored.finally(done) };

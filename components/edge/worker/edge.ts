@@ -210,7 +210,7 @@ export class Edge {
       const headers = readerHeaders(response.headers);
       if (times !== undefined) setLifetime(headers, times, now);
       if (times !== undefined && end !== undefined) {
-        const kept = this.cache.keep(key, response, times, exchange.module !== undefined);
+        const kept = this.cache.keep(key, response, times, exchange.module && request.signal);
         ({ stored } = kept);
         return answerTo(request, status, headers, kept.body);
       }

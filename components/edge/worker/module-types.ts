@@ -5,7 +5,8 @@ import type { FlagValue } from "../../flags/flag";
 /** Default export of a module. */
 export interface EdgeModule {
   /**
-   * Answers a request of the module's route. `request.signal` is aborted at the route's timeout. The response's body may be a
+   * Answers a request of the module's route. `request.signal` is aborted at the route's timeout, and when the visitor leaves a
+   * request that can't be cached. The response's body may be a
    * stream of bytes.
    */
   fetch(request: Request, context: ModuleContext): Response | Promise<Response>;

@@ -83,7 +83,9 @@ function requestOf({ request, sent, isShared, bodyBytes }: ModuleCall, abort: Ab
   const isDeclared = request.headers.has("content-length");
   const body = sent.body instanceof ReadableStream && !isDeclared ? limited(sent.body, bodyBytes, abort) : sent.body;
   const cf = isShared || !("cf" in request) ? undefined : request.cf;
-  const init = { method: request.method, headers, body, signal: abort.signal, cf };
+  // The cache still wants a shared answer when its first visitor has left.
+  const signal = isShared ? abort.signal : AbortSignal.any([abort.signal, request.signal]);
+  const init = { method: request.method, headers, body, signal, cf };
   return new Request(url, init);
 }
 

@@ -7,9 +7,10 @@ type Bytes = ReadableStream<Uint8Array>;
  * Like `tee`, but the slower reader sets the pace. `tee` follows the faster one, so a cache that reads at once would pile up the
  * whole answer in memory for a slow visitor.
  *
+ * @param firstLeaves ends the first stream. The runtime doesn't cancel the body of a visitor who has left
  * @returns both streams, and a function that ends the second one, for a reader that has stopped without cancelling
  */
-export function teeInStep(source: Bytes): [Bytes, Bytes, dropSecond: () => void] {
+export function teeInStep(source: Bytes, firstLeaves: AbortSignal): [Bytes, Bytes, dropSecond: () => void] {
   const reader = source.getReader();
   const open = new Map<string, ReadableStreamDefaultController<Uint8Array>>();
   let isFeeding = false;
@@ -49,9 +50,12 @@ export function teeInStep(source: Bytes): [Bytes, Bytes, dropSecond: () => void]
       },
       { highWaterMark: mostBytesAhead, size: ({ byteLength }) => byteLength },
     );
-  const dropSecond = (): void => {
-    open.get("second")?.error(new Error("Nobody reads it any more."));
-    leave("second");
+  const drop = (name: string): void => {
+    open.get(name)?.error(new Error("Nobody reads it any more."));
+    leave(name);
   };
-  return [branch("first"), branch("second"), dropSecond];
+  const [first, second] = [branch("first"), branch("second")];
+  if (firstLeaves.aborted) drop("first");
+  else firstLeaves.addEventListener("abort", () => drop("first"));
+  return [first, second, () => drop("second")];
 }

@@ -81,7 +81,10 @@ test("modules get routes, and routes with one file share its code", async () => 
     ["/a", true],
     ["/b", true],
   ]);
-  expect(version).toMatchObject({ compatibilityFlags: ["nodejs_compat"], limits: { cpuMs: 500 } });
+  expect(version).toMatchObject({
+    compatibilityFlags: ["nodejs_compat", "enable_request_signal"],
+    limits: { cpuMs: 500 },
+  });
   expect((await declared({})).version?.compatibilityFlags).toBeUndefined();
 });
 

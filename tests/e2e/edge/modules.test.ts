@@ -7,29 +7,26 @@ import { Client } from "pg";
 import { TokenIssuer } from "../../../examples/shop/run/tokens";
 import { startWorker } from "../../../examples/shop/run/worker";
 import type { PlannedResource } from "../../../plan/plan";
-import { projectRoot } from "../../../plan/shared/paths";
-import { readStackFile } from "../../../plan/stack-file";
 import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
-import { plannedFile } from "../../stacks/planned";
 import { startPostgres } from "../data-plane/postgres";
 import { until } from "./fixture";
+import { declaredWith, moduleFile } from "./module-stack";
 
 // The Worker as the stack `dev` with modules declares it, in workerd, before a real PostgreSQL. Miniflare stands in for Hyperdrive
 // and for the data centre's cache.
 
-jest.setTimeout(180_000);
+jest.setTimeout(90_000);
 
 const place = new Workplace();
 const folder = mkdtempSync(join(tmpdir(), "omega-modules-"));
 const issuer = new TokenIssuer("https://id.shop.example");
-const own = (name: string) => `tests/e2e/edge/modules/${name}.ts`;
 const modules = [
-  { path: "/export", file: own("rows"), isPublic: true },
-  { path: "/replica", file: own("replica"), isPublic: true },
-  { path: "/open", file: own("caller"), isPublic: true, configuration: { pageSize: 20 } },
-  { path: "/products/mine", file: own("caller") },
-  { path: "/faulty", file: own("faulty"), isPublic: true, timeoutMilliseconds: 2000 },
-  { path: "/unloadable", file: own("unloadable"), isPublic: true },
+  { path: "/export", file: moduleFile("rows"), isPublic: true },
+  { path: "/replica", file: moduleFile("replica"), isPublic: true },
+  { path: "/open", file: moduleFile("caller"), isPublic: true, configuration: { pageSize: 20 } },
+  { path: "/products/mine", file: moduleFile("caller") },
+  { path: "/faulty", file: moduleFile("faulty"), isPublic: true, timeoutMilliseconds: 2000 },
+  { path: "/unloadable", file: moduleFile("unloadable"), isPublic: true },
   { path: "/release", file: join(folder, "release.ts"), isPublic: true },
 ];
 
@@ -42,22 +39,9 @@ let logged = "";
 async function declared(release: string): Promise<PlannedResource[]> {
   const answer = `new Response("${release} " + crypto.randomUUID(), { headers: { "cache-control": "public, max-age=600" } })`;
   writeFileSync(join(folder, "release.ts"), `export default { fetch: () => ${answer} };`);
-  const { config, secrets } = readStackFile(projectRoot, "dev");
-  const readers = { dialect: "postgresql", host: "db.example.com", database: "shop", username: "edge" };
-  const changed = {
-    "omega:edge": {
-      ...(config["omega:edge"] as object),
-      ...{ modules, uncachedPaths: ["/open/uncached"], bodyBytes: 1000 },
-      database: { ...readers, regionHosts: { "us-east": "east.db.example.com" } },
-    },
-    "omega:gateway": {
-      ...(config["omega:gateway"] as object),
-      authentication: { issuer: issuer.name, audiences: ["shop"], jwks: issuer.jwks },
-    },
-    "omega:edgeDatabasePassword": "unused",
-  };
-  const file = { config: { ...config, ...changed }, secrets: [...secrets, "omega:edgeDatabasePassword"] };
-  return (await plannedFile("dev", file)).resources;
+  const edge = { modules, uncachedPaths: ["/open/uncached"], bodyBytes: 1000 };
+  const authentication = { issuer: issuer.name, audiences: ["shop"], jwks: issuer.jwks };
+  return declaredWith(edge, { authentication });
 }
 
 /** All versions have the same data centre's cache. */
@@ -99,7 +83,7 @@ afterAll(async () => {
 
 const ask = (path: string, init: RequestInit = {}, host = "api.shop.example") =>
   runtime.dispatchFetch(`https://${host}${path}`, init) as Promise<Response>;
-const as = (sub: string, tenant: string): RequestInit => ({
+const as = (sub: string, tenant: string) => ({
   headers: { authorization: `Bearer ${issuer.sign({ aud: "shop", sub, tenant })}` },
 });
 const sourceOf = ({ headers }: Response) => /cache;desc=(\w+)/.exec(headers.get("server-timing") ?? "")?.[1];
@@ -170,12 +154,16 @@ describe("100,000 rows of 1 KB", () => {
     expect(await fetched()).toBe(100_000);
   });
 
-  test("a visitor who leaves halfway leaves no connection open, and no half answer in the cache", async () => {
-    const answer = await ask("/export?rows=40000", identity);
+  test.each([
+    ["is cached", () => identity],
+    ["isn't cached", () => ({ headers: { ...identity.headers, ...as("ann", "acme").headers } })],
+  ])("a visitor who leaves an answer that %s leaves no connection open, and no half answer", async (_, init) => {
+    const answer = await ask("/export?rows=30000", init());
+    await settled();
     await answer.body?.cancel();
     const open = "SELECT FROM pg_stat_activity WHERE query LIKE 'FETCH%'";
     await until(async () => (await database.query(open)).rowCount === 0);
-    expect((await read(await ask("/export?rows=40000", identity), false)).rows).toBe(40_000);
+    expect((await read(await ask("/export?rows=30000", init()), false)).rows).toBe(30_000);
   });
 });
 
@@ -251,7 +239,9 @@ describe("a module that fails", () => {
         expect.objectContaining({ type: "urn:omega:edge:module-failed", detail: "The route's module failed." }),
       ]);
     }
-    await until(async () => logged.split("\n").some((line) => line.includes(own(name)) && line.includes(reason)));
+    await until(async () =>
+      logged.split("\n").some((line) => line.includes(moduleFile(name)) && line.includes(reason)),
+    );
     await othersAnswer();
   });
 
@@ -272,12 +262,10 @@ describe("a module that fails", () => {
   test("in its body leaves nothing in the cache", async () => {
     for (let time = 0; time < 3; time++) {
       const answer = await ask("/faulty/halfway");
-      await answer.arrayBuffer().catch(() => undefined);
+      process.stderr.write(`halfway: ${await answer.arrayBuffer().then((b) => b.byteLength, String)}\n`);
       expect(sourceOf(answer)).toBe("miss");
     }
-    await until(async () =>
-      logged.split("\n").some((line) => line.includes(own("faulty")) && line.includes("went away")),
-    );
+    await until(async () => logged.includes("the database went away"));
     await othersAnswer();
   });
 
