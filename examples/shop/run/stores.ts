@@ -6,7 +6,7 @@ type DeclaredResource = Pick<PlannedResource, "type" | "parent" | "props">;
 
 interface DeclaredObject {
   key: string;
-  source: { path: string };
+  source: { path: string | Promise<string> };
   contentType: string;
   cacheControl: string;
   metadata: Record<string, string>;
@@ -18,7 +18,7 @@ export async function fillStores(runtime: Miniflare, declared: readonly Declared
   const bucket = await runtime.getR2Bucket("ASSETS");
   for (const { props } of ofType("BucketObjectv2")) {
     const { key, source, contentType, cacheControl, metadata } = props as unknown as DeclaredObject;
-    const content = new Uint8Array(readFileSync(source.path));
+    const content = new Uint8Array(readFileSync(await source.path));
     await bucket.put(key, content, { httpMetadata: { contentType, cacheControl }, customMetadata: metadata });
   }
   const [tenants, flags] = [await runtime.getKVNamespace("TENANTS"), await runtime.getKVNamespace("FLAGS")];

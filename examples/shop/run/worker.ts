@@ -80,7 +80,10 @@ export async function startWorker(
     queueConsumers: { [queue]: { maxBatchTimeout: 0, maxRetries } },
     ...further,
   });
-  await fillStores(runtime, declared);
+  await fillStores(runtime, declared).catch(async (error: unknown) => {
+    await runtime.dispose();
+    throw error;
+  });
   return runtime;
 }
 

@@ -48,8 +48,8 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  await runtime.dispose();
   await region.kill();
+  await runtime.dispose();
 });
 
 test("a file with a hash is immutable, and a page is revalidated", async () => {
