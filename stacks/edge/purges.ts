@@ -47,7 +47,8 @@ export function buildPurges(
   entry("releases", indexKey(region, team), JSON.stringify(index));
   for (const { service, deployment } of cached) {
     const value = rolloutOf(deployment).apply((rollout) => JSON.stringify(releaseOf(service, rollout)));
-    entry(`release-${service.name}`, releaseKey(region, team, service.name), value);
+    // One secret in the pods' settings would make it secret too.
+    entry(`release-${service.name}`, releaseKey(region, team, service.name), pulumi.unsecret(value));
   }
 }
 

@@ -18,7 +18,8 @@ const write = (stack: string, config: object) =>
 function writeTown(page: string, products: object = {}): void {
   site.build({ "index.html": page, [`app-${page}.js`]: page, "logo.svg": "logo" });
   const services = [serviceAt("/products", "1", { ...shared, ...products }), serviceAt("/reviews", "1", shared)];
-  write("town", townWith({ ...site.section(), purgeOnDeploy: true }, services));
+  const orders = serviceAt("/orders", "1", { routes: [{ path: "/orders" }] });
+  write("town", townWith({ ...site.section(), purgeOnDeploy: true }, [...services, orders]));
 }
 const update = (stack = "town") => project.update({ stack });
 
