@@ -19,7 +19,7 @@ export OMEGA_CHARTS := $(CHARTS)
 endif
 OMEGA := node bin/omega-platform.js
 
-.PHONY: node build promote bench-change shop shop-release shop-down assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-teams bench-failures
+.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-teams bench-failures
 
 # MANIFESTS=<folder> also writes the Kubernetes objects there.
 plan doctor: node_modules

@@ -154,7 +154,7 @@ function summary(assessment: Assessment, files: readonly string[]): string {
     ...aligned([limits.header, ...limits.rows.slice(0, 5)], "left"),
     ...(limits.rows.length > 5 ? [`  and ${limits.rows.length - 5} more, in the report`] : []),
     "",
-    "Worst failures, with the requests that fail if all copies are lost",
+    "Worst failures, with the requests that fail if all replicas are lost",
     ...worst.flatMap((loss) => [
       `  ${loss.id}: up to ${percent(loss.share)}`,
       `    ${markOf(loss) || `recovery: ${loss.recovery}`}`,

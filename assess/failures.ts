@@ -119,8 +119,8 @@ function lossesOfZones(region: string, context: Context, alerts: readonly Alert[
       isHeard: heard.some(({ isHeard }) => isHeard),
       recovery:
         lost.length === 0
-          ? `copies in the other zones answer${zone === undefined ? ", if the cluster has others" : ""}`
-          : `copies in the other zones answer; only there may have been: ${lost.map(({ id }) => id).join(", ")}`,
+          ? `replicas in the other zones answer${zone === undefined ? ", if the cluster has others" : ""}`
+          : `replicas in the other zones answer; only there may have been: ${lost.map(({ id }) => id).join(", ")}`,
     };
   });
 }
@@ -148,7 +148,7 @@ function lossOfRegion(region: string, context: Context): Loss {
     ...(ofKind(design, "aws:rds/globalCluster").length > 0 ? ["databases"] : []),
     ...(ofKind(design, "aws:msk/replicator").length > 0 ? ["events"] : []),
   ];
-  const kept = copies.length === 0 ? "" : `; other regions have copies of its ${copies.join(" and ")}`;
+  const kept = copies.length === 0 ? "" : `; other regions have replicas of its ${copies.join(" and ")}`;
   return {
     ...unproved,
     id: `region ${region}`,

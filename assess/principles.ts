@@ -98,7 +98,7 @@ function agentic({ traffic: { parts } }: Measured): Principle {
     improvement:
       helpless.length === 0
         ? undefined
-        : `at least two copies and an autoscaler for ${names(helpless.map(({ name }) => name))}`,
+        : `at least two replicas and an autoscaler for ${names(helpless.map(({ name }) => name))}`,
   };
 }
 
@@ -156,10 +156,10 @@ function antifragile({ losses, traffic }: Measured): Principle {
   return {
     name: "Ω6 Antifragile",
     question: "Does it grow stronger under stress?",
-    evidence: `${parts.length - single.length} of ${parts.length} services and stores survive the loss of a copy; ${proved.length} of ${count(losses.length, "recovery").replace("recoverys", "recoveries")} are proved by a test`,
+    evidence: `${parts.length - single.length} of ${parts.length} services and stores survive the loss of a replica; ${proved.length} of ${count(losses.length, "recovery").replace("recoverys", "recoveries")} are proved by a test`,
     improvement:
       single[0] !== undefined
-        ? `a second copy of ${names(single.map(({ id }) => id))}`
+        ? `a second replica of ${names(single.map(({ id }) => id))}`
         : worst === undefined
           ? undefined
           : `a test that loses ${worst.id}, and its date in decision.proofs`,

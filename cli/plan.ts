@@ -44,5 +44,5 @@ export async function plan(stack: string, folder: string | undefined): Promise<v
   const notes = writeManifests(folder, manifests);
   console.log([`\n${counted(manifests.files.size, "file")} in ${folder}`, ...notes].join("\n"));
   if (verdicts.some(isMandatory))
-    console.error("\nThe plan has policy violations, listed above. Mend them before you apply these files.");
+    console.error("\nThe plan has policy violations, listed above. Fix them before you apply these files.");
 }

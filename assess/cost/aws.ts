@@ -201,7 +201,7 @@ const rdsCluster: Meter = (resource, situation) => {
     ...(others > 0
       ? [
           {
-            item: `writes copied to ${others} other regions`,
+            item: `writes replicated to ${others} other regions`,
             price: "aws.aurora.replicated",
             quantity: (writes * others) / 1e6,
           },

@@ -33,7 +33,7 @@ export async function uselessFallbacks(
     const samples = succeeded + failed;
     if (samples < fewestTries || succeeded >= helpfulShare * samples) continue;
     const windowDays = (await daysOf(prometheus, tries(), period)) ?? 0;
-    const text = `mend or remove ${what}: ${succeeded} of ${samples.toLocaleString("en-US")} tries succeeded, and callers wait for the others`;
+    const text = `fix or remove ${what}: ${succeeded} of ${samples.toLocaleString("en-US")} tries succeeded, and callers wait for the others`;
     found.push(suggestion({ path, of: call.of, queries: [query], windowDays, samples }, text));
   }
   return found;

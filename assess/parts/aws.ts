@@ -150,7 +150,7 @@ const clusterOf =
     return {
       ...found,
       ...(copies === 0 ? { copies: 1, weakness: "has no second instance" } : {}),
-      recovery: global === undefined ? found.recovery : `${found.recovery}; other regions have copies`,
+      recovery: global === undefined ? found.recovery : `${found.recovery}; other regions have replicas`,
       attached: [...instances, ...proxies],
     };
   };
@@ -268,7 +268,7 @@ const natGateway: Recognise = (resource, design) => {
     copies: all.length,
     unit: "gateway",
     weakness: isSingle ? `is the only way out of ${zones.length} zones` : undefined,
-    recovery: isSingle ? "none while its zone is away" : "each zone has a gateway of its own",
+    recovery: isSingle ? "none while its zone is down" : "each zone has a gateway of its own",
     isOnEveryPath: true,
     attached: all.slice(1),
   };
@@ -294,7 +294,7 @@ const loadBalancer: Recognise = (resource, design) => {
     copies: isZonal ? 1 : 2,
     unit: "zone",
     weakness: isZonal ? "is in one subnet, and so in one zone" : undefined,
-    recovery: isZonal ? "none while its zone is away" : "AWS runs it in each of its zones",
+    recovery: isZonal ? "none while its zone is down" : "AWS runs it in each of its zones",
     isOnEveryPath: all.length === 1,
   };
 };

@@ -163,9 +163,9 @@ export const kafka: Recognise = (resource, design) => {
 
 /** Consequence of losing one broker for a topic. */
 export function weaknessOfTopic(topic: string, copies: number, inSync: number): string[] {
-  if (copies < 2) return [`topic ${topic} has one copy`];
+  if (copies < 2) return [`topic ${topic} has one replica`];
   return inSync >= copies
-    ? [`topic ${topic} takes no writes once one broker is away: min.insync.replicas is ${inSync} of ${copies} copies`]
+    ? [`topic ${topic} takes no writes once one broker is down: min.insync.replicas is ${inSync} of ${copies} replicas`]
     : [];
 }
 
@@ -255,8 +255,8 @@ export const operated: Recognise = (resource, design) => {
     name: metadata(resource).name,
     copies,
     unit: "copy",
-    weakness: copies < 2 ? "has one copy" : undefined,
-    recovery: copies < 2 ? `${kind}'s operator starts it again` : `${kind}'s operator promotes another copy`,
+    weakness: copies < 2 ? "has one replica" : undefined,
+    recovery: copies < 2 ? `${kind}'s operator starts it again` : `${kind}'s operator promotes a replica`,
     attached: servicesNaming(resource, design),
   };
 };

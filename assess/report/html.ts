@@ -130,7 +130,7 @@ export function htmlReport(assessment: Assessment, other?: Assessment): string {
           `<h2>${escapeHtml(`${assessment.name} beside ${other.name}`)}</h2>`,
           ...comparisonTables(assessment, other).map(titled),
         ]),
-    `<h2>Architecture</h2><p>Blue: requests from outside come to it. Red, with an exclamation mark: a single point of failure.</p>`,
+    `<h2>Architecture</h2><p>Blue: it gets external requests. Red, with an exclamation mark: a single point of failure.</p>`,
     `<div class="drawings">${architecture(assessment)
       .map((drawing) => `<div>${drawing}</div>`)
       .join("")}</div>`,

@@ -138,7 +138,7 @@ export const failureTable = ({ losses }: Assessment): Table => ({
   title: "Failures, worst first",
   header: [
     "failure",
-    "requests that fail if all copies are lost, at most",
+    "requests that fail if all replicas are lost, at most",
     "single point of failure",
     "detected by",
     "recovery",
@@ -152,7 +152,7 @@ export const failureTable = ({ losses }: Assessment): Table => ({
     loss.recovery,
     proofOf(loss),
   ]),
-  note: "0 %: no request from outside waits for it, but events and telemetry may.",
+  note: "0 %: no external request waits for it, but events and telemetry may.",
 });
 
 export const principleTable = ({ principles }: Assessment): Table => ({

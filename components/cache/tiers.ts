@@ -24,16 +24,16 @@ export interface TierSettings {
   /** Seconds that a service keeps a value in its own memory. At most regionalSeconds. Default 300, from 1 to 31,536,000. */
   originSeconds?: number;
   /**
-   * Seconds after expiry in which edge and region still return the old copy while one caller fetches a new one. Default 60, from
+   * Seconds after expiry in which edge and region still return the stale copy while one caller fetches a new one. Default 60, from
    * 1 to 86,400.
    */
   staleSeconds?: number;
   /**
-   * Seconds after expiry in which the edge still returns the old copy if the service fails. Default 86,400, from 0 to 604,800.
+   * Seconds after expiry in which the edge still returns the stale copy if the service fails. Default 86,400, from 0 to 604,800.
    */
   staleIfErrorSeconds?: number;
   /**
-   * Lifetimes in region and service are shortened at random by up to this percentage, so that copies don't all expire at once.
+   * TTLs in region and service are shortened at random by up to this percentage, so that copies don't all expire at once.
    * Default 10, from 0 to 50.
    */
   jitterPercent?: number;

@@ -6,7 +6,7 @@ import { field } from "../shared/inputs";
 export interface OriginTrustArgs {
   zone: pulumi.Input<ZoneArgs>;
   /**
-   * The zone's own client certificate. Its authority, which issues nothing else, is the gateways' `clientAuthority`. Default: the
+   * The zone's own client certificate. Its CA, which issues nothing else, is the gateways' `clientAuthority`. Default: the
    * certificate that Cloudflare uses for all of its customers. It proves that a request came through Cloudflare, but not from
    * this zone.
    */

@@ -36,7 +36,7 @@ export interface Credentials {
 export interface KafkaConnection {
   /** `host:port` */
   brokers: string[];
-  /** Authority of the brokers' certificates, as PEM. Default: Node's own list. */
+  /** CA of the brokers' certificates, as PEM. Default: Node's own list. */
   certificateAuthority?: string;
   /** By SCRAM-SHA-512, or by OAUTHBEARER. */
   authentication: Credentials | TokenProvider;

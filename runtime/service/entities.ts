@@ -269,7 +269,9 @@ export class Entities {
 export function newestVersion({ data }: EventSchemas, type: string): number {
   const versions = Object.keys(data).flatMap((key) => (key.startsWith(`${type}/`) ? [Number(key.split("/")[1])] : []));
   if (versions.length > 0) return Math.max(...versions);
-  throw new Error(`There is no schema of ${type}: write them anew by "npm run event-schemas".`);
+  throw new Error(
+    `There is no schema of ${type}: write the stack's schemas again, and rebuild the image (docs/events.md).`,
+  );
 }
 
 /** Zero characters and unpaired surrogates, which PostgreSQL's JSON can't store. */

@@ -106,7 +106,7 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
       "Request headers that a cached route's service gets, by path, e.g. `/products: [Accept-Language]`. Each combination of values has its own copy",
     ),
   apiSeconds: behaviour("apiSeconds").describe(
-    "Seconds that the edge keeps a public response without a lifetime of its own. At most cache.tiers.edgeSeconds",
+    "Seconds that the edge keeps a public response without a TTL of its own. At most cache.tiers.edgeSeconds",
   ),
   bodyBytes: behaviour("bodyBytes"),
   requestsPerTenSeconds: whole(zoneBounds.requestsPerTenSeconds).default(zoneDefaults.requestsPerTenSeconds),

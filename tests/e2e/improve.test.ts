@@ -198,7 +198,7 @@ test("a fallback that never helps and values to preload are named with their evi
   expect(suggestions.map(({ of, path, windowDays, text }) => [of, path, windowDays, text])).toEqual([
     [
       ...["front → broken", "services[0].dependencies[2].fallbacks[0]", days],
-      expect.stringMatching(/^mend or remove the fallback spare: 0 of 11,5\d\d tries succeeded/),
+      expect.stringMatching(/^fix or remove the fallback spare: 0 of 11,5\d\d tries succeeded/),
     ],
     [
       ...["front", "services[0].cache", days],

@@ -117,10 +117,10 @@ export function vitessAlerts(cluster: string, args: AlertArgs): RuleGroup[] {
       expr: `(min_over_time(count(time() - ${backupEnd} < ${staleSeconds})[10m:1m]) or vector(0)) < ${shards.length}`,
       for: "30m",
       labels: page,
-      summary: "Shards of the database lack a young backup",
+      summary: "Shards of the database have no recent backup",
       description:
         `Only {{ $value }} backups of ${shards.length} shards ended in the last ${2 * backups.intervalHours} hours: ` +
-        "what is lost now can't be brought back as promised.",
+        "a restore would miss the RPO.",
     },
     drillAlert(cluster, args),
   ];

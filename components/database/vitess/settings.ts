@@ -4,7 +4,7 @@ import { Durability } from "./topology";
 export interface VitessSettings {
   /** Zones of the cluster. Each becomes a Vitess cell with gateways and replicas of its own. At least one; three are usual. */
   zones: string[];
-  /** Which copy must have a write before it is confirmed. cross_cell: a replica in another zone. Default cross_cell. */
+  /** Which replica must have a write before it is confirmed. cross_cell: a replica in another zone. Default cross_cell. */
   durability?: Durability;
   /** Replicas of each shard that serve background work only. Default 1, from 0 to 10. */
   batchReplicas?: number;
