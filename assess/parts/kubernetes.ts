@@ -254,7 +254,7 @@ export const operated: Recognise = (resource, design) => {
     kind: "store",
     name: metadata(resource).name,
     copies,
-    unit: "copy",
+    unit: "replica",
     weakness: copies < 2 ? "has one replica" : undefined,
     recovery: copies < 2 ? `${kind}'s operator starts it again` : `${kind}'s operator promotes a replica`,
     attached: servicesNaming(resource, design),

@@ -86,7 +86,10 @@ export const eventsSchema = argumentsOf("EventBusArgs", {
     ),
   redrive: z
     .strictObject({
-      image: z.string().min(1).describe("Image with runtime/events/operator.ts as its entry point"),
+      image: z
+        .string()
+        .min(1)
+        .describe("Image whose entry point is the library's program for dead letters. See docs/events.md"),
     })
     .exactOptional()
     .describe("Creates a job that lists, resends or deletes dead letters. Default: no job"),
