@@ -86,6 +86,8 @@ const ask = (path: string, init: RequestInit = {}, host = "api.shop.example") =>
 const as = (sub: string, tenant: string) => ({
   headers: { authorization: `Bearer ${issuer.sign({ aud: "shop", sub, tenant })}` },
 });
+/** Compression would hide the pace of a body. */
+const identity = { headers: { "accept-encoding": "identity" } };
 const sourceOf = ({ headers }: Response) => /cache;desc=(\w+)/.exec(headers.get("server-timing") ?? "")?.[1];
 
 interface Known {
@@ -106,7 +108,6 @@ const fromCentre = (path: string, host?: string) =>
   });
 
 describe("100,000 rows of 1 KB", () => {
-  const identity = { headers: { "accept-encoding": "identity" } };
   const fetched = async () =>
     Number((await database.query<{ last_value: string }>("SELECT last_value FROM fetched")).rows[0]?.last_value);
 
@@ -143,7 +144,6 @@ describe("100,000 rows of 1 KB", () => {
     expect([answer.status, sourceOf(answer), answer.status === 200 ? "" : logged]).toEqual([200, "miss", ""]);
     const { mostAhead, ...rows } = await read(answer, true);
     expect(rows).toEqual(all);
-    process.stderr.write(`The database was at most ${mostAhead} rows ahead of the visitor.\n`);
     // Nearly all of these are in the buffers of sockets.
     expect(mostAhead).toBeLessThan(25_000);
 
@@ -261,8 +261,9 @@ describe("a module that fails", () => {
 
   test("in its body leaves nothing in the cache", async () => {
     for (let time = 0; time < 3; time++) {
-      const answer = await ask("/faulty/halfway");
-      process.stderr.write(`halfway: ${await answer.arrayBuffer().then((b) => b.byteLength, String)}\n`);
+      const answer = await ask("/faulty/halfway", identity);
+      // workerd ends such a body as if it were whole, for any Worker.
+      await answer.arrayBuffer().catch(() => undefined);
       expect(sourceOf(answer)).toBe("miss");
     }
     await until(async () => logged.includes("the database went away"));
