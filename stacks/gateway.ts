@@ -159,7 +159,7 @@ export function gatewayErrors({ gateway, services, edge, platform, preview }: Pl
   errors.push(...certificateErrors(gateway));
   if (edge !== undefined && isOpen(gateway.sources)) {
     const reason =
-      "must be the edge's networks, e.g. Cloudflare's. With [internet] everybody could bypass the edge, its firewall and its limits";
+      "must be the edge's networks, as https://www.cloudflare.com/ips lists them. With [internet] everybody could bypass the edge, its firewall and its limits";
     errors.push({ path: "gateway.sources", reason });
   }
   const { requestsPerMinute, backstopRequestsPerSecond } = gateway.rateLimits;

@@ -60,7 +60,9 @@ function routesOf({ services, teams }: Pick<PlatformSections, "services" | "team
     merged.set(path, { ...route, ...more, cached, readsNearest, edgeSeconds: other.edgeSeconds && route.edgeSeconds });
   }
   for (const route of teamRoutes(teams, edge)) if (!merged.has(route.path)) merged.set(route.path, route);
-  return withCachePaths([...merged.values(), ...edge.modules.map(moduleRoute)], edge);
+  // A malformed path is reported at its module.
+  const ofModules = edge.modules.filter(({ path }) => path.startsWith("/")).map(moduleRoute);
+  return withCachePaths([...merged.values(), ...ofModules], edge);
 }
 
 /** The edge knows a team's path only if it must: to cache its answers, or to look for no file there. */

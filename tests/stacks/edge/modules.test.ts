@@ -1,7 +1,12 @@
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { parse } from "yaml";
 import { projectRoot } from "../../../plan/shared/paths";
 import { readStackFile } from "../../../plan/stack-file";
 import { moduleFileErrors } from "../../../stacks/edge/modules";
-import { planned } from "../planned";
+import { evaluate } from "../../policies/evaluate";
+import { planned, plannedFile } from "../planned";
 
 const { config } = readStackFile(projectRoot, "dev");
 const file = "tests/e2e/edge/modules/caller.ts";
@@ -15,6 +20,7 @@ test("all mistakes of modules come at once, each with its path and fix", async (
     { path: "/assets/x", file, isPublic: true },
     { path: "/reports/*", file, isPublic: true },
     { path: "/private", file, timeoutMilliseconds: 1 },
+    { path: "prices", file, isPublic: true },
   ];
   const { authentication: _, ...gateway } = config["omega:gateway"] as Record<string, unknown>;
   const database = { dialect: "postgresql", host: "db.example.com", database: "shop", username: "edge" };
@@ -35,6 +41,7 @@ test("all mistakes of modules come at once, each with its path and fix", async (
     expect.stringMatching(/^edge\.modules\[5\]\.path: .* without a pattern/),
     expect.stringMatching(/^edge\.modules\[6\]\.isPublic: must be true/),
     expect.stringMatching(/^edge\.modules\[6\]\.timeoutMilliseconds: /),
+    'edge.modules[7].path: must start with "/"',
   ]);
 });
 
@@ -42,4 +49,21 @@ test("a region, which only inherits the section, needs no module's file", () => 
   const edge = { modules: [{ path: "/a", file: "gone.ts" }] };
   expect(moduleFileErrors({ scope: "region", edge }, projectRoot)).toEqual([]);
   expect(moduleFileErrors({ scope: "global", edge }, projectRoot)).toHaveLength(1);
+});
+
+test("the manual's stack file and module can be planned, and pass the policies", async () => {
+  const page = readFileSync(join(projectRoot, "docs/edge.md"), "utf8");
+  const block = (language: string) => page.split(`\`\`\`${language}\n`)[1]?.split("```")[0] ?? "";
+  const folder = mkdtempSync(join(tmpdir(), "omega-modules-"));
+  try {
+    symlinkSync(join(projectRoot, "node_modules"), join(folder, "node_modules"));
+    writeFileSync(join(folder, "prices.ts"), block("ts"));
+    const shown = parse(block("yaml").replace("edge/prices.ts", join(folder, "prices.ts"))) as { config: object };
+    const secret = "omega:edgeDatabasePassword";
+    const { resources } = await plannedFile("dev", { config: { ...shown.config, [secret]: "x" }, secrets: [secret] });
+    expect(resources.find(({ type }) => type.endsWith(":WorkerVersion"))?.props.modules).toHaveLength(3);
+    expect(evaluate(resources).map(({ message }) => message)).toEqual([]);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 });
