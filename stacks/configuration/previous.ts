@@ -39,6 +39,8 @@ export interface DataLayout {
   shards: Record<string, number>;
   /** By keyspace. Missing if no keyspace has `reshardStep`. */
   reshardings?: Record<string, Resharding>;
+  /** Databases that were created for one region, and can't replicate to others later. Missing if there are none. */
+  singleRegion?: string[];
   /** Tenants with data, by id. */
   tenants: Record<string, TenantPlace>;
 }
@@ -59,6 +61,7 @@ const layoutSchema = z
     partitions: counts,
     shards: counts,
     reshardings: z.record(z.string(), resharding).exactOptional(),
+    singleRegion: z.array(z.string()).exactOptional(),
     tenants: z.record(z.string(), place).catch({}),
   })
   .catch(emptyLayout);

@@ -12,9 +12,15 @@ import { ClusterSource, type DatabaseSection, type PlatformSections, Scope } fro
 import type { StackEngine } from "./engine";
 import { databaseName, type DatabasePart } from "./parts";
 
+const isGlobalDatabase = (
+  keyspaces: DatabaseSection["keyspaces"],
+  { scope, regions }: Pick<PlatformSections, "scope" | "regions">,
+): boolean => scope !== Scope.Single && regions.length > 1 && keyspaces.some(({ spansRegions }) => spansRegions);
+
 export const auroraInStack: StackEngine = {
   argsOf: () => ({}),
   errors: auroraErrors,
+  isGlobal: isGlobalDatabase,
   // Its jobs call AWS' API.
   namespace: () => ({ hasData: false, reachesOutside: true }),
   buildOnAws: ({ part, config, args, cloud }) => {
@@ -44,7 +50,7 @@ function auroraErrors(
   if (writerRegion !== undefined && !names.includes(writerRegion)) {
     errors.push({ path: "database.aurora.writerRegion", reason: `must be one of the regions: ${names.join(", ")}` });
   }
-  const isGlobal = scope !== Scope.Single && names.length > 1 && keyspaces.some(({ spansRegions }) => spansRegions);
+  const isGlobal = isGlobalDatabase(keyspaces, { scope, regions });
   if (isGlobal) {
     errors.push(...placed("database.aurora", instanceProblems(instances, names.length - 1)));
   }
@@ -69,13 +75,13 @@ function dedicatedLogs({ logs = {}, keys }: RegionCloud): LogKeeping {
 /** Creates the database's AWS resources, and the rights of its jobs. */
 function buildAurora(
   { name: part, section, owner }: DatabasePart,
-  { environment, regions }: Pick<PlatformConfig, "environment" | "regions">,
+  { environment, regions, scope }: Pick<PlatformConfig, "environment" | "regions" | "scope">,
   args: ShardedDatabaseArgs,
   cloud: RegionCloud,
 ): AuroraCluster {
   const { options, region: awsRegion, cidrBlock, vpcId, dataSubnetIds, clusterName } = cloud;
   const { aurora } = section;
-  const isGlobal = args.regions.length > 1 && args.keyspaces.some(({ spansRegions = true }) => spansRegions);
+  const isGlobal = isGlobalDatabase(section.keyspaces, { scope, regions });
   // The shared database is named only after the environment, as before there were dedicated ones.
   const globalName = part === databaseName ? environment : `${environment}-${part}`;
   const nodes = cloud.dedicatedNodes[owner ?? ""];

@@ -106,9 +106,26 @@ export function databaseErrors(
     });
   });
   errors.push(...placed("database", reshardErrors(keyspacesOf(previous), database.keyspaces)));
-  errors.push(...(engine.errors?.(database, sections) ?? []));
+  errors.push(...(engine.errors?.(database, sections) ?? []), ...replicationErrors(database, sections, previous));
   const words = errors.map((error) => JSON.stringify(error));
   return errors.filter((_, index) => words.indexOf(words[index] ?? "") === index);
+}
+
+/** The update would create an empty Global Database beside the cluster that has the rows. */
+function replicationErrors(
+  database: DatabaseSection,
+  sections: DatabaseSections,
+  { singleRegion = [] }: DataLayout,
+): ConfigurationError[] {
+  const engine = stackEngineOf(database);
+  return databaseParts(database, sections)
+    .filter(({ name, section }) => singleRegion.includes(name) && engine.isGlobal?.(section.keyspaces, sections))
+    .map(({ name, section }) => ({
+      path: "database.keyspaces",
+      reason:
+        `"${name}" was created for one region, and an update can't make it a Global Database: set spansRegions: false in ` +
+        `${section.keyspaces.map((keyspace) => keyspace.name).join(", ")}, so that each region has its own rows, or move the rows to a new stack`,
+    }));
 }
 
 /** Warns if replicas get too few connections to keep one for each class of requests. */
@@ -177,7 +194,7 @@ export interface RegionDatabase {
   databaseOf(service: DatabaseService): ShardedDatabase | undefined;
   keyspaces: ShardedDatabaseArgs["keyspaces"];
   /** For the stack's layout. */
-  layout: Pick<LayoutOutput, "shards" | "reshardings">;
+  layout: Pick<LayoutOutput, "shards" | "reshardings" | "singleRegion">;
   connectionOf(service: DatabaseService): StoreConnection | undefined;
 }
 
@@ -189,7 +206,8 @@ export function buildDatabases(
   context: DatabaseContext,
   further: FurtherTables = {},
 ): RegionDatabase {
-  const built = databaseParts(section, config).map((part) => ({
+  const parts = databaseParts(section, config);
+  const built = parts.map((part) => ({
     users: part.services.map(({ name }) => name),
     ...buildDatabase(part, config, region, context, withStorageTables(further, config)),
   }));
@@ -198,6 +216,9 @@ export function buildDatabases(
   const databaseOf: RegionDatabase["databaseOf"] = ({ name, database: used }) =>
     used && built.find(({ users }) => users.includes(name))?.component;
   const reshardings = built.flatMap((part) => Object.entries(part.reshardings));
+  const singleRegion = parts
+    .filter((part) => stackEngineOf(section).isGlobal?.(part.section.keyspaces, config) === false)
+    .map(({ name }) => name);
   return {
     component: first.component,
     databaseOf,
@@ -205,6 +226,7 @@ export function buildDatabases(
     layout: {
       shards: shardLayout(section),
       ...(reshardings.length === 0 ? {} : { reshardings: Object.fromEntries(reshardings) }),
+      ...(singleRegion.length === 0 ? {} : { singleRegion }),
     },
     connectionOf: (service) => {
       const { name, database: used, pool } = service;

@@ -30,6 +30,8 @@ export interface StackEngine {
   placesOf?(region: string): Record<string, string>;
   /** Rules together with other sections. */
   errors?(section: DatabaseSection, sections: EngineSections): ConfigurationError[];
+  /** Whether a database with these keyspaces replicates between regions. Only for engines that decide this at its creation. */
+  isGlobal?(keyspaces: DatabaseSection["keyspaces"], sections: EngineSections): boolean;
   /** What its namespace must allow, and whether the data is in it. */
   namespace(isOnAws: boolean): Pick<DataNamespaceArgs, "reachesOutside" | "podSecurity"> & { hasData: boolean };
   /** Creates what it needs from AWS. Returns the arguments that follow from that, and what must exist first. */

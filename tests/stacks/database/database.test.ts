@@ -191,6 +191,7 @@ test("errors of form and of rules come together, and the database's namespace is
 });
 
 interface Built {
+  layout: { singleRegion?: string[] };
   resources: PlannedResource[];
   connections: (string | undefined)[];
 }
@@ -201,6 +202,7 @@ async function build(input: object): Promise<Built> {
   const { database, regions } = sections ?? {};
   const [region] = regions ?? [];
   if (sections === undefined || database === undefined || region === undefined) throw new Error(JSON.stringify(errors));
+  let layout: Built["layout"] = {};
   let connections: Built["connections"] = [];
   const { resources } = await planProgram(
     () => {
@@ -214,19 +216,37 @@ async function build(input: object): Promise<Built> {
         ...{ authority: new InternalAuthority("stores"), inCluster: {}, dependsOn: [] },
         ...(sections.cluster.source === ClusterSource.Eks ? { cloud } : {}),
       });
+      layout = { singleRegion: built.layout.singleRegion };
       connections = sections.services.map((each) => built.connectionOf(each)?.name);
       return Promise.resolve();
     },
     "test",
     { config: {}, secrets: [] },
   );
-  return { resources, connections };
+  return { resources, connections, layout };
 }
 
 const single = { ...platform, services: [service({})] };
 const production = { ...platform, ...eks, services: [service({})] };
 const typesOf = ({ resources }: Built) => new Set(resources.map(({ type }) => type));
 const propsOf = ({ resources }: Built, type: string) => resources.find((each) => each.type.endsWith(type))?.props;
+
+test("a second region is refused for an Aurora cluster of one region, unless each region keeps its own rows", async () => {
+  const one = { ...production, regions: eks.regions.slice(0, 1), database: aurora };
+  const global = { ...aurora, aurora: { primaryRegion: "us-east", failoverOrder: ["eu-west"] } };
+  const apart = { ...global, keyspaces: [{ ...keyspace, spansRegions: false }] };
+  const after = async (before: object, database: object) => {
+    const previous = { ...emptyLayout, ...(await build(before)).layout };
+    return validate({ ...production, database }, [], previous).errors.map(({ reason }) => reason);
+  };
+  const refused = [
+    expect.stringContaining("an update can't make it a Global Database: set spansRegions: false in orders"),
+  ];
+  expect(await after(one, global)).toEqual(refused);
+  expect(await after({ ...production, database: apart }, global)).toEqual(refused);
+  expect(await after(one, apart)).toEqual([]);
+  expect(await after({ ...production, database: global }, global)).toEqual([]);
+});
 
 test("vitess: in the cluster alone, and deletable where everything is in one stack", async () => {
   const built = await build({ ...single, database: vitess });
