@@ -47,7 +47,7 @@ import { membershipErrors } from "./teams/membership";
 import { noRelatedStacks } from "./teams/related-stacks";
 import { tenantErrors } from "./tenancy/tenants";
 import { tierPoolErrors, withTierPools, workloadPlaces } from "./tenancy/tier-pools";
-import { usualName } from "./configuration/usual-names";
+import { keyWithUnit, usualName } from "./configuration/usual-names";
 
 export interface Validation {
   /** Undefined if there are errors. */
@@ -98,7 +98,8 @@ function describeIssue(issue: z.core.$ZodIssue): ConfigurationError[] {
   if (issue.code === unknownKeys) {
     return issue.keys.map((key) => {
       const usual = usualName(issue.path, key);
-      const near = suggestion(key, keysAt(issue.path));
+      const known = keysAt(issue.path);
+      const near = keyWithUnit(key, known) ?? suggestion(key, known);
       const advice = near === undefined ? "remove it (docs/configuration.md lists all keys)" : `did you mean ${near}?`;
       const reason = usual === undefined ? `is not known here: ${advice}` : `is called ${usual} here`;
       return { path: formatPath([...issue.path, key]), reason };

@@ -64,3 +64,10 @@ export function usualName(path: readonly PropertyKey[], key: string): string | u
   const isEntry = path.length === 2 && (section === "services" || section === "jobs");
   return isEntry && Object.hasOwn(names, key) ? names[key] : undefined;
 }
+
+const withoutUnit = (key: string): string =>
+  key.replace(/(Milliseconds|Seconds|Minutes|Hours|Days|Percent|Bytes|Period|Interval)$/, "");
+
+/** The known key that differs only in its unit: `cooldownSeconds` for `cooldown` or `cooldownPeriod`. */
+export const keyWithUnit = (key: string, known: readonly string[]): string | undefined =>
+  known.find((each) => withoutUnit(each) === withoutUnit(key));

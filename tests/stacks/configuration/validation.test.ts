@@ -35,6 +35,11 @@ describe("a wrong configuration", () => {
       "services[0].replicas.min: must be at least 2 in production. For exactly one replica, set replicas: 1",
     ],
     [
+      "a key without its unit",
+      { services: [{ ...service, breaker: { ejection: 10 } }] },
+      "services[0].breaker.ejection: is not known here: did you mean ejectionSeconds?",
+    ],
+    [
       "a wrong type",
       { services: [{ ...service, port: "http" }] },
       "services[0].port: must be the number of a port, or none",
