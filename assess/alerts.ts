@@ -116,7 +116,9 @@ function readsPart({ text, matchers, services }: Expression, file: Resource, par
   if (part.kind === "store") {
     return isNamed || file.group === part.resource.group || metadata(file).namespace === part.namespace;
   }
-  if (isNamed) return true;
+  // A worker has no requests that could fail. Its consumer groups are `<service>.<topic>`.
+  const isItsGroup = ({ label, value }: Matcher) => label === "consumergroup" && value.startsWith(`${part.name}.`);
+  if (isNamed || (part.isWorker === true && matchers.some(isItsGroup))) return true;
   if (services.length > 0) return services.includes(part.name) && tellsOfServices.test(text);
   return tellsOfServices.test(text) && !matchers.some(({ label }) => naming.test(label) && label !== "reporter");
 }

@@ -164,9 +164,13 @@ function entryShares(
 }
 
 /** A gateway gets the requests of what is behind it. Parts that a queue or stream calls get none from outside. */
-function answersRequests({ resource }: Part, design: Design): boolean {
+function answersRequests({ resource, isWorker }: Part, design: Design): boolean {
   const isDoor = /lb\/loadBalancer$|:apigateway(v2)?\//.test(resource.kind);
-  return !isDoor && !ofKind(design, "aws:lambda/eventSourceMapping").some(({ uses }) => uses.includes(resource.urn));
+  return (
+    !isDoor &&
+    isWorker !== true &&
+    !ofKind(design, "aws:lambda/eventSourceMapping").some(({ uses }) => uses.includes(resource.urn))
+  );
 }
 
 /** Whether a route from outside leads to it. */

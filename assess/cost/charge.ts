@@ -60,6 +60,7 @@ export const assumptionTexts = [
   `Pods can use ${assumptions.usableNodePercent} % of a node, and a service without an autoscaler ${assumptions.fullPercent} % of the CPU that it requests.`,
   `A pod or chart that requests nothing takes ${assumptions.unstatedPod.vcpu} vCPU and ${assumptions.unstatedPod.gibibytes} GiB; a sidecar of the mesh ${assumptions.sidecar.vcpu} vCPU and ${assumptions.sidecar.gibibytes} GiB.`,
   `Proxies and other parts of the platform spend ${assumptions.platformCpuMilliseconds} ms of CPU time on a request, a Worker ${assumptions.edgeCpuMilliseconds} ms.`,
+  "A service without a port gets no requests. If KEDA scales it, it handles all events, each in the CPU time of a request.",
   "A service that scales to zero always has a pod, unless the load states its awakePercent.",
   `A database answers ${assumptions.databaseStatementsPerVcpu.toLocaleString("en-US")} statements a second for each vCPU.`,
   `One request in ${assumptions.requestsForEachEdgeRead} reads a store at the edge, or waits in a queue there.`,

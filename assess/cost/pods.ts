@@ -3,7 +3,7 @@ import { type Design, metadata, ofKind, type Resource, selects } from "../design
 import type { Load } from "../load";
 import { minCopies, maxCopies, scalerOf, scalesToZero } from "../parts/kubernetes";
 import { at, groupBy, isRecord, listAt, numberAt, type Properties, recordAt, sum, textAt } from "../values";
-import { assumptions, type Situation } from "./charge";
+import { assumptions, hours, type Situation } from "./charge";
 import { gibibytes, type MachineSize, machineSize } from "./sizes";
 
 /** Pods of one resource that always run. */
@@ -140,9 +140,11 @@ export function copiesFor(resource: Resource, situation: Situation): Copies {
   const least = minCopies(resource, scaler);
   const part = situation.partOf(resource);
   const rate = part === undefined ? 0 : traffic.callRate(part);
-  const milliseconds =
-    rate > 0 && part?.isOnEveryPath !== true ? cpuOf(part?.name ?? "", load) : assumptions.platformCpuMilliseconds;
-  const perSecond = usage.originPerSecond * (rate > 0 ? rate : scaler === undefined ? 0 : 1);
+  const isConsumer = rate === 0 && part?.isWorker === true && scaler?.kind === "kubernetes:ScaledObject";
+  const isOwnWork = isConsumer || (rate > 0 && part?.isOnEveryPath !== true);
+  const milliseconds = isOwnWork ? cpuOf(part?.name ?? "", load) : assumptions.platformCpuMilliseconds;
+  const requestShare = rate > 0 ? rate : scaler === undefined || part?.isWorker === true ? 0 : 1;
+  const perSecond = isConsumer ? usage.events / (hours * 3600) : usage.originPerSecond * requestShare;
   const ownRequest = sum(
     listAt(resource.props, "spec.template.spec.containers").map(
       (container) => quantity(at(container, "resources.requests.cpu")) ?? 0,

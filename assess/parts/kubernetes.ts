@@ -21,6 +21,10 @@ export const workload: Recognise = (resource, design) => {
   );
   const onlyZone = zoneOf(pod);
   const isStore = listAt(props, "spec.volumeClaimTemplates").length > 0 || hasClaim(pod);
+  const attached = attachedTo(resource, labels, design);
+  const hasPort =
+    attached.some(({ kind }) => kind === "kubernetes:Service") ||
+    listAt(pod, "containers").some((container) => listAt(container, "ports").length > 0);
   const weakness =
     copies < 2 ? "runs as one pod" : onlyZone === undefined ? undefined : `all ${copies} pods are in ${onlyZone}`;
   const recovery = [
@@ -38,7 +42,8 @@ export const workload: Recognise = (resource, design) => {
     weakness: sleeps ? undefined : weakness,
     recovery: sleeps ? "it scales to zero: its work waits until KEDA has started a pod" : recovery,
     isOnEveryPath: isGateway(resource, design),
-    attached: [...(scaler ? [scaler] : []), ...(budget ? [budget] : []), ...attachedTo(resource, labels, design)],
+    isWorker: sleeps || !hasPort,
+    attached: [...(scaler ? [scaler] : []), ...(budget ? [budget] : []), ...attached],
   };
 };
 

@@ -15,6 +15,8 @@ export interface Availability {
   recovery: string;
   /** Whether all of its region's traffic passes through it, even if no resource names it: gateways, load balancers, NAT. */
   isOnEveryPath?: boolean;
+  /** Whether no request can reach it: it has no port, or scales to zero. */
+  isWorker?: boolean;
 }
 
 export interface Part extends Availability {

@@ -142,7 +142,9 @@ test("what is paid anyway stays at any load, and cheaper steps begin at their qu
 });
 
 test("pods are billed as their part of nodes, with what stays free on these, and a Service as its load balancer", () => {
-  const containers = [{ name: "web", resources: { requests: { cpu: "1", memory: "2Gi" } } }];
+  const containers = [
+    { name: "web", ports: [{ containerPort: 80 }], resources: { requests: { cpu: "1", memory: "2Gi" } } },
+  ];
   const entries: Entry[] = [
     [
       "web",

@@ -62,7 +62,7 @@ describe("a planned stack", () => {
   let plan: Plan;
   beforeAll(async () => {
     const observability = readStackFile(projectRoot, "dev").config["omega:observability"];
-    const all = { ...sections, observability, services: [order, mailer, small] };
+    const all = { ...sections, observability, services: [{ ...order, port: "none" }, mailer, small] };
     const config = Object.fromEntries(Object.entries(all).map(([key, value]) => [`omega:${key}`, value]));
     plan = await plannedFile("dev", { config, secrets: [] });
   });
@@ -105,6 +105,14 @@ describe("a planned stack", () => {
     expect(statusReport(workloads, deployments, 0)).toMatch(/mailer .* scaled to zero .*\nsmall .* 0\/0 ready/);
   });
 
+  test("is assessed with no requests for a worker or a consumer at zero, though nothing has routes", () => {
+    const statement = readStatement({ load: {} }, "load.yaml");
+    const { nodes, limits } = assess({ design: designOfPlan("dev", plan), statement, prices: publicPrices() });
+    const entries = nodes.filter(({ isEntry }) => isEntry).map(({ name }) => name);
+    expect(entries.filter((name) => ["order", "mailer", "small"].includes(name))).toEqual(["small"]);
+    expect(limits.filter(({ what }) => what.startsWith("order:"))).toEqual([]);
+  });
+
   test("is assessed with a consumer that costs only while it is awake, and is no single point of failure", () => {
     const assessed = (awakePercent: number) =>
       assess({
@@ -117,6 +125,7 @@ describe("a planned stack", () => {
     expect(cost(always)).toBeGreaterThan(0);
     expect(cost(rarely)).toBeCloseTo(cost(always) / 10, 1);
     expect(cost(never)).toBe(0);
+    expect(rarely.losses.find(({ id }) => id === "service mailer")?.alerts).toContain("ConsumerMissing");
     const singlePoint = (name: string) => rarely.losses.filter(({ id }) => id === name).map((loss) => loss.singlePoint);
     expect([singlePoint("service mailer"), singlePoint("service small")]).toEqual([[undefined], ["runs as one pod"]]);
   });
