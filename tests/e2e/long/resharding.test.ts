@@ -33,7 +33,7 @@ function underWrites(settings: Partial<Keyspace>, tenants?: string[]): void {
   });
 }
 
-const report = async (period: string) => void process.stdout.write(`=== ${period}: ${await writers.report()}\n`);
+const report = async (period: string) => void process.stderr.write(`=== ${period}: ${await writers.report()}\n`);
 
 function serverOf(shard: string): MySqlServer {
   const server = updates.vitess.servers.get(`${keyspace}/${shard}`);
@@ -108,7 +108,7 @@ async function expectEverythingOnce(): Promise<void> {
   }
   await connection.end();
   const repeated = published.length - handled.length;
-  process.stdout.write(`=== ${orders.length} orders, ${handled.length} events, ${repeated} published twice\n`);
+  process.stderr.write(`=== ${orders.length} orders, ${handled.length} events, ${repeated} published twice\n`);
 }
 
 describe("without an interruption", () => {

@@ -90,7 +90,7 @@ export class Updates {
     const isJobFirst = resources.indexOf(job) < resources.indexOf(cluster);
     if (!isJobFirst) await this.vitess.setShards(keyspace, shards);
     const outcome = await this.run(container, meanwhile);
-    process.stdout.write(`--- ${reshardStep} ended with ${outcome.code}\n${outcome.output}`);
+    process.stderr.write(`--- ${reshardStep} ended with ${outcome.code}\n${outcome.output}`);
     if (isJobFirst && outcome.code === 0) await this.vitess.setShards(keyspace, shards);
     return outcome;
   }
