@@ -20,6 +20,7 @@ import { Scope, secretKeys } from "./schema";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { poolWarnings } from "./database/database";
 import { backupWarnings } from "./database/postgres";
+import { vitessWarnings } from "./database/vitess";
 import { dialectWarnings } from "./database/dialects";
 import { readStaticFiles } from "./edge/file-folder";
 import { moduleFileErrors } from "./edge/modules";
@@ -85,6 +86,7 @@ export function readConfiguration(
     ...eventsWarnings(sections),
     ...poolWarnings(sections),
     ...backupWarnings(sections),
+    ...vitessWarnings(sections, previous),
     ...dialectWarnings(sections, () => stackFiles(projectDirectory)),
   ];
   const warnings = [

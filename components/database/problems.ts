@@ -74,7 +74,7 @@ function keyspaceProblems(args: DatabaseShape, capabilities: Capabilities): Argu
           ? []
           : [{ path: `${at}.name`, reason: `"${name}" must be 1 to 32 lower-case letters, digits and underscores` }]),
         ...shardProblems(`${at}.shards`, shards),
-        ...(reshardTo === undefined ? [] : reshardProblems(`${at}.reshardTo`, shards, reshardTo)),
+        ...(reshardTo === undefined ? [] : reshardProblems(`${at}.reshardTo`, reshardTo, keyspace)),
         ...stepProblems(`${at}.reshardStep`, keyspace, args.engine),
         ...unsupported(capabilities, wanted).map(({ field, reason }) => ({
           path: `${at}.${keyspaceFields[field] ?? field}`,
@@ -90,9 +90,9 @@ function keyspaceProblems(args: DatabaseShape, capabilities: Capabilities): Argu
   ];
 }
 
-function reshardProblems(path: string, shards: number, reshardTo: number): ArgumentProblem[] {
-  if (reshardTo === shards)
-    return [{ path, reason: `is ${reshardTo}, which is the present number of shards: remove it` }];
+function reshardProblems(path: string, reshardTo: number, { shards, reshardStep }: Keyspace): ArgumentProblem[] {
+  const fix = reshardStep === undefined ? "remove it" : "remove it and reshardStep";
+  if (reshardTo === shards) return [{ path, reason: `is ${reshardTo}, which is the present number of shards: ${fix}` }];
   return shardProblems(path, reshardTo);
 }
 

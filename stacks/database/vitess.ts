@@ -1,11 +1,12 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { PodRole, PodSecurity } from "../../components";
+import { DatabaseEngine, PodRole, PodSecurity } from "../../components";
 import type { DatabaseShape } from "../../components/database/problems";
 import { backupStorageName } from "../../components/database/vitess/objects";
 import { autoModeVolumes } from "../../components/foundation/auto-mode-defaults";
+import type { DataLayout } from "../configuration/previous";
 import type { RegionCloud } from "../foundation/cluster";
-import type { DatabaseSection } from "../schema";
+import { type DatabaseSection, type PlatformSections, Scope } from "../schema";
 import type { StackEngine } from "./engine";
 
 export const vitessInStack: StackEngine = {
@@ -23,6 +24,27 @@ export const vitessInStack: StackEngine = {
     return { args: { vitess: { ...vitess, backups: { ...vitess.backups, storageClassName } } }, dependsOn: [] };
   },
 };
+
+/** What can't be checked without an earlier update: in a plan, and in a stack's first update. */
+export function vitessWarnings(
+  { scope, database }: Pick<PlatformSections, "scope" | "database">,
+  { shards }: DataLayout,
+): string[] {
+  if (database?.engine !== DatabaseEngine.Vitess) return [];
+  const steps = database.keyspaces.flatMap(({ name, reshardStep }, index) =>
+    reshardStep === undefined || Object.hasOwn(shards, name)
+      ? []
+      : [
+          `database.keyspaces[${index}].reshardStep: the order of steps isn't checked, because no earlier update is known. ` +
+            "pulumi preview checks it on a stack that has the keyspace. A new keyspace needs only shards",
+        ],
+  );
+  // This scope installs, and lists, all other operators that it needs.
+  const operator =
+    "database.engine: vitess needs its operator, which the stack doesn't install " +
+    "(docs/databases.md, What a cluster must have for Vitess)";
+  return [...(scope === Scope.Services && Object.keys(shards).length === 0 ? [operator] : []), ...steps];
+}
 
 /** Vitess' settings for one region. */
 function vitessIn(

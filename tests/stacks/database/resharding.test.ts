@@ -1,5 +1,9 @@
 import { projectRoot } from "../../../plan/shared/paths";
 import { readStackFile } from "../../../plan/stack-file";
+import { emptyLayout } from "../../../stacks/configuration/previous";
+import { vitessWarnings } from "../../../stacks/database/vitess";
+import { Scope } from "../../../stacks/schema";
+import { databaseSchema } from "../../../stacks/schema/database";
 import { evaluate } from "../../policies/evaluate";
 import { plannedFile } from "../planned";
 
@@ -38,4 +42,18 @@ test("tables can't change while rows move, also if the last step failed", async 
     await expect(update({ ...step("copy"), tables }, before)).rejects.toThrow("can't change during a resharding");
     await expect(update({}, before)).rejects.toThrow("a resharding is under way");
   }
+});
+
+test("without an earlier update it warns of the operator, and that the order of steps isn't checked", () => {
+  const database = databaseSchema.parse({
+    engine: "vitess",
+    vitess,
+    keyspaces: [{ name: "shop", ...step("complete") }],
+  });
+  const sections = { scope: Scope.Services, database };
+  expect(vitessWarnings(sections, emptyLayout)).toEqual([
+    expect.stringContaining("vitess needs its operator"),
+    expect.stringContaining("keyspaces[0].reshardStep: the order of steps isn't checked"),
+  ]);
+  expect(vitessWarnings(sections, { ...emptyLayout, shards: { shop: 1 } })).toEqual([]);
 });
