@@ -44,7 +44,9 @@ function obstacleOfDefault(resources: PlannedResource[]): string | undefined {
 }
 
 function obstacleInStack(resources: PlannedResource[]): string | undefined {
-  const inCloud = resources.find(({ type }) => type.startsWith("aws:"));
+  // Static files go to R2 by S3's API, and no pod needs them.
+  const isUpload = (parent = "") => parent.includes("omega:index:StaticFiles::");
+  const inCloud = resources.find(({ type, parent }) => type.startsWith("aws:") && !isUpload(parent));
   return inCloud && `the stack needs AWS, e.g. for ${inCloud.type.split(":").at(-1)} ${inCloud.name}`;
 }
 
