@@ -3,7 +3,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { gracePeriodSeconds, terminationDrainSeconds, undisturbed } from "../../service/pod";
 import { Size } from "../../service/size";
 import type { BackupArgs } from "../backups";
-import { partitionings, type Partitions, shardRanges } from "../shards";
+import { movingSteps, partitionings, type Partitions, shardRanges } from "../shards";
 import { transactionSeconds } from "../transactions";
 import { accessFiles, accessFolder, type DatabaseAccessRules } from "./access";
 import { memoryOptions, storeResources, vitessSize } from "./sizes";
@@ -117,6 +117,9 @@ export const safeName = (shard: string): string => {
 function cell(zone: string, args: ClusterSpecArgs): VitessCell {
   const certificate = (key: string) => ({ name: args.certificateSecretName, key });
   const isShared = args.keyspaces.some(({ access }) => access.queryRules !== undefined);
+  const isMoving = args.keyspaces.some(
+    ({ reshardStep }) => reshardStep !== undefined && movingSteps.includes(reshardStep),
+  );
   return {
     name: cellName(zone),
     zone,
@@ -136,6 +139,9 @@ function cell(zone: string, args: ClusterSpecArgs): VitessCell {
         "onterm-timeout": `${terminationDrainSeconds}s`,
         // A query to all shards doesn't name a tenant.
         ...(isShared ? { "no-scatter": "true" } : {}),
+        // Vitess 24 repeats a buffered autocommit write on the new shard in a transaction that nobody ends, which keeps its row
+        // locked. With an underscore, as the operator writes it.
+        ...(isMoving ? { enable_buffer: "false" } : {}),
       },
       terminationGracePeriodSeconds: gracePeriodSeconds,
     },

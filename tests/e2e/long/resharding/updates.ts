@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { Bulkhead, ColumnType, DatabaseEngine, type Keyspace, ShardedDatabase } from "../../../../components";
 import { IssuerKind } from "../../../../components/certificates/certificates";
-import { type ReshardStep, shardRanges } from "../../../../components/database/shards";
+import { ReshardStep, shardRanges } from "../../../../components/database/shards";
 import type { VitessClusterArgs } from "../../../../components/database/vitess/vitess-cluster";
 import { planProgram } from "../../../../plan/plan";
 import { declaredDatabase } from "../../../../rehearsal/operators/vitess/declared";
@@ -61,7 +61,11 @@ export class Updates {
   ) {}
 
   static async of(settings: Partial<Keyspace>): Promise<Updates> {
-    return new Updates(new Vitess(await declaredDatabase(program(settings))), settings);
+    // The operator would restart the gateways with these flags at the first step.
+    const { gatewayFlags } = await declaredDatabase(
+      program({ ...settings, reshardTo: 4, reshardStep: ReshardStep.Copy }),
+    );
+    return new Updates(new Vitess({ ...(await declaredDatabase(program(settings))), gatewayFlags }), settings);
   }
 
   async start(): Promise<void> {
