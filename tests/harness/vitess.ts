@@ -35,8 +35,6 @@ export class Vitess {
   private readonly stores = new MySqlServers(this.place);
   private readonly tablets = new Map<string, RunningProgram>();
   private lastUid = 0;
-  private etcd = "";
-  private vtctld: RunningProgram | undefined;
   private topology: string[] = [];
   private control = "";
   private gatewayPort = 0;
@@ -73,24 +71,12 @@ export class Vitess {
     const [web, grpc] = [await freePort(), await freePort()];
     const args = [...this.topology, "--service-map=grpc-vtctl,grpc-vtctld", ...loopback(web, grpc)];
     const isReady = async () => !(await isPortFree(grpc));
-    this.vtctld = await this.place.start("vtctld", this.place.program(vtctld), args, isReady);
+    await this.place.start("vtctld", this.place.program(vtctld), args, isReady);
     // Only the programs of the smallest image that runs these jobs.
     const folder = this.place.folder(`path-${grpc}`);
     symlinkSync(this.control, join(folder, "vtctldclient"));
     for (const path of Object.values(shell)) symlinkSync(path, join(folder, basename(path)));
     return { CONTROL: `127.0.0.1:${grpc}`, PATH: folder };
-  }
-
-  async killControl(): Promise<void> {
-    await this.vtctld?.stop();
-  }
-
-  /** Like `etcdctl del --prefix`, below the global root. @returns the number of deleted keys */
-  async deleteFromTopology(folder: string): Promise<number> {
-    const key = (end: string) => Buffer.from(`/vitess/global/${folder}${end}`).toString("base64");
-    const body = JSON.stringify({ key: key("/"), range_end: key("0") });
-    const answer = await fetch(`${this.etcd}/v3/kv/deleterange`, { method: "POST", body });
-    return Number(((await answer.json()) as { deleted?: string }).deleted ?? 0);
   }
 
   /** Runs the stack's migration job; gives what it printed. @throws if it fails */
@@ -146,7 +132,6 @@ export class Vitess {
     ];
     await this.place.start("etcd", this.place.program(etcd), args, async () => !(await isPortFree(clients)));
     const address = `127.0.0.1:${clients}`;
-    this.etcd = urls.client;
     this.control = vtctldclient;
     this.topology = [
       "--topo-implementation=etcd2",

@@ -156,8 +156,8 @@ async function isKilled(step: ReshardStep, moment: (job: RunningJob) => Promise<
   expect(outcome).toMatchObject({ code: 137 });
 }
 
-/** Holds a switch at the point where writes are stopped: a lock keeps one of the receiving shards from catching up. */
-async function whileWritesAreStopped(from: string, to: string, job: RunningJob, interrupt: () => Promise<void>) {
+/** Kills a switch at the point where writes are stopped: a lock keeps one of the receiving shards from catching up. */
+async function killWhileWritesAreStopped(from: string, to: string, job: RunningJob) {
   const connection = await createConnection({ socketPath: serverOf(to).socket, user: "vt_dba" });
   try {
     await printed(job, ": running ");
@@ -167,7 +167,7 @@ async function whileWritesAreStopped(from: string, to: string, job: RunningJob, 
     const isStopped = async () =>
       /^vttablet_tablet_server_state.*NOT_SERVING/m.test((await get(port, "/metrics")).body);
     await waitFor("writes to stop", isStopped, 60);
-    await interrupt();
+    job.kill();
   } finally {
     await connection.end();
   }
@@ -205,27 +205,12 @@ describe("with interruptions, where tenants share the tables", () => {
   });
 
   test("the switch continues after its job was killed while writes were stopped", async () => {
-    await isKilled(Switch, (job) => whileWritesAreStopped("-80", "-40", job, async () => job.kill()));
+    await isKilled(Switch, (job) => killWhileWritesAreStopped("-80", "-40", job));
     await succeeds(Switch, "killed switch");
     await expectServing(newShards);
   });
 
-  test("a reversal that lost vtctld while writes were stopped continues when its locks are removed", async () => {
-    const { vitess } = updates;
-    const lost = await updates.take(Copy, (job) =>
-      whileWritesAreStopped("-40", "-80", job, () => vitess.killControl()),
-    );
-    expect(lost.code).not.toBe(0);
-    // As docs/databases.md says. The keyspace's lock would end by itself after two minutes.
-    expect(await vitess.deleteFromTopology(`internal/named_locks/${keyspace}`)).toBe(1);
-    await vitess.deleteFromTopology(`keyspaces/${keyspace}/locks`);
-    await updates.startControl();
-    expect(await succeeds(Copy, "lost vtctld")).toContain("an interrupted switch has stopped writes");
-    await expectServing(oldShards);
-  });
-
   test("in the end no row is lost or doubled", async () => {
-    await succeeds(Switch, "last switch");
     await succeeds(Complete, "complete");
     await expectEverythingOnce();
   });

@@ -71,10 +71,6 @@ export class Updates {
   async start(): Promise<void> {
     await this.vitess.start();
     await this.vitess.migrate();
-    await this.startControl();
-  }
-
-  async startControl(): Promise<void> {
     this.control = await this.vitess.startControl();
   }
 
