@@ -2,6 +2,7 @@ import { createHash, randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { Customer } from "../shop/customer";
+import { testPurge } from "../shop/releases";
 import { RunningShop } from "../shop/running-shop";
 
 jest.setTimeout(3_600_000);
@@ -14,6 +15,8 @@ const shop = new RunningShop();
 
 beforeAll(() => shop.start());
 afterAll(() => shop.stop());
+
+testPurge(shop);
 
 /** The same for the same seed. */
 const chosen = (what: string, count: number): number =>

@@ -1,14 +1,14 @@
 import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import type { RunningShop } from "./running-shop";
 
-/** Static files, and the purge after a release. */
-export function releaseTests(shop: RunningShop): void {
-  const get = async (path: string) => {
-    const response = await fetch(shop.address + path);
-    const header = (name: string) => response.headers.get(name) ?? "";
-    return { body: await response.text(), control: header("cache-control"), timing: header("server-timing") };
-  };
+const getterOf = (shop: RunningShop) => async (path: string) => {
+  const response = await fetch(shop.address + path);
+  const header = (name: string) => response.headers.get(name) ?? "";
+  return { body: await response.text(), control: header("cache-control"), timing: header("server-timing") };
+};
 
+export function testStaticFiles(shop: RunningShop): void {
+  const get = getterOf(shop);
   test("the page comes from the bucket: index.html is revalidated, and what it names is immutable", async () => {
     const page = await get("/");
     expect([page.control, page.timing]).toEqual(["no-cache", expect.stringContaining("assets")]);
@@ -16,7 +16,11 @@ export function releaseTests(shop: RunningShop): void {
     expect(named).toHaveLength(2);
     for (const path of named) expect((await get(path)).control).toBe("public, max-age=31536000, immutable");
   });
+}
 
+/** It waits for an update of the whole shop. */
+export function testPurge(shop: RunningShop): void {
+  const get = getterOf(shop);
   test("after a release of catalog the edge answers with the new version", async () => {
     const isKeptForLong = async () => Number(/max-age=(\d+)/.exec((await get("/catalog")).control)?.[1]) > 600;
     await waitFor("a copy that outlives this test", isKeptForLong, 90);

@@ -8,7 +8,7 @@ import { obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
 import { provideTools } from "../../harness/tools";
 import { Customer } from "./customer";
 import { meshTests } from "./mesh";
-import { releaseTests } from "./releases";
+import { testStaticFiles } from "./releases";
 import { RunningShop } from "./running-shop";
 
 // `make shop` as its users have it: all services in pods, and a browser before them. All tests of the platform on real nodes share it.
@@ -113,7 +113,7 @@ function inPods(): void {
   });
 
   describe("its mesh", () => meshTests(shop));
-  describe("its releases", () => releaseTests(shop));
+  testStaticFiles(shop);
 
   test("orders go on while pods are killed, and Kubernetes replaces these", async () => {
     const killed = ["inventory", "payment"];
