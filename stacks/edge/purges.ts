@@ -70,7 +70,7 @@ const rolloutOf = ({ metadata, spec, status }: NonNullable<AgenticService["deplo
       deadlineSeconds,
     }));
 
-/** The image alone wouldn't do: pods of a failed rollout may have answered, and its rollback has the image that the edge knows. */
+/** The image isn't enough: pods of a failed rollout may have answered, and its rollback has the image that the edge knows. */
 export function releaseOf(
   service: Pick<Workload, "image" | "release">,
   { uid, revision, readyAt, deadlineSeconds }: Rollout,

@@ -28,7 +28,7 @@ export interface ModuleCall {
   invocation: Invocation;
 }
 
-/** No gateway stands behind a module, so the edge alone decides who may call it. */
+/** No gateway stands behind a module, so only the edge decides who may call it. */
 export function moduleRefusal(module: ModuleSettings, caller: Caller, checksTokens: boolean): Response | undefined {
   if (!caller.isKnown) {
     return problem(503, "issuer-unavailable", "The token can't be checked now.", { "Retry-After": "5" });
