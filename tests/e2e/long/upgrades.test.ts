@@ -1,13 +1,14 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { parse, stringify } from "yaml";
 import { regionalStacks } from "../../../plan/stack-file";
 import { storedResources } from "../../../plan/stored-state";
 import { projectRoot } from "../../../plan/shared/paths";
 import { rehearsalPaths } from "../../../rehearsal/shared/paths";
 import { releases } from "../../../scripts/upgrades/releases";
+import { catalog, provideTools } from "../../harness/tools";
 import { ProjectCopy, run, succeeded } from "../support";
 
 jest.setTimeout(3_600_000);
@@ -25,7 +26,18 @@ async function installed(release: string): Promise<string> {
   const archive = execFileSync("git", ["archive", release], { cwd: projectRoot, maxBuffer: 2 ** 30 });
   execFileSync("tar", ["-x", "-C", tree], { input: archive });
   await succeeded(run("npm", ["ci", "--loglevel=error"], { cwd: tree }));
+  // An upgrade of the platform keeps the cluster's version. Older releases rehearsed on a newer one.
+  const pins = join(tree, "rehearsal/toolchain/catalog.ts");
+  const version = `version: "${catalog["kube-apiserver"].version}"`;
+  writeFileSync(pins, readFileSync(pins, "utf8").replaceAll(/version: "1\.37\.\d+"/g, version));
   return tree;
+}
+
+/** A release takes tools from PATH. Otherwise each one would build its own. */
+async function pathWithTools(): Promise<string> {
+  const kubernetes = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl"] as const;
+  const tools = await provideTools(["pulumi", "etcd", "kwok", ...kubernetes]);
+  return [...Object.values(tools).map((program) => dirname(program)), process.env.PATH].join(delimiter);
 }
 
 interface Production {
@@ -77,8 +89,16 @@ describe.each(starts)("%s as %s made it", (stack, release) => {
       }
     }
     stacks = [stack, ...regionalStacks(project.root, stack).map((region) => region.stack)];
-    const argv = ["--require", "tsx/cjs", "rehearsal/cli.ts", "up", stack];
-    const env = project.environment({ OMEGA_REHEARSAL_DIR: project.rehearsal, PULUMI_SKIP_CHECKPOINTS: "true" });
+    // What a release creates depends neither on its preview nor on its policies. The first one can't skip them.
+    const quick = ["./tests/e2e/without-policies.js"].filter((module) => existsSync(join(former, module)));
+    const required = ["tsx/cjs", ...quick].flatMap((module) => ["--require", module]);
+    const argv = ["--stack-trace-limit=0", ...required, "rehearsal/cli.ts", "up", stack];
+    const env = project.environment({
+      OMEGA_REHEARSAL_DIR: project.rehearsal,
+      PATH: await pathWithTools(),
+      PULUMI_OPTION_SKIP_PREVIEW: "true",
+      PULUMI_SKIP_CHECKPOINTS: "true",
+    });
     await succeeded(run(process.execPath, argv, { cwd: former, env }));
     before = data();
     expect(before).not.toEqual([]);
