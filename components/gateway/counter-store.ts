@@ -13,7 +13,7 @@ import {
   zoneSpread,
 } from "../service/pod";
 import { resourceRequirements } from "../service/size";
-import { podAccount } from "../service/platform-pods";
+import { limitConnections, podAccount } from "../service/platform-pods";
 import { limiterName, type RedisAddress } from "./rate-limiter-pod";
 import { formerName } from "../shared/aliases";
 import { images } from "../shared/images";
@@ -93,22 +93,18 @@ export class CounterStore extends pulumi.ComponentResource {
       child,
     );
 
-    new kubernetes.networking.v1.NetworkPolicy(
-      `${name}-network-policy`,
+    limitConnections(
+      name,
+      metadata,
       {
-        metadata,
-        spec: {
-          podSelector: { matchLabels: selector },
-          policyTypes: ["Ingress", "Egress"],
-          ingress: [
-            {
-              from: [{ podSelector: { matchLabels: { "app.kubernetes.io/name": limiterName } } }],
-              ports: [{ port, protocol: "TCP" }],
-            },
-            fromMonitoring,
-          ],
-          egress: toPlatform,
-        },
+        ingress: [
+          {
+            from: [{ podSelector: { matchLabels: { "app.kubernetes.io/name": limiterName } } }],
+            ports: [{ port, protocol: "TCP" }],
+          },
+          fromMonitoring,
+        ],
+        egress: toPlatform,
       },
       child,
     );

@@ -3,6 +3,7 @@ import type { types } from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { AuthorizationPolicy } from "../mesh/istio";
 import { fromMonitoring, inNamespace, toPlatform } from "../service/network-policy";
+import { limitConnections } from "../service/platform-pods";
 import { unwrapped } from "../shared/inputs";
 import { limiterName, limiterPorts, type RedisAddress, redisPort } from "./rate-limiter-pod";
 
@@ -15,9 +16,8 @@ export interface GatewayWorkload {
 }
 
 interface LimiterAccessArgs {
+  /** Its labels are also those of the limiter's pods. */
   metadata: { name: string; namespace: pulumi.Input<string>; labels: Record<string, string> };
-  /** Labels of the limiter's pods. */
-  labels: Record<string, string>;
   gateway: pulumi.Input<GatewayWorkload>;
   redis: pulumi.Input<RedisAddress>;
 }
@@ -34,28 +34,24 @@ function toStore({ podLabels, podNamespace }: RedisAddress): types.input.network
 /** Only the gateway may call the limiter, by network and by identity, and the limiter reaches only its store. */
 export function limiterAccess(
   name: string,
-  { metadata, labels, gateway, redis }: LimiterAccessArgs,
+  { metadata, gateway, redis }: LimiterAccessArgs,
   options: pulumi.CustomResourceOptions,
 ): void {
-  const { namespace } = metadata;
+  const { namespace, labels } = metadata;
   const gatewayLabels = unwrapped(gateway, (known) => known.labels);
   const account = unwrapped(gateway, (known) => known.serviceAccount);
   const fromGateway = { ...metadata, name: `${limiterName}-from-gateway` };
 
-  new kubernetes.networking.v1.NetworkPolicy(
-    `${name}-network-policy`,
+  limitConnections(
+    name,
+    metadata,
     {
-      metadata,
-      spec: {
-        podSelector: { matchLabels: labels },
-        policyTypes: ["Ingress", "Egress"],
-        ingress: [{ from: pods(gatewayLabels), ports: tcp(limiterPorts.grpc) }, fromMonitoring],
-        egress: [
-          ...toPlatform,
-          // Without labels of the store's pods its address is unknown, so all addresses are allowed at its port.
-          unwrapped(redis, (store) => ({ ...toStore(store), ports: tcp(redisPort(store)) })),
-        ],
-      },
+      ingress: [{ from: pods(gatewayLabels), ports: tcp(limiterPorts.grpc) }, fromMonitoring],
+      egress: [
+        ...toPlatform,
+        // Without labels of the store's pods its address is unknown, so all addresses are allowed at its port.
+        unwrapped(redis, (store) => ({ ...toStore(store), ports: tcp(redisPort(store)) })),
+      ],
     },
     options,
   );

@@ -162,7 +162,7 @@ export class RateLimiter extends pulumi.ComponentResource {
 
     limitDisruption(name, metadata, child);
 
-    limiterAccess(name, { metadata, labels: selector, gateway, redis }, child);
+    limiterAccess(name, { metadata, gateway, redis }, child);
 
     // A replica without its store answers with errors. The breaker then skips it, and requests pass without waiting.
     new DestinationRule(

@@ -8,7 +8,7 @@ import { configurationDigest } from "../service/configuration-digest";
 import { rollingUpdate } from "../service/availability";
 import { toDns } from "../service/network-policy";
 import { zoneSpread } from "../service/pod";
-import { limitDisruption, podAccount } from "../service/platform-pods";
+import { limitConnections, limitDisruption, podAccount } from "../service/platform-pods";
 import { collectorHost, otlpPort } from "../shared/collector-address";
 import { derived, field, unwrapped } from "../shared/inputs";
 import { authorizationVariable, collectorConfiguration } from "./collector-configuration";
@@ -141,24 +141,20 @@ export class TelemetryCollector extends pulumi.ComponentResource {
 
     limitDisruption(name, metadata, child);
 
-    new kubernetes.networking.v1.NetworkPolicy(
-      `${name}-network-policy`,
+    limitConnections(
+      name,
+      metadata,
       {
-        metadata,
-        spec: {
-          podSelector: { matchLabels: selector },
-          policyTypes: ["Ingress", "Egress"],
-          ingress: [
-            // Every workload of the cluster may send. Its own policy must allow it too.
-            { from: [{ namespaceSelector: {} }], ports: [{ port: otlpPort, protocol: "TCP" }] },
-            { from: [{ podSelector: {} }], ports: [{ port: collectorMetricsPort.port, protocol: "TCP" }] },
-          ],
-          egress: [
-            toDns,
-            // The backend may have any address. TLS proves its identity.
-            { to: [{ ipBlock: { cidr: "0.0.0.0/0" } }], ports: [{ port, protocol: "TCP" }] },
-          ],
-        },
+        ingress: [
+          // Every workload of the cluster may send. Its own policy must allow it too.
+          { from: [{ namespaceSelector: {} }], ports: [{ port: otlpPort, protocol: "TCP" }] },
+          { from: [{ podSelector: {} }], ports: [{ port: collectorMetricsPort.port, protocol: "TCP" }] },
+        ],
+        egress: [
+          toDns,
+          // The backend may have any address. TLS proves its identity.
+          { to: [{ ipBlock: { cidr: "0.0.0.0/0" } }], ports: [{ port, protocol: "TCP" }] },
+        ],
       },
       child,
     );

@@ -2,7 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { configurationDigest } from "../service/configuration-digest";
 import { toDns } from "../service/network-policy";
-import { podAccount } from "../service/platform-pods";
+import { limitConnections, podAccount } from "../service/platform-pods";
 import { otlpPort } from "../shared/collector-address";
 import { derived } from "../shared/inputs";
 import { logAgentConfiguration, logPositions, podLogs } from "./collector-configuration";
@@ -82,22 +82,18 @@ export class LogAgent extends pulumi.ComponentResource {
       child,
     );
 
-    new kubernetes.networking.v1.NetworkPolicy(
-      `${name}-network-policy`,
+    limitConnections(
+      name,
+      metadata,
       {
-        metadata,
-        spec: {
-          podSelector: { matchLabels: selector },
-          policyTypes: ["Ingress", "Egress"],
-          ingress: [{ from: [{ podSelector: {} }], ports: [{ port: collectorMetricsPort.port, protocol: "TCP" }] }],
-          egress: [
-            toDns,
-            {
-              to: [{ podSelector: { matchLabels: { "app.kubernetes.io/name": jobs.collector } } }],
-              ports: [{ port: otlpPort, protocol: "TCP" }],
-            },
-          ],
-        },
+        ingress: [{ from: [{ podSelector: {} }], ports: [{ port: collectorMetricsPort.port, protocol: "TCP" }] }],
+        egress: [
+          toDns,
+          {
+            to: [{ podSelector: { matchLabels: { "app.kubernetes.io/name": jobs.collector } } }],
+            ports: [{ port: otlpPort, protocol: "TCP" }],
+          },
+        ],
       },
       child,
     );

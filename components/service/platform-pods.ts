@@ -24,6 +24,17 @@ export function limitDisruption(name: string, metadata: Metadata, options: Custo
   new kubernetes.policy.v1.PodDisruptionBudget(`${name}-disruption-budget`, { metadata, spec }, options);
 }
 
+/** Lets the pods accept and open these connections, and no others. */
+export function limitConnections(
+  name: string,
+  metadata: Metadata,
+  rules: Pick<kubernetes.types.input.networking.v1.NetworkPolicySpec, "ingress" | "egress">,
+  options: CustomResourceOptions,
+): void {
+  const spec = { podSelector: { matchLabels: metadata.labels }, policyTypes: ["Ingress", "Egress"], ...rules };
+  new kubernetes.networking.v1.NetworkPolicy(`${name}-network-policy`, { metadata, spec }, options);
+}
+
 /** Lets the pods' proxies reach these hosts and the platform, and nothing else. */
 export const onlyReaching = (
   name: string,

@@ -4,7 +4,7 @@ import { monitoringNamespace, prometheusUrl } from "../foundation/operators/moni
 import { TcpBoundary } from "../mesh/tcp-boundary";
 import { rollingUpdate } from "../service/availability";
 import { inNamespace, toDns } from "../service/network-policy";
-import { limitDisruption, podAccount } from "../service/platform-pods";
+import { limitConnections, limitDisruption, podAccount } from "../service/platform-pods";
 import { restricted, zoneSpread } from "../service/pod";
 import { resourceRequirements } from "../service/size";
 import { images } from "../shared/images";
@@ -120,16 +120,12 @@ export function createStorageTotals(namespaces: readonly string[], options: pulu
     connectionsPerProxy: totalsConnection.connectionsPerReplica,
   };
   new TcpBoundary(name, boundary, options);
-  new kubernetes.networking.v1.NetworkPolicy(
-    `${name}-network-policy`,
+  limitConnections(
+    name,
+    metadata,
     {
-      metadata,
-      spec: {
-        podSelector: { matchLabels: labels },
-        policyTypes: ["Ingress", "Egress"],
-        ingress: [{ from: namespaces.map(inNamespace), ports: [{ port, protocol: "TCP" }] }],
-        egress: [toDns, { to: [{ podSelector: {} }], ports: [{ port: Number(prometheus.port), protocol: "TCP" }] }],
-      },
+      ingress: [{ from: namespaces.map(inNamespace), ports: [{ port, protocol: "TCP" }] }],
+      egress: [toDns, { to: [{ podSelector: {} }], ports: [{ port: Number(prometheus.port), protocol: "TCP" }] }],
     },
     options,
   );
