@@ -95,6 +95,7 @@ function messageOf(section: string, { instancePath, message = "is invalid", para
   const path = `${section}${instancePath.replace(/\/(\d+)/g, "[$1]").replaceAll("/", ".")}`;
   if (typeof params.additionalProperty === "string")
     return `${path}.${params.additionalProperty} is unknown. docs/configuration.md lists the keys`;
+  if (params.format === "date") return `${path} must be a date such as 2026-03-31`;
   return `${path} ${message.replace(">=", "at least").replace("<=", "at most")}`;
 }
 

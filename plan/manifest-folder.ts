@@ -10,6 +10,9 @@ import { yamlText } from "./yaml";
 /** First line of each file. It tells them from others'. */
 const heading = "# Written by `omega-platform plan --manifests`. The next run overwrites it.\n";
 
+/** Users' files that may stay in the folder. */
+const tolerated = [".gitkeep", "kustomization.yaml"];
+
 /**
  * Makes the files the only ones of the folder. A Job of the platform keeps the pods that its file has, because a Job can't be
  * changed. Returns what the user must know, as paragraphs.
@@ -76,6 +79,7 @@ function objectIn(text = ""): Record<string, unknown> {
 function entriesOf(folder: string): string[] {
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    if (tolerated.includes(entry.name)) return [];
     if (entry.name !== applicationsFolder || !entry.isDirectory()) return [entry.name];
     return readdirSync(join(folder, entry.name)).map((name) => join(entry.name, name));
   });

@@ -108,7 +108,8 @@ function callWarnings(service: Workload, services: readonly Workload[]): Configu
   const called = [service.name, ...calledServices(service)];
   const others = services.filter((other) => isServing(other) && !called.includes(other.name)).map(({ name }) => name);
   return Object.entries(service.configuration ?? {}).flatMap(([variable, text]) => {
-    const hosts = hostsIn(text).map((host) => host.split(".")[0] ?? "");
+    const named = /HOST(NAME)?$/i.test(variable) ? [text] : [];
+    const hosts = [...hostsIn(text), ...named].map((host) => host.split(".")[0] ?? "");
     return [...new Set(hosts)]
       .filter((host) => others.includes(host))
       .map((host) => ({

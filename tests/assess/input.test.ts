@@ -53,6 +53,11 @@ test("all mistakes in a load are reported together, each with its path", () => {
   expect(read).toThrow("load.tenants: its parts add up to 130 percent of the requests");
 });
 
+test("a wrong date gets an example", () => {
+  const decision = { proofs: [{ failure: "service cart", test: "cart.md", date: "31.3.2026" }] };
+  expect(() => readStatement({ decision }, "x.yaml")).toThrow("proofs[0].date must be a date such as 2026-03-31");
+});
+
 describe("the command", () => {
   const folder = mkdtempSync(join(tmpdir(), "omega-assess-"));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -101,6 +101,7 @@ describe.each([
       expect(unpacked(join(project, basename(archive))).equals(unpacked(archive))).toBe(true);
       expect(read("package.json")).toMatch(new RegExp(`"@pulumi/pulumi": "[~^]${sdk}"`));
       await (manager === "npm" ? install(archive, project) : installReadOnly(project, env));
+      expect(JSON.parse(read("node_modules/omega-platform/package.json"))).not.toHaveProperty("scripts");
       expect(JSON.parse(read("node_modules/@pulumi/pulumi/package.json"))).toMatchObject({ version: sdk });
       await succeeded(omega("init", "team", "--dir", join(folder, `${node}-team`)));
     },
@@ -111,6 +112,12 @@ describe.each([
       expect(readdirSync(join(project, "out"))).not.toEqual([]);
       expect(existsSync(join(project, "node_modules/.cache/omega-platform"))).toBe(manager === "npm");
       expect(await succeeded(start(globalCommand, ["plan"]))).toContain("0 policy violations");
+      // An advisory finding doesn't fail the plan.
+      const enforced = read("omega-policies.json");
+      writeFileSync(join(project, "omega-policies.json"), '{ "all": "advisory" }');
+      await withStack("latest", "omega:services: [{ name: web, image: web:latest }]", () =>
+        says("pinned-images", "plan", "--stack", "latest"),
+      ).finally(() => writeFileSync(join(project, "omega-policies.json"), enforced));
     },
     // Builds with a real builder are in build.test.ts.
     build: () =>

@@ -32,6 +32,10 @@ test.each(["service", "region", "team"])("the template %s enforces all checks of
   expect(configOf(template)).toEqual({ pack: { enforceVersion: versions.at(-1) } });
 });
 
+test("the region's sample service doesn't publish podinfo's /env and /panic", () => {
+  expect(sectionsOf("region").services).toMatchObject([{ routes: [{ path: "/api/info" }] }]);
+});
+
 const image = `registry.example.com/shop@sha256:${"1".repeat(64)}`;
 /** After `omega-platform build`. */
 const built = { ...sectionsOf("service"), images: { web: image } };

@@ -65,7 +65,6 @@ function inPods(): void {
     await until("#orders", /On its way to you/);
     const platform = await open("/platform/");
     for (const type of ["order.created", "inventory.reserved", "payment.completed", "shipment.dispatched"]) {
-      // The page breaks lines after the dot.
       await platform.until("#way", new RegExp(type.replace(".", "\\.")));
     }
     for (const service of ["gateway", "cart", "inventory", "order", "payment", "shipping"]) {

@@ -37,6 +37,17 @@ test("what is retained and not deleted is told apart from what is deleted", () =
   expect(written).toEqual(["retain Secret shop-registry-true", "delete Secret shop-registry-false"]);
 });
 
+test("a quiet update notes its changes without a line for each", () => {
+  jest.replaceProperty(process, "env", { ...process.env, OMEGA_QUIET: "true" });
+  const written: string[] = [];
+  const { observe, observation } = observer((line) => written.push(line), false, {}, 0);
+  const metadata = { op: "create" as const, urn, type, new: made, provider: "" };
+  observe({ sequence: 1, timestamp: 1, resOutputsEvent: { metadata } });
+  jest.restoreAllMocks();
+  expect(observation.changes).toHaveLength(1);
+  expect(written).toEqual([]);
+});
+
 test("that protected data is not deleted is said with the way to do so on purpose", () => {
   const message = `resource "${urn}" cannot be deleted\nbecause it is protected. To unprotect …`;
   const { observe, observation } = observer(() => undefined, true, {}, 0);

@@ -148,11 +148,13 @@ describe("what is accepted and can't work", () => {
   });
 
   test("calls to a service that isn't in dependencies", () => {
-    const configuration = { OWN: "http://api:8080", OTHERS: "api:8080,cart.shop.svc.cluster.local:80", NAME: "cart" };
+    const others = { OTHERS: "api:8080,cart.shop.svc.cluster.local:80", CART_HOST: "cart" };
+    const configuration = { OWN: "http://api:8080", ...others, NAME: "cart" };
     const cart = { name: "cart", image, dependencies: [{ service: "api" }] };
     const caller = { ...web, dependencies: [{ service: "api" }], configuration };
     expect(warningsOf([caller, { name: "api", image }, cart])).toEqual([
       `services[0].configuration.OTHERS: calls to "cart" are refused, for it isn't in dependencies`,
+      `services[0].configuration.CART_HOST: calls to "cart" are refused, for it isn't in dependencies`,
       "services[2]: nobody can call it: name it in the dependencies of a service, or give it routes; " +
         "port: none is for one that takes no requests",
     ]);
