@@ -64,6 +64,8 @@ export function limiterPodSpec(args: LimiterPodArgs): types.input.core.v1.PodSpe
   return {
     serviceAccountName: args.serviceAccountName,
     automountServiceAccountToken: false,
+    // It reads DEBUG_PORT and STATSD_PORT as numbers. A Service of such a name would put an address there.
+    enableServiceLinks: false,
     priorityClassName: priorityClassName(Bulkhead.Critical),
     terminationGracePeriodSeconds: gracePeriodSeconds,
     securityContext: restrictedPod,

@@ -166,3 +166,8 @@ test("every problem of the arguments is reported, each with its path", () => {
     "breaker.ejectionSeconds",
   ]);
 });
+
+test("a Service named debug or statsd can't set the limiter's DEBUG_PORT or STATSD_PORT", async () => {
+  const pod = "spec.template.spec.enableServiceLinks";
+  expect(propsOf(await make(), "limiter-deployment")).toHaveProperty(pod, false);
+});
