@@ -64,8 +64,11 @@ export function manifestsOf(resources: PlannedResource[]): Manifests {
     }
     // A client-side apply copies the object into an annotation.
     const isLarge = Buffer.byteLength(JSON.stringify(object)) > mostAnnotationBytes - marginBytes;
+    // A retained namespace may hold the data of another stack.
+    const holdsData =
+      holders.has(holderName(object)) || (object.kind === "Namespace" && resource.retainOnDelete === true);
     const options = [
-      ...(resource.isProtected || holders.has(holderName(object)) ? ["Prune=false", "Delete=false"] : []),
+      ...(resource.isProtected || holdsData ? ["Prune=false", "Delete=false"] : []),
       ...(isLarge ? ["ServerSideApply=true"] : []),
     ];
     const text = yamlText(withSyncOptions(object, options));

@@ -33,6 +33,7 @@ export interface PlannedResource {
   /** Whether an update that would delete or replace it is refused. */
   isProtected: boolean;
   /** Its options of these names. */
+  retainOnDelete?: boolean;
   deleteBeforeReplace?: boolean;
   replaceOnChanges?: string[];
   ignoreChanges?: string[];
@@ -158,6 +159,7 @@ function plannedOf(request: RegisterResourceRequest, urn: string, formerUrns: st
     isComponent: !request.getCustom(),
     formerUrns,
     isProtected: request.getProtect() === true,
+    retainOnDelete: request.getRetainondelete() === true,
     deleteBeforeReplace: request.getDeletebeforereplace(),
     ignoreChanges: request.getIgnorechangesList(),
     replaceOnChanges: request.getReplaceonchangesList(),

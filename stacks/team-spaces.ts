@@ -4,6 +4,7 @@ import { isWithin } from "../components/gateway/authentication";
 import { teamNamespace, hasDedicatedNodes } from "./configuration/isolation";
 import type { PlatformConfig } from "./configuration/platform-config";
 import type { RegionCloud } from "./foundation/cluster";
+import { protectsData } from "./protection";
 import type { RegionSection } from "./schema";
 
 /** The namespaces of the teams by their names, each with its quota and its role. */
@@ -25,6 +26,8 @@ export function buildTeamSpaces(
         quota,
         bulkheads,
         restricted,
+        // Also without volumes: a team can add one at any time, without an update of the region.
+        retainOnDelete: protectsData(config),
         hasDedicatedNodes: hasDedicatedNodes(config),
         routes: routes.map(({ path, hosts = gateway?.hosts ?? [] }) => ({
           path,

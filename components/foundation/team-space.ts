@@ -11,6 +11,8 @@ export interface TeamSpaceArgs extends TeamLimits {
   quota: DeepInput<{ cpu: string; memory: string; pods: number }>;
   /** On EKS: the IAM role that gets the namespace's role. Default: none does. */
   access?: { clusterName: pulumi.Input<string>; roleArn: pulumi.Input<string> };
+  /** Whether the namespace stays when it leaves the stack. Otherwise the team's volumes go with it. Default false. */
+  retainOnDelete?: boolean;
   labels?: pulumi.Input<Record<string, pulumi.Input<string>>>;
   imageRegistry?: pulumi.Input<ImageRegistry>;
 }
@@ -68,7 +70,7 @@ export class TeamSpace extends pulumi.ComponentResource {
 
   constructor(name: string, args: TeamSpaceArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:TeamSpace", name, {}, options);
-    const { team, labels, imageRegistry } = args;
+    const { team, labels, imageRegistry, retainOnDelete } = args;
     const child = { parent: this };
     this.namespace = new MeshNamespace(
       name,
@@ -76,6 +78,7 @@ export class TeamSpace extends pulumi.ComponentResource {
         name: args.namespace,
         labels: withEntries(labels, { "omega-platform/team": team }),
         imageRegistry,
+        retainOnDelete,
       },
       child,
     );

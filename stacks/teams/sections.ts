@@ -13,6 +13,7 @@ const ownSections = [
   "images",
   "preview",
   "allowClusterChange",
+  "allowDataDeletion",
   "patches",
   "load",
   "decision",

@@ -108,6 +108,14 @@ test("files of an earlier run are replaced, and others never", () => {
   expect(() => writeManifests(join(path, "notes.md"), filesNamed())).toThrow(/is no folder/);
 });
 
+test("a folder may have .gitkeep and kustomization.yaml, and keeps them", () => {
+  const path = join(folder, "kustomized");
+  writeManifests(path, filesNamed("1_a.yaml"));
+  for (const name of [".gitkeep", "kustomization.yaml"]) writeFileSync(join(path, name), "mine");
+  writeManifests(path, filesNamed("1_b.yaml"));
+  expect(readdirSync(path).sort()).toEqual([".gitkeep", "1_b.yaml", "kustomization.yaml"]);
+});
+
 test("its own files stay its own with CRLF and a byte-order mark", () => {
   const path = join(folder, "windows");
   writeManifests(path, filesNamed("1_a.yaml", "1_b.yaml"));
@@ -149,6 +157,13 @@ test("Argo CD deletes nothing that is protected, nor its namespace or its defini
     "2_data_a.topic.example.com.yaml": "Validate=false,Prune=confirm,Delete=false",
     "2_web_page.configmap.yaml": undefined,
   });
+});
+
+test("nor a retained namespace, whose data may be another stack's", async () => {
+  const manifests = await written(() => {
+    new kubernetes.core.v1.Namespace("team", { metadata: { name: "team" } }, { retainOnDelete: true });
+  });
+  expect(syncOptionsOf(manifests)).toEqual({ "1_team.namespace.yaml": "Prune=false,Delete=false" });
 });
 
 test("a large object is applied by the server", async () => {

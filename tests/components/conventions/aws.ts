@@ -71,10 +71,11 @@ export const awsSamples = [
       quota: { cpu: mark("20"), memory: "40Gi", pods: mark(100) },
       routes: [{ path: "/orders", hosts: [mark("api.example.com")], except: [] }],
       bulkheads: [omega.Bulkhead.Standard],
+      retainOnDelete: true,
       access: { clusterName: mark("shop"), roleArn: mark(roleArn) },
       imageRegistry: { server: "registry.example.com", username: "shop", password: "pull" },
     }),
-    { access: undefined },
+    { access: undefined, retainOnDelete: false },
   ),
   sample(
     omega.DataKeys,

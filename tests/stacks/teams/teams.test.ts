@@ -192,6 +192,29 @@ test("a region can't take away what teams use", async () => {
   ]);
 });
 
+test("a team's namespace stays with its volumes, unless the region's data may be deleted", async () => {
+  const retained = async (sections: object) =>
+    (await town.plan("town", { ...region, ...sections })).resources
+      .filter(({ type, retainOnDelete }) => type.endsWith(":Namespace") && retainOnDelete)
+      .map(({ name }) => name)
+      .sort();
+  expect(await retained({ allowDataDeletion: false })).toEqual([
+    "shop-assortment-namespace",
+    "shop-ordering-namespace",
+  ]);
+  expect(await retained({ allowDataDeletion: true })).toEqual([]);
+});
+
+test("a team's volumes are protected until its own file allows their deletion", async () => {
+  const services = [{ ...order, replicas: 1, volumes: [{ path: "/data", gibibytes: 1 }] }];
+  const claim = async (sections: object) =>
+    (await town.plan("town-ordering", { ...ordering, services, ...sections })).resources.find(({ type }) =>
+      type.endsWith(":PersistentVolumeClaim"),
+    );
+  expect(await claim({})).toMatchObject({ isProtected: true, retainOnDelete: true });
+  expect(await claim({ allowDataDeletion: true })).toMatchObject({ isProtected: false, retainOnDelete: false });
+});
+
 test("two teams can't have one path at a host, stack, name or client", async () => {
   const route = { path: "/orders", hosts: ["eu.example.com"] };
   const third = { name: "third", stack: "town-ordering", routes: [route], clients: [{ service: "tax" }] };
