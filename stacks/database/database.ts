@@ -84,7 +84,7 @@ function shapeOf(
 
 /** Rules of the database, also together with the services and the last update. */
 export function databaseErrors(
-  sections: DatabaseSections,
+  sections: DatabaseSections & Pick<PlatformSections, "entities" | "observability">,
   previous: DataLayout,
   further: FurtherTables = {},
 ): ConfigurationError[] {
@@ -97,10 +97,11 @@ export function databaseErrors(
   }
   const engine = stackEngineOf(database);
   const judged = scope === Scope.Region ? regions.filter(({ name }) => name === region) : regions;
+  const tables = withStorageTables(further, sections);
   const errors = databaseParts(database, sections).flatMap((part) => {
     const places = placesOf(part, services);
     return judged.flatMap(({ name }) => {
-      const shape = shapeOf(part.section, { ...sections, services: part.services }, name, further);
+      const shape = shapeOf(part.section, { ...sections, services: part.services }, name, tables);
       const problems = [...databaseProblems(shape), ...contentErrors(previous, shape)];
       return placed({ ...places, ...engine.placesOf?.(name) }, problems);
     });

@@ -1,8 +1,8 @@
-import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import type { Keyspace, ShardedDatabase } from "../../components";
 import { type FormerPartitions, movingSteps } from "../../components/database/shards";
 import { databasesOf } from "../../components/database/tenancy";
+import { textDigest } from "../../components/service/configuration-digest";
 import type { ArgumentProblem } from "../../components/shared/arguments";
 import type { DataLayout, LayoutOutput } from "../configuration/previous";
 import type { DatabaseSection } from "../schema";
@@ -37,10 +37,7 @@ interface Content {
 }
 
 const digestOf = (keyspace: Keyspace, tenants: readonly string[] = []): string =>
-  createHash("sha256")
-    .update(JSON.stringify([keyspace.tables, keyspace.tenantIsolation, databasesOf(keyspace, tenants)]))
-    .digest("hex")
-    .slice(0, 10);
+  textDigest(JSON.stringify([keyspace.tables, keyspace.tenantIsolation, databasesOf(keyspace, tenants)]));
 
 /** The steps of a database's keyspaces. They are known only after its Jobs and its cluster, so a failed update records none. */
 export function reshardingsOf(

@@ -15,9 +15,9 @@ const kept = ["scope", "environment", "regions", "cluster", "namespace"].map((ke
 const base = Object.fromEntries(Object.entries(config).filter(([key]) => kept.includes(key)));
 
 /** An update after one that had this layout. */
-function update(change: object, layout?: unknown) {
+function update(change: object, layout?: unknown, sections: object = {}) {
   const database = { engine: "vitess", vitess, keyspaces: [{ name: "shop", shards: 2, tables: [orders], ...change }] };
-  const file = { config: { ...base, "omega:database": database }, secrets };
+  const file = { config: { ...base, ...sections, "omega:database": database }, secrets };
   return plannedFile("dev", file, false, () => (layout === undefined ? undefined : { layout }));
 }
 const step = (reshardStep: string) => ({ reshardTo: 4, reshardStep });
@@ -42,6 +42,20 @@ test("tables can't change while rows move, also if the last step failed", async 
     await expect(update({ ...step("copy"), tables }, before)).rejects.toThrow("can't change during a resharding");
     await expect(update({}, before)).rejects.toThrow("a resharding is under way");
   }
+});
+
+test("the table in which tenants' storage is counted is no change of tables, unless it is new", async () => {
+  const at = (name: string) => ({ ...step(name), tenantIsolation: "shared-database" });
+  const counted = (storageQuota: string) => ({
+    "omega:tenants": [{ id: "acme", tier: "pro", dataRegion: "us-east" }],
+    "omega:tenancy": { storageQuota },
+  });
+  const { layout } = (await update(at("copy"), undefined, counted("enforce"))).outputs;
+  const { outputs } = await update(at("switch"), layout, counted("enforce"));
+  expect(outputs.layout).toMatchObject({ reshardings: { shop: { step: "switch" } } });
+
+  const uncounted = (await update(at("copy"), undefined, counted("none"))).outputs.layout;
+  await expect(update(at("switch"), uncounted, counted("enforce"))).rejects.toThrow("can't change during a resharding");
 });
 
 test("without an earlier update it warns of the operator, and that the order of steps isn't checked", () => {
