@@ -65,11 +65,13 @@ function routesOf({ services, teams }: Pick<PlatformSections, "services" | "team
   return withCachePaths([...merged.values(), ...ofModules], edge);
 }
 
-/** The edge knows a team's path only if it must: to cache its answers, or to look for no file there. */
-const teamRoutes = (teams: PlatformSections["teams"], { files }: EdgeSection): EdgeRoute[] =>
+/** The edge knows a team's path only if it must: to cache its answers, or to keep files and modules from answering it. */
+const teamRoutes = (teams: PlatformSections["teams"], { files, modules }: EdgeSection): EdgeRoute[] =>
   teams.flatMap(({ name: team, routes }) =>
     routes.flatMap(({ path, isCached: cached = false }) =>
-      cached || files !== undefined ? [{ path, team, cached, readsNearest: false, queuesWrites: false }] : [],
+      cached || files !== undefined || modules.some((module) => coversPath(module.path, path))
+        ? [{ path, team, cached, readsNearest: false, queuesWrites: false }]
+        : [],
     ),
   );
 

@@ -2,11 +2,13 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
+import type { EdgeSettings } from "../../../components";
 import { projectRoot } from "../../../plan/shared/paths";
 import { readStackFile } from "../../../plan/stack-file";
 import { moduleFileErrors } from "../../../stacks/edge/modules";
 import { evaluate } from "../../policies/evaluate";
 import { planned, plannedFile } from "../planned";
+import { planTown, serviceAt } from "./site";
 
 const { config } = readStackFile(projectRoot, "dev");
 const file = "tests/e2e/edge/modules/caller.ts";
@@ -43,6 +45,19 @@ test("all mistakes of modules come at once, each with its path and fix", async (
     expect.stringMatching(/^edge\.modules\[6\]\.timeoutMilliseconds: /),
     'edge.modules[7].path: must start with "/"',
   ]);
+});
+
+test.each([
+  ["/", true],
+  ["/reports", false],
+])("with a module at %s, the edge must know a team's path: %s", async (path, isKnown) => {
+  const town = await planTown({ modules: [{ path, file, isPublic: true }] }, [serviceAt("/login", "1")], {});
+  const { modules } = town.resources.find(({ type }) => type.endsWith(":WorkerVersion"))?.props ?? {};
+  const [, written] = modules as { contentBase64: string }[];
+  const text = Buffer.from(written?.contentBase64 ?? "", "base64").toString();
+  const { routes } = JSON.parse(text.replace(/^export default |;\n$/g, "")) as EdgeSettings;
+  const ofTeam = { path: "/team", team: "assortment", cached: false, readsNearest: false, queuesWrites: false };
+  expect(routes.filter((route) => route.path === "/team")).toEqual(isKnown ? [ofTeam] : []);
 });
 
 test("a region, which only inherits the section, needs no module's file", () => {
