@@ -20,6 +20,8 @@ export interface TenantStorageOptions {
 const roundMilliseconds = 15_000;
 /** Milliseconds to wait for the totals of other stores. */
 const totalsMilliseconds = 5_000;
+/** Milliseconds after which a replica that stops shares no further tenant's writes. */
+const stopMilliseconds = 2_000;
 
 const totals = z.object({
   data: z.object({
@@ -58,9 +60,14 @@ export class TenantStorage {
     })();
   }
 
+  /** Shares the last writes. Otherwise a tenant that has deleted data could be refused until the next scan. */
   async stop(): Promise<void> {
     this.stopping.abort();
     await this.running;
+    const end = Date.now() + stopMilliseconds;
+    for (const tenant of this.unshared.keys()) {
+      if (Date.now() < end) await this.share(tenant, []).catch(() => undefined);
+    }
   }
 
   /**
