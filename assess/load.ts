@@ -109,7 +109,7 @@ function tooMuch(field: string, parts: unknown): string[] {
     : [];
 }
 
-const secondsPerMonth = 730 * 3600;
+export const secondsPerMonth = 730 * 3600;
 
 /** A region's load in a month of 730 hours, at one multiple. */
 export interface Usage {

@@ -1,9 +1,9 @@
 import { quantity } from "../../plan/shared/quantity";
 import { type Design, metadata, ofKind, type Resource, selects } from "../design";
-import type { Load } from "../load";
+import { type Load, secondsPerMonth } from "../load";
 import { minCopies, maxCopies, scalerOf, scalesToZero } from "../parts/kubernetes";
 import { at, groupBy, isRecord, listAt, numberAt, type Properties, recordAt, sum, textAt } from "../values";
-import { assumptions, hours, type Situation } from "./charge";
+import { assumptions, type Situation } from "./charge";
 import { gibibytes, type MachineSize, machineSize } from "./sizes";
 
 /** Pods of one resource that always run. */
@@ -144,7 +144,7 @@ export function copiesFor(resource: Resource, situation: Situation): Copies {
   const isOwnWork = isConsumer || (rate > 0 && part?.isOnEveryPath !== true);
   const milliseconds = isOwnWork ? cpuOf(part?.name ?? "", load) : assumptions.platformCpuMilliseconds;
   const requestShare = rate > 0 ? rate : scaler === undefined || part?.isWorker === true ? 0 : 1;
-  const perSecond = isConsumer ? usage.events / (hours * 3600) : usage.originPerSecond * requestShare;
+  const perSecond = isConsumer ? usage.events / secondsPerMonth : usage.originPerSecond * requestShare;
   const ownRequest = sum(
     listAt(resource.props, "spec.template.spec.containers").map(
       (container) => quantity(at(container, "resources.requests.cpu")) ?? 0,

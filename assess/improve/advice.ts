@@ -35,10 +35,10 @@ export interface Suggestion extends Evidence, Pick<Advice, "path" | "of" | "isPr
   text: string;
 }
 
-export const suggestion = (about: Omit<Setting, "value">, text: string): Suggestion => ({
-  ...{ ...about, text, windowDays: Math.round(about.windowDays) },
-  isPreliminary: isPreliminary({ ...about, windowDays: Math.round(about.windowDays) }),
-});
+export function suggestion(about: Omit<Setting, "value">, text: string): Suggestion {
+  const rounded = { ...about, windowDays: Math.round(about.windowDays) };
+  return { ...rounded, text, isPreliminary: isPreliminary(rounded) };
+}
 
 export function advice(setting: Setting, value: number, effect: string): Advice | undefined {
   const { path, of, value: old, queries, windowDays, samples } = setting;

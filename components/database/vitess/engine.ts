@@ -23,7 +23,7 @@ import {
   backupStorageName,
   backupStorageRules,
   componentLabels,
-  controlHost,
+  controlAddress,
   disruptionBudgets,
   gatewayHost,
   gatewayPolicySpec,
@@ -45,7 +45,7 @@ import {
   type WithInputs,
   withKnown,
 } from "../engine";
-import { derived, text, withEntries } from "../../shared/inputs";
+import { derived, withEntries } from "../../shared/inputs";
 
 const authoritySecretName = "stores-trust";
 
@@ -282,7 +282,7 @@ export class VitessEngine implements DatabaseEngineAccess {
           image,
           userId: vitessUserId,
           script: vitessMigrationScript,
-          env: [{ name: "CONTROL", value: text`${derived(namespace, controlHost)}:15999` }],
+          env: [{ name: "CONTROL", value: derived(namespace, controlAddress) }],
         },
       },
       options,

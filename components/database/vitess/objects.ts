@@ -21,10 +21,11 @@ export const componentLabels = (cluster: string, component: Component): Record<s
 const gatewayService = "database";
 const controlService = "database-control";
 const topologyService = "database-topology";
+const controlPort = 15_999;
 
 const host = (service: string, namespace: string) => `${service}.${namespace}.svc.cluster.local`;
 export const gatewayHost = (namespace: string): string => host(gatewayService, namespace);
-export const controlHost = (namespace: string): string => host(controlService, namespace);
+export const controlAddress = (namespace: string): string => `${host(controlService, namespace)}:${controlPort}`;
 export const topologyHost = (namespace: string): string => host(topologyService, namespace);
 
 /** Services with lasting names, unlike the operator's own. */
@@ -37,7 +38,7 @@ export function serviceSpecs(cluster: string): { service: string; spec: types.in
     // A gateway reads from replicas in its own zone first.
     { service: gatewayService, spec: { ...toPort("vtgate", "tcp-mysql", 3306), trafficDistribution: "PreferClose" } },
     // Jobs connect to one of these pods by this name.
-    { service: controlService, spec: { ...toPort("vtctld", "tcp-grpc", 15_999), clusterIP: "None" } },
+    { service: controlService, spec: { ...toPort("vtctld", "tcp-grpc", controlPort), clusterIP: "None" } },
     { service: topologyService, spec: { ...toPort("etcd", "tcp-client", 2379), clusterIP: "None" } },
   ];
 }
@@ -107,7 +108,7 @@ export const operatorPolicySpec = (
   ingress: [
     {
       from: [inNamespace(operatorNamespace)],
-      ports: [2379, 15_999].map((port) => ({ port, protocol: "TCP" })),
+      ports: [2379, controlPort].map((port) => ({ port, protocol: "TCP" })),
     },
   ],
 });

@@ -1,12 +1,12 @@
 import type * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { derived, text } from "../../shared/inputs";
+import { derived } from "../../shared/inputs";
 import type { WithInputs } from "../engine";
 import { runJob } from "../jobs";
 import { type ReshardStep, shardRanges } from "../shards";
 import { databasesOf } from "../tenancy";
 import type { VitessEngineArgs } from "./engine-args";
-import { controlHost, vitessUserId } from "./objects";
+import { controlAddress, vitessUserId } from "./objects";
 import { refusalCode, reshardScript } from "./reshard-script";
 
 /** Vitess goes on copying after that, and the next update waits again. */
@@ -33,7 +33,7 @@ export function reshardJobs(
       NEW_SHARDS: shardRanges(reshardTo).join(","),
       STREAMS: String(Math.max(shards, reshardTo)),
     };
-    const variables = { ...settings, CONTROL: text`${derived(namespace, controlHost)}:15999` };
+    const variables = { ...settings, CONTROL: derived(namespace, controlAddress) };
     const env = Object.entries(variables).map(([name, value]) => ({ name, value }));
     const job = { image, userId: vitessUserId, script: reshardScript, env };
     const run = { namespace, job, content: [settings, reshardScript], deadlineSeconds, refusalCode };

@@ -6,7 +6,7 @@ import { jobPod, withFinish } from "../jobs";
 import { servingShards, shardRanges } from "../shards";
 import { databasesOf } from "../tenancy";
 import type { VitessEngineArgs } from "./engine-args";
-import { controlHost, vitessUserId } from "./objects";
+import { controlAddress, vitessUserId } from "./objects";
 import {
   scratchClaim,
   scratchFolders,
@@ -16,7 +16,7 @@ import {
   targetScript,
 } from "./scratch-tablet";
 import { type WithInputs, withKnown } from "../engine";
-import { derived, text } from "../../shared/inputs";
+import { derived } from "../../shared/inputs";
 
 /**
  * Restores the newest backup of each shard every week, also of tenants' databases, and compares its tables and rows with a live
@@ -36,7 +36,7 @@ export function restoreDrills(
     // Tenants' databases have the same tables.
     const content = vitessContent(args.keyspaces, args.tenants).find((each) => each.keyspace === targets.databases[0]);
     const env = Object.entries({
-      CONTROL: text`${derived(args.namespace, controlHost)}:15999`,
+      CONTROL: derived(args.namespace, controlAddress),
       VTDATAROOT: scratchFolders.data,
       TABLES: Object.keys(content?.vschema.tables ?? {}).join(" "),
     }).map(([variable, value]) => ({ name: variable, value }));

@@ -1,6 +1,7 @@
 import { answerTo, isNamed } from "./answers";
 import type { FileSettings, ObjectStore, StoredObject } from "./bindings";
 import { problem } from "./problems";
+import { isRead } from "./requests";
 
 /** The address contains the version, so its content never changes. A year is the usual maximum of caches. */
 export const immutable = "public, max-age=31536000, immutable";
@@ -59,8 +60,6 @@ export async function answerFile(
   page?.headers.append("vary", "accept");
   return page;
 }
-
-const isRead = ({ method }: Request): boolean => method === "GET" || method === "HEAD";
 
 async function answerObject(store: ObjectStore, request: Request, path: string): Promise<Response | undefined> {
   const { method, headers: asked } = request;

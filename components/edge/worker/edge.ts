@@ -20,6 +20,7 @@ import {
   type EdgeRequest,
   forwardedHeaders,
   headerBytes,
+  isRead,
   isRepeatable,
   networkOf,
   normalQuery,
@@ -317,8 +318,7 @@ export class Edge {
 
   /** With drained regions: they may be back when a queued write is sent again. */
   private regionsFor({ request, caller, route }: Exchange): EdgeRegion[] {
-    const isRead = request.method === "GET" || request.method === "HEAD";
-    const readsNearest = isRead && route?.readsNearest === true;
+    const readsNearest = isRead(request) && route?.readsNearest === true;
     return regionOrder(this.settings.regions, visitorLocation(request), caller.tenant, readsNearest);
   }
 
@@ -386,9 +386,8 @@ interface Exchange {
  * Whether all who send the same request may share the answer. Partial answers, WebSockets and answers to a token can't be shared.
  */
 function isShared({ request, caller, route }: Exchange): boolean {
-  const isRead = request.method === "GET" || request.method === "HEAD";
   const isWhole = !request.headers.has("range") && !request.headers.has("upgrade");
-  return isRead && route?.cached === true && !caller.hasToken && isWhole;
+  return isRead(request) && route?.cached === true && !caller.hasToken && isWhole;
 }
 
 const sharedTarget = ({ path, query }: EdgeRequest): string => path + normalQuery(query.slice(1));

@@ -6,8 +6,7 @@ import type { FlagValue } from "../../flags/flag";
 export interface EdgeModule {
   /**
    * Answers a request of the module's route. `request.signal` is aborted at the route's timeout, and when the visitor leaves a
-   * request that can't be cached. The response's body may be a
-   * stream of bytes.
+   * request that can't be cached. The response's body may be a stream of bytes.
    */
   fetch(request: Request, context: ModuleContext): Response | Promise<Response>;
 }

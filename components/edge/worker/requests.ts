@@ -14,6 +14,8 @@ export interface EdgeRequest {
 
 const methods = new Set(["GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE"]);
 
+export const isRead = ({ method }: Request): boolean => method === "GET" || method === "HEAD";
+
 /**
  * Parts of a path that two servers could read differently: encoded slashes, backslashes, dots, percent signs and control
  * characters, empty segments, path parameters, and all that RFC 3986 doesn't allow.
