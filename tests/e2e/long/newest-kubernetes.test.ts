@@ -1,6 +1,5 @@
 import { allDefinitions } from "../../../rehearsal/cluster/definitions";
-import { provideTools } from "../../harness/tools";
-import { catalog } from "../../harness/tools";
+import { catalog, provideTools } from "../../harness/tools";
 import { TestRehearsal } from "../support";
 import { type Manifest, manifestsOf } from "../validators/manifests";
 

@@ -91,7 +91,7 @@ describe("production as one command", () => {
 
   test("down with some regions is refused: it would take what the others share", async () => {
     const { code, output } = await omega("down", { OMEGA_REGIONS: "us-east,eu-west" });
-    expect(output).toContain("down of prod takes what its regions share");
+    expect(output).toContain("down of prod removes all regions, or with REGIONS=none only what they share");
     expect(output).toContain("make down STACK=prod-us-east");
     expect(output).not.toContain("Destroy");
     expect(code).toBe(1);

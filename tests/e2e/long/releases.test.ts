@@ -64,21 +64,19 @@ function running(): Record<string, number> {
   return found;
 }
 
-const podsOf = (image: string): string[] =>
-  (JSON.parse(kubectl("get pods -l app.kubernetes.io/name=catalog -o json")) as { items: Pod[] }).items
-    .filter(({ spec }) => spec.containers[0]?.image === image)
-    .map(({ metadata }) => metadata.name);
+const podsOf = (image: string): Pod[] =>
+  (JSON.parse(kubectl("get pods -l app.kubernetes.io/name=catalog -o json")) as { items: Pod[] }).items.filter(
+    ({ spec }) => spec.containers[0]?.image === image,
+  );
 
 /** As kube-state-metrics reports it. */
-function ownerOf(pod: string) {
-  const [owner_kind = "", owner_name = ""] = ["kind", "name"].map((field) =>
-    kubectl(`get pod ${pod} -o jsonpath={.metadata.ownerReferences[0].${field}}`),
-  );
+function ownerOf({ metadata: { name: pod, ownerReferences } }: Pod) {
+  const [{ kind: owner_kind, name: owner_name }] = ownerReferences;
   return { namespace: "default", labels: { pod, owner_kind, owner_name }, series: { kube_pod_owner: 1 } };
 }
 
 interface Pod {
-  metadata: { name: string; deletionTimestamp?: string };
+  metadata: { name: string; deletionTimestamp?: string; ownerReferences: [{ kind: string; name: string }] };
   spec: { containers: { image: string }[] };
   status: { conditions?: { type: string; status: string }[] };
 }
@@ -155,9 +153,12 @@ test("so does one whose pods get ready, and crash again and again", async () => 
   await measure({});
   await update(4);
   const isAborted = async () => {
-    const [pod = ""] = podsOf("catalog:4");
-    const crashes = { namespace: "default", labels: { pod }, series: { kube_pod_container_status_restarts_total: 3 } };
-    if (pod !== "") await prometheus.show({ services: [crashes, ownerOf(pod)] });
+    const [pod] = podsOf("catalog:4");
+    if (pod !== undefined) {
+      const series = { kube_pod_container_status_restarts_total: 3 };
+      const crashes = { namespace: "default", labels: { pod: pod.metadata.name }, series };
+      await prometheus.show({ services: [crashes, ownerOf(pod)] });
+    }
     return kubectl("get rollout catalog -o jsonpath={.status.abort}") === "true";
   };
   await waitFor("the release to be taken back", isAborted, 300);

@@ -84,7 +84,6 @@ const figures: object[] = [];
 beforeAll(async () => {
   const { code, output } = await update("1");
   if (code !== 0) throw new Error(output);
-  // The stack's own address closes at each update.
   const address = await project.kubectl("-n", stack, "get", "service", "web", "-o", "jsonpath={.spec.clusterIP}");
   port = await forwardService(cluster, { name: "load", address, port: 9898 }, await provideNodeTools());
 });
