@@ -60,6 +60,14 @@ function routesOf({ services, teams }: Pick<PlatformSections, "services" | "team
     merged.set(path, { ...route, ...more, cached, readsNearest, edgeSeconds: other.edgeSeconds && route.edgeSeconds });
   }
   for (const route of teamRoutes(teams, edge)) if (!merged.has(route.path)) merged.set(route.path, route);
+  // A team's uncached path doesn't get the caching of a route above it.
+  const known = [...merged.keys()];
+  for (const { name: team, routes: own } of teams) {
+    for (const { path } of own.filter((route) => !merged.has(route.path))) {
+      const above = merged.get(nearestOf(known, path) ?? "");
+      if (above?.cached === true) merged.set(path, { ...above, path, team, cached: false, edgeSeconds: undefined });
+    }
+  }
   // A malformed path is reported at its module.
   const ofModules = edge.modules.filter(({ path }) => path.startsWith("/")).map(moduleRoute);
   return withCachePaths([...merged.values(), ...ofModules], edge);

@@ -139,7 +139,7 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
   })
     .exactOptional()
     .describe(
-      "Sends only some requests to a new version of the Worker. A stable version from before the resource edge-live-settings keeps its own drained and flagTokens: remove this key before you change them. Default: the new one gets all requests",
+      "Sends only some requests to a new version of the Worker. A stable version of release 0.1.0 keeps its own drained and flagTokens: remove this key before you change them. Default: the new one gets all requests",
     ),
   isBypassed: z
     .boolean()

@@ -3,12 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
 import type { EdgeSettings } from "../../../components";
+import type { Plan } from "../../../plan/plan";
 import { projectRoot } from "../../../plan/shared/paths";
 import { readStackFile } from "../../../plan/stack-file";
 import { moduleFileErrors } from "../../../stacks/edge/modules";
 import { evaluate } from "../../policies/evaluate";
 import { planned, plannedFile } from "../planned";
-import { planTown, serviceAt } from "./site";
+import { planTown, serviceAt, shared } from "./site";
 
 const { config } = readStackFile(projectRoot, "dev");
 const file = "tests/e2e/edge/modules/caller.ts";
@@ -47,17 +48,27 @@ test("all mistakes of modules come at once, each with its path and fix", async (
   ]);
 });
 
+function routesAt(path: string, { resources }: Plan) {
+  const { modules } = resources.find(({ type }) => type.endsWith(":WorkerVersion"))?.props ?? {};
+  const [, written] = modules as { contentBase64: string }[];
+  const text = Buffer.from(written?.contentBase64 ?? "", "base64").toString();
+  const { routes } = JSON.parse(text.replace(/^export default |;\n$/g, "")) as EdgeSettings;
+  return routes.filter((route) => route.path === path);
+}
+
 test.each([
   ["/", true],
   ["/reports", false],
 ])("with a module at %s, the edge must know a team's path: %s", async (path, isKnown) => {
   const town = await planTown({ modules: [{ path, file, isPublic: true }] }, [serviceAt("/login", "1")], {});
-  const { modules } = town.resources.find(({ type }) => type.endsWith(":WorkerVersion"))?.props ?? {};
-  const [, written] = modules as { contentBase64: string }[];
-  const text = Buffer.from(written?.contentBase64 ?? "", "base64").toString();
-  const { routes } = JSON.parse(text.replace(/^export default |;\n$/g, "")) as EdgeSettings;
   const ofTeam = { path: "/team", team: "assortment", cached: false, readsNearest: false, queuesWrites: false };
-  expect(routes.filter((route) => route.path === "/team")).toEqual(isKnown ? [ofTeam] : []);
+  expect(routesAt("/team", town)).toEqual(isKnown ? [ofTeam] : []);
+});
+
+test("a team's uncached path isn't cached because a route above it is", async () => {
+  const town = await planTown({}, [{ ...serviceAt("/", "1", shared), name: "web", image: "example.com/web:1" }], {});
+  expect(routesAt("/", town)).toMatchObject([{ cached: true }]);
+  expect(routesAt("/team", town)).toMatchObject([{ team: "assortment", cached: false }]);
 });
 
 test("a region, which only inherits the section, needs no module's file", () => {
