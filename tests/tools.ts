@@ -20,7 +20,7 @@ const ofLongTests: string[] = [
   "terraform-provider-aws",
   "weed",
 ] satisfies ToolName[];
-/** For tests/e2e/nodes and tests/e2e/shop, which not every machine can run. */
+/** For tests with real nodes, which not every machine can run. */
 const ofNodes: string[] = [
   "buildah",
   "cloudnative-pg",
@@ -42,7 +42,7 @@ const ofNodes: string[] = [
   "valkey",
 ] satisfies ToolName[];
 const areLong = process.argv.includes("long");
-const unused = [...(areLong ? [] : ofLongTests), ...(areLong || obstacleOfMachine() !== undefined ? ofNodes : [])];
+const unused = [...(areLong ? [] : ofLongTests), ...(obstacleOfMachine() === undefined ? [] : ofNodes)];
 const names = (Object.keys(catalog) as ToolName[]).filter((name) => !unused.includes(name));
 
 /** Before the tests, for a build beside them would starve what they start. */
