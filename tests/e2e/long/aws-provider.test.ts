@@ -18,9 +18,6 @@ const settings = { region: "us-east-1" };
 let provider: AwsProvider;
 let resources: (PlannedResource & { inputs: Properties })[];
 
-/** The harness derives Terraform's name of a type from its token. Pulumi's name for `aws_s3_object` is another one. */
-const inTerraform = (token: string): string => token.replace("bucketObjectv2:BucketObjectv2", "object:Object");
-
 /** With the name that Pulumi makes up, unless it has a prefix for one. */
 function withInputs(resource: PlannedResource) {
   const { type: token, name } = resource;
@@ -72,8 +69,7 @@ test("the stacks have every type of the tables", () => {
 test("the provider has no error and no warning for any resource", async () => {
   const found: string[] = [];
   for (const { type, name, inputs } of resources) {
-    const problems = await provider.validate(inTerraform(type), inputs);
-    found.push(...problems.map((problem) => `${type} ${name}: ${problem}`));
+    found.push(...(await provider.validate(type, inputs)).map((problem) => `${type} ${name}: ${problem}`));
   }
   expect(found).toEqual([]);
 });
@@ -106,15 +102,14 @@ test("a change of an input replaces the resource if the tables say so, and only 
   const unsettled: string[] = [];
   for (const { type: token, name, inputs } of resources) {
     const { id, outputs } = mockResource(token, name, inputs);
-    const type = inTerraform(token);
-    const state = await provider.stateOf(type, inputs, { ...mapFields(outputs, withoutMarks), id });
-    if ((await provider.replaces(type, state, inputs)) !== undefined) unsettled.push(`${token} ${name}`);
+    const state = await provider.stateOf(token, inputs, { ...mapFields(outputs, withoutMarks), id });
+    if ((await provider.replaces(token, state, inputs)) !== undefined) unsettled.push(`${token} ${name}`);
     for (const path of leavesOf(inputs)) {
       const input = `${token.split(":")[1]} ${path.filter((step) => typeof step === "string").join(".")}`;
       if (input in ours || fixed.includes(input)) continue;
       const news = changed(inputs, path, otherText) as Properties;
       ours[input] = diffResource(typeOf(awsTable, token), name, inputs, news, []).replaces.length > 0;
-      theirs[input] = await provider.replaces(type, state, news).catch((error: Error) => error.message);
+      theirs[input] = await provider.replaces(token, state, news).catch((error: Error) => error.message);
     }
   }
   console.log(`${resources.length} resources, ${Object.keys(ours).length} inputs`);

@@ -12,6 +12,7 @@ const camelCase = (name: string): string => name.replace(/_(.)/g, (_, letter: st
 export function terraformType(token: string, types: object): string {
   const [, module = "", name = ""] = token.split(/[:/]/);
   const candidates = (prefixes[module] ?? [`${module}_`]).map((prefix) => `aws_${prefix}${snakeCase(name)}`);
+  if (name === "bucketObjectv2") return "aws_s3_object";
   const found = [...candidates, `aws_${module}`].find((candidate) => candidate in types);
   if (found === undefined) throw new Error(`The provider has no type for ${token}.`);
   return found;
