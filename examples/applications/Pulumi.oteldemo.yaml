@@ -311,7 +311,7 @@ config:
       runAsUser: 1654
       resources: { cpu: 100m, memory: 160Mi }
       writablePaths: [/var/log/opentelemetry/dotnet]
-      dependencies: [{ service: kafka }, { service: astronomy-db }, { service: otel-collector }]
+      dependencies: [{ service: kafka }, { service: astronomy-db }, { service: flagd }, { service: otel-collector }]
       secrets: [{ variable: DB_PASSWORD, secretName: astronomy-db, key: application-password }]
       configuration:
         FLAGD_HOST: flagd
