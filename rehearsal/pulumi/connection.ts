@@ -1,4 +1,4 @@
-import { getEngine, getMonitor } from "@pulumi/pulumi/runtime";
+import * as runtime from "@pulumi/pulumi/runtime";
 
 interface StackModule {
   runInPulumiStack?: (...parameters: unknown[]) => Promise<unknown>;
@@ -40,10 +40,14 @@ function connected(client: object | undefined): Promise<void> {
  * normal end of an empty program, and the engine then deletes the whole stack.
  */
 export function connectBeforePrograms(): void {
+  // The SDK never closes a program's clients, and gRPC shares connections by address. An engine that gets the port of an earlier
+  // one would inherit its backoff of up to two minutes.
+  const { grpcClientOptions = {} } = runtime as { grpcClientOptions?: object };
+  Object.assign(grpcClientOptions, { "grpc.use_local_subchannel_pool": 1 });
   if (typeof runInPulumiStack !== "function") return;
   // Unlike an assignment, this doesn't throw for an export that can't be changed.
   Reflect.set(stack, "runInPulumiStack", async (...parameters: unknown[]) => {
-    await Promise.all([connected(getMonitor()), connected(getEngine())]);
+    await Promise.all([connected(runtime.getMonitor()), connected(runtime.getEngine())]);
     return runInPulumiStack(...parameters);
   });
 }
