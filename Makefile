@@ -73,12 +73,12 @@ test check: node_modules
 # The end-to-end tests, on the real engines.
 test-engines: node_modules
 	@node --require tsx/cjs tests/tools.ts
-	@node tests/run.js e2e,shop
+	@node tests/run.js e2e,week
 
 # Those that wait for minutes to pass, or need a tool that takes minutes to build.
 test-long: node_modules
 	@node --require tsx/cjs tests/tools.ts long
-	@node tests/run.js long
+	@node tests/run.js shop,long
 
 bench-breaker: node_modules
 	@node --require tsx/cjs tests/bench/breaker.ts

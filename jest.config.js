@@ -41,7 +41,8 @@ module.exports = {
       testPathIgnorePatterns: ["/tests/e2e/long/", "/tests/e2e/shop/", "/tests/e2e/week/"],
     },
     // Their pods use two processors fully, and would starve a test beside them.
-    { ...shared, displayName: "shop", testMatch: ["<rootDir>/tests/e2e/{shop,week}/*.test.ts"] },
+    { ...shared, displayName: "week", testMatch: ["<rootDir>/tests/e2e/week/*.test.ts"] },
+    { ...shared, displayName: "shop", testMatch: ["<rootDir>/tests/e2e/shop/*.test.ts"] },
     { ...shared, displayName: "long", testMatch: ["<rootDir>/tests/e2e/long/*.test.ts"] },
   ],
 };

@@ -1,4 +1,4 @@
-// Runs the tests of jest projects, with commas between their names (by default all but `long`), and further options for jest. Ends
+// Runs the tests of jest projects, with commas between their names (by default those of CI), and further options for jest. Ends
 // with the time of each file, the names of failed tests and one line that counts all tests.
 const { spawnSync } = require("node:child_process");
 const { existsSync, mkdtempSync, readFileSync, rmSync } = require("node:fs");
@@ -11,10 +11,11 @@ const projects = {
   // A worker keeps the modules and plans of its files: a new one takes over before Node's heap is full.
   unit: ["--maxWorkers=100%", "--testTimeout=60000", "--workerIdleMemoryLimit=2GB"],
   e2e: ["--maxWorkers=2", `--testSequencer=${join(__dirname, "e2e/longest-first.js")}`],
+  week: ["--runInBand"],
   shop: ["--runInBand"],
   long: ["--runInBand"],
 };
-const [only = "unit,e2e,shop", ...further] = process.argv.slice(2);
+const [only = "unit,e2e,week", ...further] = process.argv.slice(2);
 // Jest takes an option that comes twice for a list.
 const optionsOf = (project) =>
   projects[project].filter((option) => !further.some((other) => other.split("=")[0] === option.split("=")[0]));
