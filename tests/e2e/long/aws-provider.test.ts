@@ -83,7 +83,9 @@ test("it refuses a wrong value and an input that it doesn't have", async () => {
 
 /** Keeps the form of ARNs, addresses and JSON, which the provider parses. */
 function otherText(text: string): string {
-  if (text.startsWith("{")) return JSON.stringify({ ...(JSON.parse(text) as object), Id: "other" });
+  // The provider ignores unknown keys in ECR's lifecycle policy.
+  const takesId = text.startsWith("{") && !text.includes("rulePriority");
+  if (takesId) return JSON.stringify({ ...(JSON.parse(text) as object), Id: "other" });
   return /\d/.test(text) ? text.replace(/\d(?=\D*$)/, (digit) => String((Number(digit) + 1) % 10)) : `${text}x`;
 }
 
