@@ -45,7 +45,8 @@ const common = (service: string) => ({
   connection: { ...cluster.connection({ username: "", password: "" }), authentication },
 });
 
-beforeAll(async () => {
+// A broker for each test. A member that couldn't leave its group delays the next join for longer than these sign-ins last.
+beforeEach(async () => {
   cluster = await KafkaCluster.start(configuration, new Map([["nobody", "unused"]]), 1);
   const admin = cluster.client().admin();
   await admin.connect();
@@ -53,8 +54,10 @@ beforeAll(async () => {
   await admin.createTopics({ topics: topics.map((topic) => ({ topic, numPartitions: 1, replicationFactor: 1 })) });
   await admin.disconnect();
 });
-afterEach(() => Promise.all(running.splice(0).map((each) => each.stop())));
-afterAll(() => cluster.stop());
+afterEach(async () => {
+  await Promise.all(running.splice(0).map((each) => each.stop()));
+  await cluster.stop();
+});
 
 async function consumer(handler: (id: string) => Promise<void>, onFailure: (error: Error) => void): Promise<void> {
   const handlers = { "order.created": ({ id }: { id: string }) => handler(id) };
