@@ -1,6 +1,6 @@
 import { promisify } from "node:util";
 import { Client, credentials, Server, ServerCredentials, status } from "@grpc/grpc-js";
-import { grpcClientOptions } from "@pulumi/pulumi/runtime";
+import * as runtime from "@pulumi/pulumi/runtime";
 import { connectBeforePrograms } from "../../../rehearsal/pulumi/connection";
 
 async function engineAt(port: number) {
@@ -17,6 +17,7 @@ test("a program reaches an engine on the port of one that has ended", async () =
   connectBeforePrograms();
   const { server: ended, port } = await engineAt(0);
   await promisify(ended.tryShutdown.bind(ended))();
+  const { grpcClientOptions } = runtime as { grpcClientOptions?: object };
   const newClient = () => new Client(`127.0.0.1:${port}`, credentials.createInsecure(), grpcClientOptions);
   const earlier = newClient();
   expect(await statusOf(earlier)).toBe(status.UNAVAILABLE);
