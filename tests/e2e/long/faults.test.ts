@@ -91,7 +91,9 @@ describe("an engine that is killed ten times on its way", () => {
     for (let run = 0; run < kills; run++) {
       const [before, left] = [project.known(), kills - run];
       // On average each takes its part of what is left.
-      const point = before + Math.floor((2 * draw() * (all - before)) / (left + 1));
+      const drawn = before + Math.floor((2 * draw() * (all - before)) / (left + 1));
+      // Among the last Deployments and autoscalers, the update could end before the kill.
+      const point = Math.min(drawn, all - 5);
       // Creations that take a while leave some in flight.
       const { outcome } = project.start([{ type: "kubernetes:*", share: 1, milliseconds: 400 }]);
       let isOver = false;
