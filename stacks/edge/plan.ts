@@ -73,7 +73,7 @@ function routesOf({ services, teams }: Pick<PlatformSections, "services" | "team
   return withCachePaths([...merged.values(), ...ofModules], edge);
 }
 
-/** The edge knows a team's path only if it must: to cache its answers, or to keep files and modules from answering it. */
+/** Teams' paths that the edge caches, or that files or a module would otherwise answer. */
 const teamRoutes = (teams: PlatformSections["teams"], { files, modules }: EdgeSection): EdgeRoute[] =>
   teams.flatMap(({ name: team, routes }) =>
     routes.flatMap(({ path, isCached: cached = false }) =>
