@@ -99,16 +99,22 @@ const withFiles = z.object({ scope: z.unknown().optional(), edge: z.object({ fil
  */
 export function readStaticFiles(sections: Record<string, unknown>, directory: string): Folder {
   const { data } = withFiles.safeParse(sections);
-  return data === undefined || data.scope === Scope.Region
-    ? { files: [], errors: [] }
-    : readFolder(data.edge.files, directory);
+  if (data === undefined || data.scope === Scope.Region) return { files: [], errors: [] };
+  try {
+    return readFolder(data.edge.files, directory);
+  } catch (error) {
+    const { code, path } = error as NodeJS.ErrnoException;
+    if (path === undefined) throw error;
+    return refused(`${path} can't be read (${code}): make it readable, or remove it`);
+  }
 }
 
+const refused = (...reasons: string[]): Folder => ({
+  files: [],
+  errors: reasons.map((reason) => ({ path: "edge.files.folder", reason })),
+});
+
 function readFolder({ folder, path, fallback, immutablePaths }: FilesSection, directory: string): Folder {
-  const refused = (...reasons: string[]) => ({
-    files: [],
-    errors: reasons.map((reason) => ({ path: "edge.files.folder", reason })),
-  });
   const given = resolve(directory, folder);
   if (statSync(given, { throwIfNoEntry: false })?.isDirectory() !== true) {
     return refused(`${given} is no folder: build the files before the update`);

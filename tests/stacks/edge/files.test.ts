@@ -63,6 +63,8 @@ test("a folder that would empty the site or publish too much is refused, but not
     `edge.files.folder: "100%.txt" can't be requested at the edge: rename it`,
     'edge.files.folder: "link" must be a file inside the folder: copy it there',
   ]);
+  symlinkSync("loop", join(site.folder, "loop"));
+  expect(reasons()).toEqual([expect.stringMatching(/^edge.files.folder: .*loop can't be read \(ELOOP\)/)]);
 });
 
 test("a path that a route has is refused together with other errors", async () => {
