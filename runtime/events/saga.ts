@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { EventHandler } from "./delivery";
 import type { EventEnvelope, NewEvent } from "./envelope";
+import { metricText } from "./metrics";
 
 const answer = z.object({
   type: z.string(),
@@ -116,13 +117,16 @@ export async function sagaMetrics(
   open: Pick<OpenSagas, "oldest">,
   now: Date,
 ): Promise<string> {
-  const metric = "omega_saga_oldest_open_seconds";
-  const lines = await Promise.all(
+  const samples = await Promise.all(
     sagas.map(async ({ name }) => {
       const began = await open.oldest(name);
       const seconds = began === undefined ? 0 : Math.max(0, (now.getTime() - began.getTime()) / 1000);
-      return `${metric}{saga="${name}"} ${seconds}\n`;
+      return [`saga="${name}"`, seconds] as const;
     }),
   );
-  return `# HELP ${metric} Seconds since the oldest saga began that has not ended.\n# TYPE ${metric} gauge\n${lines.join("")}`;
+  return metricText(
+    "omega_saga_oldest_open_seconds",
+    "Seconds since the oldest saga began that has not ended.",
+    samples,
+  );
 }

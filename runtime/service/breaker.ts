@@ -1,4 +1,5 @@
 import { circuitBreaker, type CircuitBreakerPolicy, ConsecutiveBreaker, handleWhen } from "cockatiel";
+import { metricText } from "../events/metrics";
 import { AdaptiveBreaker, type Thresholds } from "./adaptive-breaker";
 import { CallerGoneError } from "./errors";
 
@@ -29,10 +30,9 @@ const gauges: [name: string, help: string, valueOf: (breaker: Breaker) => number
 /** In Prometheus' format. */
 export function breakerMetrics(all: readonly { breaker: Breaker; labels: string }[]): string {
   if (all.length === 0) return "";
-  const lines = gauges.flatMap(([suffix, help, valueOf]) => {
-    const name = `omega_breaker_${suffix}`;
-    const samples = all.map(({ breaker, labels }) => `${name}{${labels}} ${valueOf(breaker)}`);
-    return [`# HELP ${name} ${help}`, `# TYPE ${name} gauge`, ...samples];
+  const texts = gauges.map(([suffix, help, valueOf]) => {
+    const samples = all.map(({ breaker, labels }) => [labels, valueOf(breaker)] as const);
+    return metricText(`omega_breaker_${suffix}`, help, samples);
   });
-  return `${lines.join("\n")}\n`;
+  return texts.join("");
 }

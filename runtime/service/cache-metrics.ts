@@ -1,3 +1,5 @@
+import { metricText } from "../events/metrics";
+
 /** Each name adds series to every replica. */
 const maxNames = 50;
 const validName = /^[\w.-]{1,63}$/;
@@ -31,26 +33,19 @@ export class CacheMetrics {
     if (all.length === 0) return "";
     const keys = new Map<CacheCounts, number>();
     for (const { counts } of copies) keys.set(counts, (keys.get(counts) ?? 0) + 1);
-    const metric = (
-      suffix: string,
-      help: string,
-      values: (counts: CacheCounts) => Record<string, number>,
-    ): string[] => [
-      `# HELP omega_cache_${suffix} ${help}`,
-      `# TYPE omega_cache_${suffix} ${suffix.endsWith("_total") ? "counter" : "gauge"}`,
-      ...all.flatMap((counts) =>
-        Object.entries(values(counts)).map(([result, value]) => {
-          const labels = `name="${counts.name}"${result === "" ? "" : `,result="${result}"`}`;
-          return `omega_cache_${suffix}{${labels}} ${value}`;
-        }),
-      ),
-    ];
+    const metric = (suffix: string, help: string, values: (counts: CacheCounts) => Record<string, number>): string => {
+      const samples = all.flatMap((counts) =>
+        Object.entries(values(counts)).map(
+          ([result, value]) => [`name="${counts.name}"${result === "" ? "" : `,result="${result}"`}`, value] as const,
+        ),
+      );
+      return metricText(`omega_cache_${suffix}`, help, samples);
+    };
     return [
-      ...metric("reads_total", "Reads. A miss waits for a load.", ({ hits, misses }) => ({ hit: hits, miss: misses })),
-      ...metric("miss_seconds_total", "Time that misses waited.", ({ missSeconds }) => ({ "": missSeconds })),
-      ...metric("refreshes_total", "Loads of expiring values.", ({ changed, unchanged }) => ({ changed, unchanged })),
-      ...metric("keys", "Keys in this replica's memory.", (counts) => ({ "": keys.get(counts) ?? 0 })),
-      "",
-    ].join("\n");
+      metric("reads_total", "Reads. A miss waits for a load.", ({ hits, misses }) => ({ hit: hits, miss: misses })),
+      metric("miss_seconds_total", "Time that misses waited.", ({ missSeconds }) => ({ "": missSeconds })),
+      metric("refreshes_total", "Loads of expiring values.", ({ changed, unchanged }) => ({ changed, unchanged })),
+      metric("keys", "Keys in this replica's memory.", (counts) => ({ "": keys.get(counts) ?? 0 })),
+    ].join("");
   }
 }

@@ -1,6 +1,7 @@
 import { AsyncResource } from "node:async_hooks";
 import { SpanKind } from "@opentelemetry/api";
 import { bulkhead, CircuitState, wrap } from "cockatiel";
+import { metricText } from "../events/metrics";
 import { breakerMetrics, breakerOf } from "./breaker";
 import { type Attempt, escalate, unlessAborted } from "./escalation";
 import { ServiceError } from "./errors";
@@ -68,12 +69,12 @@ export class ServiceCalls {
   /** In Prometheus' format. */
   get metrics(): string {
     if (this.tries.size === 0) return "";
-    const name = "omega_fallbacks_total";
     const samples = [...this.tries].flatMap(([labels, counts]) =>
-      Object.entries(counts).map(([result, count]) => `${name}{${labels},result="${result}"} ${count}\n`),
+      Object.entries(counts).map(([result, count]) => [`${labels},result="${result}"`, count] as const),
     );
-    const help = `# HELP ${name} Tries of fallbacks.\n# TYPE ${name} counter\n`;
-    return `${breakerMetrics([...this.targets.values()])}${help}${samples.join("")}`;
+    return (
+      breakerMetrics([...this.targets.values()]) + metricText("omega_fallbacks_total", "Tries of fallbacks.", samples)
+    );
   }
 
   /** Names of all declared services. */

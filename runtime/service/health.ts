@@ -1,4 +1,5 @@
 import type { Log } from "../events";
+import { metricText } from "../events/metrics";
 import { messageOf } from "./errors";
 import { within } from "./escalation";
 
@@ -52,11 +53,10 @@ export class HealthMonitor {
 
   /** In Prometheus' format. */
   get metrics(): string {
-    const name = "omega_service_degraded";
-    const lines = [...this.states].map(
-      ([dependency, state]) => `${name}{dependency="${dependency}"} ${state === "healthy" ? 0 : 1}\n`,
+    const samples = [...this.states].map(
+      ([name, state]) => [`dependency="${name}"`, state === "healthy" ? 0 : 1] as const,
     );
-    return `# HELP ${name} Whether the service works without this dependency.\n# TYPE ${name} gauge\n${lines.join("")}`;
+    return metricText("omega_service_degraded", "Whether the service works without this dependency.", samples);
   }
 
   private async checkAll(): Promise<void> {

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
 import type { Log } from "../events";
+import { metricText } from "../events/metrics";
 import { scopeOf, type ServiceDatabase } from "./database";
 import { messageOf, StorageQuotaError } from "./errors";
 import { neverAborted, withScope } from "./scope";
@@ -103,15 +104,13 @@ export class TenantStorage {
 
   /** In Prometheus' format. All replicas of a keyspace's services report the same sizes. */
   get metrics(): string {
-    const gauge = (name: string, help: string, samples: string[]): string =>
-      `# HELP ${name} ${help}\n# TYPE ${name} gauge\n${samples.map((sample) => `${name}${sample}\n`).join("")}`;
     const store = this.settings?.keyspace;
     if (store === undefined && !this.failing.count) return "";
-    const sizes = [...this.here].map(([tenant, bytes]) => `{tenant="${tenant}",store="${store}"} ${bytes}`);
-    const steps = Object.entries(this.failing).map(([step, fails]) => `{step="${step}"} ${Number(fails)}`);
+    const sizes = [...this.here].map(([tenant, bytes]) => [`tenant="${tenant}",store="${store}"`, bytes] as const);
+    const steps = Object.entries(this.failing).map(([step, fails]) => [`step="${step}"`, Number(fails)] as const);
     return (
-      gauge("omega_tenant_storage_bytes", "Size of the tenant's data in this store.", sizes) +
-      gauge("omega_tenant_storage_failing", "Whether this step of counting tenants' storage fails.", steps)
+      metricText("omega_tenant_storage_bytes", "Size of the tenant's data in this store.", sizes) +
+      metricText("omega_tenant_storage_failing", "Whether this step of counting tenants' storage fails.", steps)
     );
   }
 
