@@ -18,12 +18,15 @@ export interface PassingEvent {
 
 const mostKept = 500;
 
+/** Each fetch names all partitions, which is costly for client and broker. So a broker answers twice a second, not after each event. */
+const batching = { minBytes: 1024 * 1024, maxWaitTimeInMs: 500 };
+
 /** Reads all of the stack's topics, as an administrator: no service's group is touched. */
 export class EventLog {
   readonly events: PassingEvent[] = [];
 
   async start(administrator: Kafka, topics: string[]): Promise<void> {
-    const consumer = administrator.consumer({ groupId: `event-log-${randomUUID()}`, maxWaitTimeInMs: 100 });
+    const consumer = administrator.consumer({ groupId: `event-log-${randomUUID()}`, ...batching });
     await consumer.connect();
     await consumer.subscribe({ topics, fromBeginning: true });
     await consumer.run({
