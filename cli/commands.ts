@@ -193,6 +193,11 @@ export const program: Command = {
       run: async ({ stack, from }) =>
         (await import("./images/promote.js")).promote(from && chosenStack(from), chosenStack(stack)),
     }),
+    "event-schemas": command({
+      summary: "Write the JSON Schemas of a stack's events, for the images of its services",
+      options: { ...stackOption, out: { ...text("<folder>", "Where to write them"), default: "event-schemas" } },
+      run: async ({ stack, out }) => (await import("./event-schemas.js")).eventSchemas(chosenStack(stack), out),
+    }),
     ...operateCommands("realTarget", {
       ...stackOption,
       context: text(

@@ -2,7 +2,7 @@ import type { EventContract, TopicDeclaration } from "../components";
 import { type EntityExpansion, expandEntities, mergeContracts } from "../components/entities/expansion";
 import { entityProblems } from "../components/entities/problems";
 import { isDataSchema } from "../components/events/data-schema";
-import { type EventSchema, packagedSchemas } from "../components/events/event-schemas";
+import { type EventSchema, numbered, packagedSchemas } from "../components/events/event-schemas";
 import { placed } from "../components/shared/arguments";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import type { FurtherTables } from "./database/database";
@@ -10,12 +10,18 @@ import type { PlatformSections } from "./schema";
 
 type Sections = Pick<PlatformSections, "entities" | "events" | "services">;
 
-function expand({ entities, events }: Pick<Sections, "entities" | "events">): EntityExpansion {
-  const definitions = entities.map((entity) => ({ ...entity, schemas: entity.schemas.filter(isDataSchema) }));
-  return expandEntities(definitions, { topics: events?.topics ?? [], schemas: packagedSchemas().schemas });
+/** The stack's own schemas, and the samples of other types. */
+export function declaredSchemas({ events }: Pick<Sections, "events">): EventSchema[] {
+  const own = Object.entries(events?.schemas ?? {}).flatMap(([type, versions]) => numbered(type, versions));
+  return [...packagedSchemas().schemas.filter(({ type }) => own.every((schema) => schema.type !== type)), ...own];
 }
 
-/** Schemas of entities' events, except those that are in the folder. */
+function expand({ entities, events }: Pick<Sections, "entities" | "events">): EntityExpansion {
+  const definitions = entities.map((entity) => ({ ...entity, schemas: entity.schemas.filter(isDataSchema) }));
+  return expandEntities(definitions, { topics: events?.topics ?? [], schemas: declaredSchemas({ events }) });
+}
+
+/** Schemas of entities' events, except those that are declared. */
 export function entitySchemas(sections: Pick<Sections, "entities" | "events">): EventSchema[] {
   return expand(sections).schemas;
 }

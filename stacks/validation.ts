@@ -208,7 +208,7 @@ function errorsBetweenSections(
     ...gatewayErrors(sections),
     ...isolationErrors(sections),
     ...ofStores(eventsErrors(used, previous)),
-    ...eventSchemaErrors(),
+    ...eventSchemaErrors(sections),
     ...eventArchiveErrors(sections),
     ...schemaRegistryErrors(sections),
     ...sagaErrors(sections),

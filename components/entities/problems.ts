@@ -1,6 +1,6 @@
-import type { ArgumentProblem } from "../shared/arguments";
-import { type DataSchema, dataSchemaProblems, DataType, isDataSchema } from "../events/data-schema";
-import { type EventSchema, eventSchemaProblems, latestSchema } from "../events/event-schemas";
+import { type ArgumentProblem, placed } from "../shared/arguments";
+import { type DataSchema, isDataSchema } from "../events/data-schema";
+import { type EventSchema, latestSchema, versionProblems } from "../events/event-schemas";
 import { unreadable } from "../events/schema-compatibility";
 import { type EntityDefinition, entityEvents } from "./entity";
 import { entitySchemas } from "./expansion";
@@ -40,34 +40,16 @@ export function entityProblems(
       }
     });
     if (schemas.length === 0) report("schemas", "must have at least one entry");
-    const schemaProblems = schemas.flatMap((schema, version) => {
-      const path = `[${index}].schemas[${version}]`;
-      const isOther = isDataSchema(schema) && schema.type !== DataType.Object;
-      return [
-        ...dataSchemaProblems(schema, path),
-        ...(isOther ? [{ path: `${path}.type`, reason: "must be object" }] : []),
-      ];
-    });
-    if (schemaProblems.length > 0) return [...problems, ...schemaProblems];
     const versions = schemas.filter(isDataSchema);
+    problems.push(...placed(`[${index}].schemas`, versionProblems(schemas)));
+    if (versions.length < schemas.length) return problems;
     return [
       ...problems,
-      ...evolutionProblems(name, versions, index),
       ...sharedProblems(name, versions, declared).map((reason) => ({
         path: `[${index}].schemas[${versions.length - 1}]`,
         reason,
       })),
     ];
-  });
-}
-
-/** Reports a version that breaks readers of another one, at its own place in the list. */
-function evolutionProblems(name: string, schemas: DataSchema[], index: number): ArgumentProblem[] {
-  const [type = ""] = entityEvents(name);
-  const versions = schemas.map((schema, position) => ({ type, version: position + 1, schema }));
-  return eventSchemaProblems(versions).map(({ path, reason }) => {
-    const [, version = "1", rest = ""] = /\/(\d+)\.json(.*)$/.exec(path) ?? [];
-    return { path: `[${index}].schemas[${Number(version) - 1}]${rest}`, reason };
   });
 }
 

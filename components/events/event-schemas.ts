@@ -23,7 +23,7 @@ export interface EventSchemas {
 
 export const eventSchemasFolder = join(sourceFolder, "events/schemas");
 
-const isEventType = (name: string): boolean => isEventPattern(name) && !name.endsWith("*");
+export const isEventType = (name: string): boolean => isEventPattern(name) && !name.endsWith("*");
 const fileName = /^([1-9]\d{0,3})\.json$/;
 
 let packaged: EventSchemas | undefined;
@@ -92,6 +92,25 @@ export function eventSchemaProblems(schemas: readonly EventSchema[]): ArgumentPr
     ];
   });
 }
+
+/** Problems of one type's versions, the oldest first. Paths begin with `[0]`. */
+export function versionProblems(versions: readonly unknown[]): ArgumentProblem[] {
+  const own = versions.flatMap((schema, position) => {
+    const isOther = isDataSchema(schema) && schema.type !== DataType.Object;
+    return isOther
+      ? [{ path: `[${position}].type`, reason: "must be object" }]
+      : dataSchemaProblems(schema, `[${position}]`);
+  });
+  if (own.length > 0) return own;
+  return eventSchemaProblems(numbered("", versions)).map(({ path, reason }) => ({
+    path: path.replace(/^\/(\d+)\.json/, (_, version) => `[${Number(version) - 1}]`),
+    reason,
+  }));
+}
+
+/** One type's versions, the oldest first, without those that are no schemas. */
+export const numbered = (type: string, versions: readonly unknown[]): EventSchema[] =>
+  versions.filter(isDataSchema).map((schema, position) => ({ type, version: position + 1, schema }));
 
 /** The newest version of a type. The schemas must be in the order of `eventSchemas`. */
 export const latestSchema = (type: string, schemas: readonly EventSchema[]): EventSchema | undefined =>

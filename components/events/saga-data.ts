@@ -10,7 +10,7 @@ import { unreadable } from "./schema-compatibility";
 export function dataProblems(saga: SagaDefinition, schemas: readonly EventSchema[]): ArgumentProblem[] {
   const schemaOf = (type: string) => latestSchema(type, schemas)?.schema;
   const missing = (path: string, type: string): ArgumentProblem[] =>
-    schemaOf(type) === undefined ? [{ path, reason: `"${type}" has no schema` }] : [];
+    schemaOf(type) === undefined ? [{ path, reason: `"${type}" has no schema: add it to events.schemas` }] : [];
   const emitted = eventsOf(saga).flatMap((type) => missing("steps", type));
   const published = saga.steps.flatMap(({ on, command, compensation }, index) => [
     ...(command === undefined || on === undefined

@@ -15,5 +15,5 @@ export function totalOf(items: readonly Item[]): Money {
   return { amountMinor, currency: items[0]?.unitPrice.currency ?? "EUR" };
 }
 
-/** Folder that `npm run event-schemas` has written. */
+/** Folder that `omega-platform event-schemas` has written. */
 export const schemas = process.env.EVENT_SCHEMAS ?? "event-schemas";

@@ -6,6 +6,7 @@ export const ownCommands = [
   "plan",
   "build",
   "promote",
+  "event-schemas",
   "status",
   "logs",
   "run",

@@ -1,30 +1,14 @@
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { z } from "zod";
-import { eventSchemasFolder } from "../../components/events/event-schemas";
-import { schemaDocument } from "../../components/events/registry/registrations";
+import { packageRoot } from "../../plan/shared/paths";
+import { writeSchemaFiles } from "../../stacks/events/schema-files";
 import { sectionsOfStack } from "../../stacks/read";
-import { platformSchemas } from "../../stacks/events/schemas";
-import { sections } from "../../stacks/schema";
-
-const root = join(__dirname, "../..");
-
-const ofEvents = z.object({ entities: sections.entities, events: sections.events });
 
 /**
- * Writes the schemas of all events that a stack can have to a folder, as services read it with `readEventSchemas`.
+ * As `omega-platform event-schemas`, but without a plan, and for a stack of any folder.
  *
- * @param project folder of the stack file. Default: this project's
+ * @param project folder of the stack file. Default: this repository
  */
-export function writeEventSchemas(stack: string, folder: string, project = root): void {
-  const { entities, events } = ofEvents.parse(sectionsOfStack(project, stack));
-  mkdirSync(folder, { recursive: true });
-  cpSync(join(eventSchemasFolder, "envelope.json"), join(folder, "envelope.json"));
-  for (const schema of platformSchemas({ entities, events })) {
-    const ofType = join(folder, schema.type);
-    mkdirSync(ofType, { recursive: true });
-    writeFileSync(join(ofType, `${schema.version}.json`), `${JSON.stringify(schemaDocument(schema), undefined, 2)}\n`);
-  }
+export function writeEventSchemas(stack: string, folder: string, project: string = packageRoot): void {
+  writeSchemaFiles(sectionsOfStack(project, stack), folder);
 }
 
 if (require.main === module) {

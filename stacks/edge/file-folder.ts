@@ -4,6 +4,7 @@ import { extname, join, resolve, sep } from "node:path";
 import { z } from "zod";
 import { immutable, isPage, mostKeyBytes } from "../../components/edge/worker/assets";
 import { isAmbiguous } from "../../components/edge/worker/requests";
+import { isRecord } from "../../components/shared/records";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { StaticFile } from "../configuration/platform-config";
 import { Scope } from "../schema";
@@ -103,9 +104,8 @@ export function readStaticFiles(sections: Record<string, unknown>, directory: st
   try {
     return readFolder(data.edge.files, directory);
   } catch (error) {
-    const { code, path } = error as NodeJS.ErrnoException;
-    if (path === undefined) throw error;
-    return refused(`${path} can't be read (${code}): make it readable, or remove it`);
+    if (!isRecord(error) || typeof error.path !== "string") throw error;
+    return refused(`${error.path} can't be read (${String(error.code)}): make it readable, or remove it`);
   }
 }
 

@@ -19,7 +19,7 @@ const inherited = ["services", "jobs", "images", "imageRegistry", "mirror", "ent
 const stores: Record<string, { engine: string; keys: string[] }> = {
   database: { engine: "postgres", keys: ["keyspaces", "storageClassName"] },
   cache: { engine: "dragonfly", keys: ["tiers"] },
-  events: { engine: "strimzi", keys: ["topics", "kafkaVersion"] },
+  events: { engine: "strimzi", keys: ["topics", "schemas", "kafkaVersion"] },
 };
 
 /** A preview's own file may have these too. */

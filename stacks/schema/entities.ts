@@ -1,16 +1,14 @@
 import { z } from "zod";
-import { DataType, EntityHook } from "../../components";
+import { EntityHook } from "../../components";
 import { argumentsOf, dnsLabel } from "./common";
+import { schemaVersions } from "./events";
 
 const entitySchema = argumentsOf("EntityDefinition", {
   name: z.string().regex(/^[a-z][a-z-]{0,28}[a-z]$/, "must be 2 to 30 lower-case letters and dashes, e.g. user"),
   owner: dnsLabel,
   keyspace: z.string().min(1),
   topic: dnsLabel.exactOptional(),
-  schemas: z
-    // The rules between sections report errors inside a schema, because they know all of its keywords.
-    .array(z.looseObject({ type: z.enum(DataType) }))
-    .min(1),
+  schemas: schemaVersions,
   hooks: z
     .array(
       argumentsOf("EntityHookDeclaration", {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { BrokerSize, Compression, EventBusEngine, TopicKind } from "../../components";
+import { BrokerSize, Compression, DataType, EventBusEngine, TopicKind } from "../../components";
 import { brokerBounds, brokerDefaults } from "../../components/events/brokers";
 import { quotaDefaults, quotasBounds } from "../../components/events/strimzi/client";
 import { peakBounds, peakDefaults, topicBounds, topicDefaults } from "../../components/events/topics";
@@ -52,6 +52,9 @@ const regionSchema = z.strictObject({
     .describe("msk: the region's MSK cluster"),
 });
 
+/** The rules between sections report errors inside a schema, because they know all of its keywords. */
+export const schemaVersions = z.array(z.looseObject({ type: z.enum(DataType) })).min(1);
+
 export const eventsSchema = argumentsOf("EventBusArgs", {
   engine: z.enum(EventBusEngine).default(EventBusEngine.Strimzi),
   namespace: namespaceFor("events", "the event bus"),
@@ -75,6 +78,12 @@ export const eventsSchema = argumentsOf("EventBusArgs", {
     .array(topicSchema)
     .min(1)
     .describe("Topics. Services declare with publishes and consumes which events they use"),
+  schemas: z
+    .record(z.string(), schemaVersions)
+    .default({})
+    .describe(
+      "JSON Schemas of your events' data, by event type: one for each version, the oldest first. To change the data, append a version",
+    ),
   regions: z
     .array(regionSchema)
     .default([])

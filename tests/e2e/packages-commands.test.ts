@@ -131,6 +131,16 @@ describe.each([
           expect(read("Pulumi.two.yaml")).toContain("web: v2");
         }),
       ),
+    "event-schemas": () =>
+      withStack(
+        "bus",
+        "omega:events: { topics: [{ name: t, events: [a.*] }], schemas: { a.b: [{ type: object, properties: {} }] } }",
+        async () => {
+          await refuses("dev has no omega:events", "event-schemas", "--stack", "dev");
+          await says("schemas in event-schemas", "event-schemas", "--stack", "bus");
+          expect(JSON.parse(read("event-schemas/a.b/1.json"))).toMatchObject({ $id: "urn:omega:event:a.b:1" });
+        },
+      ),
     assess: () => says("dist/assess/dev.html", "assess"),
     improve: async () => {
       const prometheus = createServer((_, response) => response.end('{ "status": "error", "error": "by the test" }'));

@@ -247,7 +247,7 @@ describe("a saga that can't be made", () => {
       'steps[1].command.type: "inventory.reserve" is carried by no topic',
       'steps[1].emits: "inventory.reserved" is carried by no topic',
       'steps[1].compensation.type: "inventory.release" is carried by no topic',
-      'steps[1].compensation.type: "inventory.release" has no schema',
+      'steps[1].compensation.type: "inventory.release" has no schema: add it to events.schemas',
     ]);
   });
 

@@ -1,0 +1,39 @@
+import { join } from "node:path";
+import { loadAnew } from "../plan/load";
+import { planStack } from "../plan/plan";
+import { counted } from "../plan/report";
+import { messageOf, UserError } from "../plan/shared/errors";
+import { isClone, packageRoot, projectRoot } from "../plan/shared/paths";
+import { readStackFile, withInherited } from "../plan/stack-file";
+
+interface SchemaFiles {
+  writeSchemaFiles(written: Record<string, unknown>, folder: string): number;
+}
+
+/** Loaded at run time, so that the command line doesn't contain the components. */
+async function loadSchemaFiles(): Promise<SchemaFiles> {
+  if (isClone) return (await loadAnew(join(packageRoot, "stacks/events/schema-files.ts"))) as SchemaFiles;
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the path is known only at run time
+  return require(join(packageRoot, "dist/stacks/events/schema-files.js")) as SchemaFiles;
+}
+
+/** Writes the schemas of a stack's events to a folder, for the images of its services. */
+export async function eventSchemas(stack: string, folder: string): Promise<void> {
+  const config = withInherited(projectRoot, readStackFile(projectRoot, stack).config);
+  const { "omega:events": events, "omega:entities": entities, "omega:platform": region } = config;
+  if (events === undefined) {
+    const fix =
+      region === undefined
+        ? "add it as in docs/events.md"
+        : `run this command for the region's stack, ${String(region)}`;
+    throw new UserError(`${stack} has no omega:events: ${fix}`);
+  }
+  // The plan reports all mistakes of the stack file, those in schemas too.
+  await planStack(projectRoot, stack, true);
+  const files = await loadSchemaFiles();
+  try {
+    console.log(`${counted(files.writeSchemaFiles({ events, entities }, folder), "schema")} in ${folder}`);
+  } catch (error) {
+    throw new UserError(`Can't write to ${folder}: ${messageOf(error)}. Choose another folder with --out`);
+  }
+}
