@@ -1,6 +1,7 @@
-import type { Consumer, Kafka } from "kafkajs";
+import type { Kafka } from "kafkajs";
 import { BatchHandler } from "./batch";
 import type { EventHandler } from "./delivery";
+import { GroupMember } from "./group-member";
 import { kafkaClient, type Log, toStandardOutput } from "./kafka";
 import { covers } from "./patterns";
 import { RecordStore } from "./record-store";
@@ -60,7 +61,7 @@ export class EventConsumer {
   private readonly records: RecordStore;
   private readonly validator: EventValidator;
   private readonly log: Log;
-  private readonly consumers: Consumer[] = [];
+  private readonly members: GroupMember[] = [];
   private readonly batches: BatchHandler[] = [];
 
   /** @throws if a subscription has no handler */
@@ -78,43 +79,42 @@ export class EventConsumer {
 
   /** @throws if the brokers can't be reached, or refuse access */
   async start(): Promise<void> {
+    const members = this.options.routes.subscriptions.map((subscription) => this.member(subscription));
+    this.members.push(...members);
     await this.records.connect();
-    await Promise.all(this.options.routes.subscriptions.map((subscription) => this.read(subscription)));
+    await Promise.all(members.map((member) => member.start()));
   }
 
   /** Returns when the running handlers have ended. */
   async stop(): Promise<void> {
-    await Promise.all(this.consumers.map((consumer) => consumer.disconnect()));
+    await Promise.all(this.members.map((member) => member.stop()));
     for (const batches of this.batches) batches.stop();
     await this.records.disconnect();
   }
 
-  private async read(subscription: Subscription): Promise<void> {
+  private member(subscription: Subscription): GroupMember {
     const { concurrency = 10, handlerMilliseconds = 60_000, onFailure } = this.options;
     const { group, topic, retryTopics } = subscription;
     const batches = this.batchHandler(subscription);
-    const consumer = this.kafka.consumer({
-      groupId: group,
-      heartbeatInterval: heartbeatMilliseconds,
-      rebalanceTimeout: handlerMilliseconds + joinMilliseconds,
-      maxWaitTimeInMs: fetchWaitMilliseconds,
-      allowAutoTopicCreation: false,
-    });
     this.batches.push(batches);
-    this.consumers.push(consumer);
-    // After temporary errors the client restarts by itself.
-    consumer.on(consumer.events.CRASH, ({ payload }) => {
-      if (!payload.restart) onFailure(payload.error);
-    });
-    await consumer.connect();
-    // A new group has no earlier position, so it starts with the oldest events.
-    await consumer.subscribe({ topics: [topic, ...retryTopics.map((retry) => retry.topic)], fromBeginning: true });
-    await consumer.run({
-      // Commits resolved records about once a second, and after each batch.
-      autoCommitInterval: 1_000,
-      eachBatchAutoResolve: false,
-      partitionsConsumedConcurrently: concurrency,
-      eachBatch: (payload) => batches.handle(payload),
+    return new GroupMember(this.kafka, {
+      consumer: {
+        groupId: group,
+        heartbeatInterval: heartbeatMilliseconds,
+        rebalanceTimeout: handlerMilliseconds + joinMilliseconds,
+        maxWaitTimeInMs: fetchWaitMilliseconds,
+      },
+      topics: [topic, ...retryTopics.map((retry) => retry.topic)],
+      run: {
+        // Commits resolved records about once a second, and after each batch.
+        autoCommitInterval: 1_000,
+        eachBatchAutoResolve: false,
+        partitionsConsumedConcurrently: concurrency,
+        eachBatch: (payload) => batches.handle(payload),
+      },
+      onCrash: (error, restarts) => {
+        if (!restarts) onFailure(error);
+      },
     });
   }
 

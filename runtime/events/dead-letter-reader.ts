@@ -1,4 +1,5 @@
-import { type Consumer, type EachBatchPayload, type Kafka, KafkaJSConnectionError, type KafkaMessage } from "kafkajs";
+import { type EachBatchPayload, type Kafka, KafkaJSConnectionError, type KafkaMessage } from "kafkajs";
+import { GroupMember } from "./group-member";
 
 export type DeadLetter = KafkaMessage & { topic: string; partition: number };
 
@@ -35,24 +36,21 @@ const unlessClosed = (error: unknown): void => {
 };
 
 class Reading {
-  private readonly consumer: Consumer;
   private readonly waiting: Map<number, number>;
   /** Once true, no more records are handled, even if the client still fetches some. */
   private isOver = false;
   private hasBegun = false;
 
   constructor(private readonly reading: DeadLetterReading) {
-    this.consumer = reading.kafka.consumer({ groupId: reading.groupId, allowAutoTopicCreation: false });
     this.waiting = new Map(reading.ends);
   }
 
   async run(): Promise<void> {
-    const { topic, idleMilliseconds, signal } = this.reading;
+    const { kafka, groupId, topic, idleMilliseconds, signal } = this.reading;
     let timer: NodeJS.Timeout | undefined;
+    let member: GroupMember | undefined;
     try {
       signal?.throwIfAborted();
-      await this.consumer.connect();
-      await this.consumer.subscribe({ topics: [topic], fromBeginning: true });
       await new Promise<void>((resolve, reject) => {
         const end = (error?: unknown) => {
           this.isOver = true;
@@ -68,10 +66,6 @@ class Reading {
         };
         wait();
         signal?.addEventListener("abort", () => end(signal.reason), { once: true });
-        this.consumer.on(this.consumer.events.CRASH, ({ payload }) => {
-          // The client starts again from the beginning, which must not give handled letters a second time.
-          if (!payload.restart || this.hasBegun) end(payload.error);
-        });
         const eachBatch = async (payload: EachBatchPayload) => {
           clearTimeout(timer);
           try {
@@ -82,11 +76,20 @@ class Reading {
           }
           wait();
         };
-        this.consumer.run({ autoCommit: false, eachBatchAutoResolve: false, eachBatch }).catch(end);
+        member = new GroupMember(kafka, {
+          consumer: { groupId },
+          topics: [topic],
+          run: { autoCommit: false, eachBatchAutoResolve: false, eachBatch },
+          onCrash: (error, restarts) => {
+            // It would start again from the beginning, and give handled letters a second time.
+            if (!restarts || this.hasBegun) end(error);
+          },
+        });
+        member.start().catch(end);
       });
     } finally {
       // This waits for the current batch.
-      await this.consumer.disconnect();
+      await member?.stop();
     }
   }
 

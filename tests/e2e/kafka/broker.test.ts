@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import { CompressionCodecs, CompressionTypes, KafkaJSConnectionError } from "kafkajs";
+import { CompressionCodecs, CompressionTypes, KafkaJSConnectionError, KafkaJSError } from "kafkajs";
 import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { type EventRoutes, failureHeaders, type Subscription } from "../../../runtime/events";
+import { GroupMember } from "../../../runtime/events/group-member";
 import { EventValidator } from "../../../runtime/events/schemas";
 import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
 import { declare } from "./declared";
@@ -221,6 +222,47 @@ test("events that are published together are stored once each, though an answer 
   lost.mockRestore();
   const stored = (await recordsOf(cluster, ["orders"])).filter(({ key }) => key === "together");
   expect(stored.map(({ value }) => String(JSON.parse(value).id))).toEqual(sent.map(({ id }) => id));
+});
+
+test("a consumer restarts after a temporary error, and one that is stopped while it joins reads nothing", async () => {
+  const groupId = "restarting";
+  const admin = cluster.client().admin();
+  await admin.connect();
+  const group = async () => (await admin.describeGroups([groupId])).groups[0];
+  const made = (eachMessage: () => Promise<void>, onCrash: (error: Error, restarts: boolean) => void) =>
+    new GroupMember(cluster.client(), {
+      ...{ consumer: { groupId, heartbeatInterval: 200, maxWaitTimeInMs: 100 }, topics: ["orders"], onCrash },
+      run: { autoCommit: false, eachMessage },
+    });
+
+  // A temporary error: it joins again and gets the same record.
+  const crashes: boolean[] = [];
+  let release: (() => void) | undefined;
+  const first = made(
+    async () => {
+      if (crashes.length === 0) throw new KafkaJSError("the disk is busy", { retriable: true });
+      if (release === undefined) await new Promise<void>((resolve) => (release = resolve));
+    },
+    (_, restarts) => crashes.push(restarts),
+  );
+  await (await services.publisher("order-service")).publish(orderCreated("order-1"));
+  await first.start();
+  await waitFor("the record after the restart", async () => release !== undefined, 120);
+  expect(crashes).toEqual([true]);
+
+  // The group waits for that handler, so the next member's join lasts.
+  const read = jest.fn(async () => undefined);
+  const second = made(read, (_, restarts) => crashes.push(restarts));
+  const joined = second.start();
+  await waitFor("the rebalance", async () => (await group())?.state === "PreparingRebalance", 60);
+  await second.stop();
+  release?.();
+  await first.stop();
+  await joined;
+  await waitFor("an empty group", async () => (await group())?.members.length === 0, 60);
+  await admin.disconnect();
+  expect(read).not.toHaveBeenCalled();
+  expect(crashes).toEqual([true]);
 });
 
 test("what was stored is there once after a broker is killed, and consumers go on", async () => {
