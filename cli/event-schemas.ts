@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { loadAnew } from "../plan/load";
 import { planStack } from "../plan/plan";
@@ -7,7 +8,7 @@ import { isClone, packageRoot, projectRoot } from "../plan/shared/paths";
 import { readStackFile, withInherited } from "../plan/stack-file";
 
 interface SchemaFiles {
-  writeSchemaFiles(written: Record<string, unknown>, folder: string): number;
+  writeSchemaFiles(written: Record<string, unknown>, folder: string): string[];
 }
 
 /** Loaded at run time, so that the command line doesn't contain the components. */
@@ -32,8 +33,19 @@ export async function eventSchemas(stack: string, folder: string): Promise<void>
   await planStack(projectRoot, stack, true);
   const files = await loadSchemaFiles();
   try {
-    console.log(`${counted(files.writeSchemaFiles({ events, entities }, folder), "schema")} in ${folder}`);
+    const written = files.writeSchemaFiles({ events, entities }, folder);
+    removeFormer(folder, written);
+    console.log([`${counted(written.length, "schema")} in ${folder}:`, ...written].join("\n  "));
   } catch (error) {
     throw new UserError(`Can't write to ${folder}: ${messageOf(error)}. Choose another folder with --out`);
+  }
+}
+
+/** Schemas that an earlier run wrote would hide that the stack lacks them now. Other files have no such id, and stay. */
+function removeFormer(folder: string, written: readonly string[]): void {
+  const types = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  const files = types.flatMap(({ name }) => readdirSync(join(folder, name)).map((file) => `${name}/${file}`));
+  for (const file of files.filter((each) => /\/\d+\.json$/.test(each) && !written.includes(each))) {
+    if (readFileSync(join(folder, file), "utf8").includes('"$id": "urn:omega:event:')) rmSync(join(folder, file));
   }
 }

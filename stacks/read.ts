@@ -26,6 +26,7 @@ import { readStaticFiles } from "./edge/file-folder";
 import { moduleFileErrors } from "./edge/modules";
 import { edgeWarnings } from "./edge/plan";
 import { eventsWarnings } from "./events/events";
+import { schemaWarnings } from "./events/schemas";
 import { resolveWorkloads } from "./configuration/images";
 import type { PlatformConfig, RelatedStacks } from "./configuration/platform-config";
 import { sampleWarnings } from "./configuration/sample-values";
@@ -84,6 +85,7 @@ export function readConfiguration(
     ...unusedWithoutMesh(together, sections),
     ...unusedWithMesh(sections),
     ...eventsWarnings(sections),
+    ...schemaWarnings(sections),
     ...poolWarnings(sections),
     ...backupWarnings(sections),
     ...vitessWarnings(sections, previous),

@@ -141,7 +141,7 @@ function asMap({ input, path }: z.core.$ZodIssue): string {
   );
   const [{ key, form } = {}, ...more] = required;
   const isEnough = typeof input === "string" && more.length === 0 && isShape(form) && form.type === "string";
-  return isEnough ? ` such as { ${key}: ${input} }` : "";
+  return isEnough && (form.enum?.includes(input) ?? true) ? ` such as { ${key}: ${input} }` : "";
 }
 
 /** Whether a number could stand here, perhaps beside other forms. */

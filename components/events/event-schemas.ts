@@ -104,7 +104,7 @@ export function versionProblems(versions: readonly unknown[]): ArgumentProblem[]
   if (own.length > 0) return own;
   return eventSchemaProblems(numbered("", versions)).map(({ path, reason }) => ({
     path: path.replace(/^\/(\d+)\.json/, (_, version) => `[${Number(version) - 1}]`),
-    reason,
+    reason: `${reason}. Only add or remove optional properties, or use a new event type`,
   }));
 }
 
@@ -116,7 +116,7 @@ export const numbered = (type: string, versions: readonly unknown[]): EventSchem
 export const latestSchema = (type: string, schemas: readonly EventSchema[]): EventSchema | undefined =>
   schemas.filter((schema) => schema.type === type).at(-1);
 
-const schemaPath = (type: string, version: number): string => `${type}/${version}.json`;
+export const schemaPath = (type: string, version: number): string => `${type}/${version}.json`;
 
 const breaks = (path: string, what: string, problems: ArgumentProblem[]): ArgumentProblem[] =>
   problems.map((problem) => ({ path, reason: `${what}: ${problem.path} ${problem.reason}` }));

@@ -43,7 +43,7 @@ function unreadableObject(writer: DataSchema, reader: DataSchema, path: string):
   return [
     ...missing.map((name) => ({
       path: at(path, "required"),
-      reason: `"${name}" is read always and written sometimes`,
+      reason: `"${name}" may be missing, but the reader requires it`,
     })),
     ...[...names].flatMap((name) =>
       unreadablePart(

@@ -45,7 +45,7 @@ export function serviceWarnings(
               path: "",
               reason:
                 "nobody can call it: name it in the dependencies of a service, or give it routes; " +
-                "port: none is for one that takes no requests",
+                "if it takes no requests, set port: none",
             },
           ]),
     ]);

@@ -137,8 +137,12 @@ describe.each([
         "omega:events: { topics: [{ name: t, events: [a.*] }], schemas: { a.b: [{ type: object, properties: {} }] } }",
         async () => {
           await refuses("dev has no omega:events", "event-schemas", "--stack", "dev");
-          await says("schemas in event-schemas", "event-schemas", "--stack", "bus");
+          mkdirSync(join(project, "event-schemas/a.c"), { recursive: true });
+          writeFileSync(join(project, "event-schemas/a.c/1.json"), '{ "$id": "urn:omega:event:a.c:1" }');
+          writeFileSync(join(project, "event-schemas/a.c/2.json"), "{}");
+          await says("a.b/1.json", "event-schemas", "--stack", "bus");
           expect(JSON.parse(read("event-schemas/a.b/1.json"))).toMatchObject({ $id: "urn:omega:event:a.b:1" });
+          expect(readdirSync(join(project, "event-schemas/a.c"))).toEqual(["2.json"]);
         },
       ),
     assess: () => says("dist/assess/dev.html", "assess"),

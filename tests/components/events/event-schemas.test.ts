@@ -98,11 +98,11 @@ describe("a folder with mistakes", () => {
       "order.created/3.json": { ...order, properties: { id: { type: "integer" } } },
     };
     expect(problemsOf(files)).toEqual([
-      'order.created/2.json: breaks consumers that know version 1: required "id" is read always and written sometimes',
+      'order.created/2.json: breaks consumers that know version 1: required "id" may be missing, but the reader requires it',
       "order.created/3.json: breaks consumers that know version 1: properties.id.type is integer where string is read",
       "order.created/3.json: breaks the reading of events of version 1: properties.id.type is string where integer is read",
       "order.created/3.json: breaks consumers that know version 2: properties.id.type is integer where string is read",
-      'order.created/3.json: breaks the reading of events of version 2: required "id" is read always and written sometimes',
+      'order.created/3.json: breaks the reading of events of version 2: required "id" may be missing, but the reader requires it',
       "order.created/3.json: breaks the reading of events of version 2: properties.id.type is string where integer is read",
     ]);
   });

@@ -1,13 +1,14 @@
-import { platformSchemas } from "../../../stacks/events/schemas";
+import { platformSchemas, schemaWarnings } from "../../../stacks/events/schemas";
 import { validate } from "../../../stacks/validation";
 
 const text = { type: "string" };
 const first = { type: "object", required: ["id"], properties: { id: text } };
 const second = { ...first, properties: { id: text, note: text } };
-const validated = (schemas: object) =>
+const validated = (schemas: object, services: object[] = []) =>
   validate(
     {
       ...{ scope: "single", environment: "dev", regions: [{ name: "us-east" }] },
+      services,
       events: { topics: [{ name: "all", events: ["invoice.*", "order.*"] }], schemas },
     },
     [],
@@ -33,10 +34,21 @@ test("all mistakes in them are reported at once, each at its version", () => {
     "invoice.sent": [first, { ...second, required: ["id", "note"] }],
   });
   expect(errors.map(({ path, reason }) => `${path}: ${reason}`)).toEqual([
-    'events.schemas["invoice.*"]: must be an event type such as "order.created"',
-    'events.schemas["invioce.sent"]: is in no topic: add it to the events of one in events.topics',
-    'events.schemas["invoice.paid"][0].type: must be object',
-    expect.stringContaining('events.schemas["invoice.paid"][1].oneOf: is not among the keywords'),
-    expect.stringContaining('events.schemas["invoice.sent"][1]: breaks the reading of events of version 1: required'),
+    'events.schemas.invoice.*: must be an event type such as "order.created"',
+    "events.schemas.invioce.sent: is in no topic: add it to the events of one in events.topics",
+    "events.schemas.invoice.paid[0].type: must be object",
+    expect.stringContaining("events.schemas.invoice.paid[1].oneOf: is not among the keywords"),
+    expect.stringContaining("events.schemas.invoice.sent[1]: breaks the reading of events of version 1: required"),
   ]);
+});
+
+test("a file's name is no schema, and the message doesn't suggest it as a type", () => {
+  expect(validated({ "invoice.sent": ["./invoice.json"] }).errors).toMatchObject([{ reason: "must be a map" }]);
+});
+
+test("a type without a schema gets a warning, once the stack has schemas of its own", () => {
+  const billing = { name: "billing", image: "billing:1", publishes: ["invoice.sent", "order.*"] };
+  const warningsOf = (schemas: object) => schemaWarnings(validated(schemas, [billing]).sections!);
+  expect(warningsOf({ "invoice.snet": [first] })).toEqual([expect.stringContaining('lacks "invoice.sent"')]);
+  expect([warningsOf({ "invoice.sent": [first] }), warningsOf({})]).toEqual([[], []]);
 });

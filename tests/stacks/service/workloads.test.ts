@@ -156,7 +156,7 @@ describe("what is accepted and can't work", () => {
       `services[0].configuration.OTHERS: calls to "cart" are refused, for it isn't in dependencies`,
       `services[0].configuration.CART_HOST: calls to "cart" are refused, for it isn't in dependencies`,
       "services[2]: nobody can call it: name it in the dependencies of a service, or give it routes; " +
-        "port: none is for one that takes no requests",
+        "if it takes no requests, set port: none",
     ]);
   });
 
