@@ -251,7 +251,8 @@ export class EventOutbox<Pool extends SqlPool = SqlPool> {
   private async remove(connection: SqlConnection, tenant: string | undefined, ids: readonly string[]): Promise<number> {
     if (ids.length === 0) return 0;
     const { condition, values } = ownedBy(tenant);
-    const sql = `DELETE FROM omega_outbox WHERE ${condition}id IN (${marksFor(ids)})`;
+    // Without the hint MySQL scans a table that has few other rows. It then locks all of them, and deadlocks with writers.
+    const sql = `DELETE /*+ INDEX(omega_outbox PRIMARY) */ FROM omega_outbox WHERE ${condition}id IN (${marksFor(ids)})`;
     await this.database.run(connection, sql, [...values, ...ids]);
     return ids.length;
   }

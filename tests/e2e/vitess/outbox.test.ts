@@ -65,10 +65,7 @@ describe("storage", () =>
     };
   }));
 
-test.each([
-  ["shared", ["acme", "globex"]],
-  ["sharded", undefined],
-])("in the keyspace %s events are published once by two replicas, and handled once", async (keyspace, tenants) => {
+function serviceIn(keyspace: string, tenants: string[] | undefined) {
   const pool = {
     getConnection: async () => {
       const connection = await vitess.connect(keyspace, keyspace);
@@ -82,32 +79,67 @@ test.each([
   // Brokers have tests of their own.
   const published: string[] = [];
   jest.spyOn(publisher, "send").mockImplementation(async ({ id }) => void published.push(id));
+  return { database, publisher, published };
+}
 
-  const inbox = new EventInbox({ service: keyspace, database });
-  const outboxes = [1, 2].map(() => new EventOutbox({ publisher, database }));
-  const open = new SagaTable(database);
-  const answers: string[] = [];
-  const handler = inbox.once(async (event, transaction) => {
-    const { metadata } = event;
-    const answer = await outboxes[0]?.add(transaction, { ...orderCreated("order-1"), metadata, cause: event });
-    await open.within(transaction, event).begin("order", event.correlationId, new Date(event.timestamp));
-    answers.push(answer?.id ?? "");
-  });
-  const events = Array.from({ length: 20 }, (_, index) =>
-    publisher.envelope({ ...orderCreated("cause"), metadata: { tenantId: ["acme", "globex"][index % 2] ?? "" } }),
-  );
-  for (const event of [...events, ...events]) await handler(event);
-  expect(answers).toHaveLength(events.length);
-  expect(await open.oldest("order")).toEqual(new Date(events[0]?.timestamp ?? 0));
+const tenancies: [string, string[] | undefined][] = [
+  ["shared", ["acme", "globex"]],
+  ["sharded", undefined],
+];
 
-  for (const outbox of outboxes) outbox.start();
-  try {
-    await waitFor("all answers", async () => published.length >= answers.length, 60);
-  } finally {
-    await Promise.all(outboxes.map((outbox) => outbox.stop()));
-  }
-  expect([...published].sort()).toEqual([...answers].sort());
-  // One aggregate of one tenant stays in order; tenants have nothing to do with each other.
-  const ofTenant = (remainder: number) => answers.filter((_, index) => index % 2 === remainder);
-  for (const own of [ofTenant(0), ofTenant(1)]) expect(published.filter((id) => own.includes(id))).toEqual(own);
-});
+test.each(tenancies)(
+  "in the keyspace %s events are published once by two replicas, and handled once",
+  async (keyspace, tenants) => {
+    const { database, publisher, published } = serviceIn(keyspace, tenants);
+    const inbox = new EventInbox({ service: keyspace, database });
+    const outboxes = [1, 2].map(() => new EventOutbox({ publisher, database }));
+    const open = new SagaTable(database);
+    const answers: string[] = [];
+    const handler = inbox.once(async (event, transaction) => {
+      const { metadata } = event;
+      const answer = await outboxes[0]?.add(transaction, { ...orderCreated("order-1"), metadata, cause: event });
+      await open.within(transaction, event).begin("order", event.correlationId, new Date(event.timestamp));
+      answers.push(answer?.id ?? "");
+    });
+    const events = Array.from({ length: 20 }, (_, index) =>
+      publisher.envelope({ ...orderCreated("cause"), metadata: { tenantId: ["acme", "globex"][index % 2] ?? "" } }),
+    );
+    for (const event of [...events, ...events]) await handler(event);
+    expect(answers).toHaveLength(events.length);
+    expect(await open.oldest("order")).toEqual(new Date(events[0]?.timestamp ?? 0));
+
+    for (const outbox of outboxes) outbox.start();
+    try {
+      await waitFor("all answers", async () => published.length >= answers.length, 60);
+    } finally {
+      await Promise.all(outboxes.map((outbox) => outbox.stop()));
+    }
+    expect([...published].sort()).toEqual([...answers].sort());
+    // One aggregate of one tenant stays in order; tenants have nothing to do with each other.
+    const ofTenant = (remainder: number) => answers.filter((_, index) => index % 2 === remainder);
+    for (const own of [ofTenant(0), ofTenant(1)]) expect(published.filter((id) => own.includes(id))).toEqual(own);
+  },
+);
+
+test.each(tenancies)(
+  "in the keyspace %s published events are deleted while a writer's transaction is open",
+  async (keyspace, tenants) => {
+    const { database, publisher, published } = serviceIn(keyspace, tenants);
+    const outbox = new EventOutbox({ publisher, database });
+    const event = { ...orderCreated("order-1"), metadata: { tenantId: "acme" } };
+    const writer = await vitess.connect(keyspace, keyspace);
+    // The second batch is published only after the first is deleted.
+    for (let count = 0; count < 101; count += 1) await outbox.add(writer, event);
+    await writer.query("BEGIN");
+    const last = await outbox.add(writer, event);
+    outbox.start();
+    try {
+      await waitFor("the committed events", async () => published.length >= 101, 60);
+      await writer.query("COMMIT");
+      await waitFor("the last event", async () => published.includes(last.id), 60);
+    } finally {
+      await Promise.all([outbox.stop(), writer.end()]);
+    }
+    expect(published).toHaveLength(102);
+  },
+);
