@@ -22,9 +22,9 @@ interface Course {
   failures: string[];
 }
 
-/** What the cluster makes by itself, anew and under names of its own. */
+/** What the cluster makes by itself, anew and under names of its own, and the rehearsal's stages for KWOK. */
 const transient =
-  /^(events|pods|podmetrics|leases|endpoints|endpointslices|replicasets|controllerrevisions|nodes|csinodes|componentstatuses|ipaddresses|clustertrustbundles)\b/;
+  /^(events|pods|podmetrics|leases|endpoints|endpointslices|replicasets|controllerrevisions|nodes|csinodes|componentstatuses|ipaddresses|clustertrustbundles|stages)\b/;
 
 /** What each cluster chooses for itself: addresses, ports, identities, authorities. Autoscalers choose `replicas`, some time later. */
 const chosen = new Set([
