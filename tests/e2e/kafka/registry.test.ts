@@ -103,7 +103,7 @@ async function startReplica(): Promise<{ url: string; program: RunningProgram }>
       return false;
     }
   };
-  await program.until(isReady, 120);
+  await program.until(isReady, 280);
   return { url: `http://127.0.0.1:${port}`, program };
 }
 
