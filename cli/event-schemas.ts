@@ -1,21 +1,14 @@
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { loadAnew } from "../plan/load";
+import { loadOwn } from "../plan/load";
 import { planStack } from "../plan/plan";
 import { counted } from "../plan/report";
 import { messageOf, UserError } from "../plan/shared/errors";
-import { isClone, packageRoot, projectRoot } from "../plan/shared/paths";
+import { projectRoot } from "../plan/shared/paths";
 import { readStackFile, withInherited } from "../plan/stack-file";
 
 interface SchemaFiles {
   writeSchemaFiles(written: Record<string, unknown>, folder: string): string[];
-}
-
-/** Loaded at run time, so that the command line doesn't contain the components. */
-async function loadSchemaFiles(): Promise<SchemaFiles> {
-  if (isClone) return (await loadAnew(join(packageRoot, "stacks/events/schema-files.ts"))) as SchemaFiles;
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the path is known only at run time
-  return require(join(packageRoot, "dist/stacks/events/schema-files.js")) as SchemaFiles;
 }
 
 /** Writes the schemas of a stack's events to a folder, for the images of its services. */
@@ -31,7 +24,7 @@ export async function eventSchemas(stack: string, folder: string): Promise<void>
   }
   // The plan reports all mistakes of the stack file, those in schemas too.
   await planStack(projectRoot, stack, true);
-  const files = await loadSchemaFiles();
+  const files = (await loadOwn("stacks/events/schema-files.ts", "dist/stacks/events/schema-files.js")) as SchemaFiles;
   try {
     const written = files.writeSchemaFiles({ events, entities }, folder);
     removeFormer(folder, written);

@@ -5,7 +5,7 @@ import type { Message } from "esbuild";
 import { compile } from "./compile";
 import { scriptFor } from "./script-cache";
 import { UserError } from "./shared/errors";
-import { packageRoot, projectRoot } from "./shared/paths";
+import { isClone, packageRoot, projectRoot } from "./shared/paths";
 import { isRecord } from "./shared/records";
 
 /** Node evaluates an ES module once for each address. */
@@ -33,6 +33,12 @@ export async function loadAnew(file: string, isModule = false): Promise<unknown>
   }
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- an import() wouldn't evaluate it again
   return require(script) as unknown;
+}
+
+/** Loads a module of the platform that the command line doesn't contain: a clone has its source, the package its compiled file. */
+export async function loadOwn(source: string, compiled: string): Promise<unknown> {
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the path is known only at run time
+  return isClone ? loadAnew(join(packageRoot, source)) : (require(join(packageRoot, compiled)) as unknown);
 }
 
 function lineOf({ location, text }: Message): string {

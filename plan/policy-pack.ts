@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { loadAnew } from "./load";
+import { loadOwn } from "./load";
 import { UserError } from "./shared/errors";
-import { isClone, packageRoot } from "./shared/paths";
+import { packageRoot } from "./shared/paths";
 
 /** The policy pack for all stacks here. */
 export const policyPack = join(packageRoot, "policies");
@@ -18,9 +18,7 @@ export interface PureRules {
 
 /** The pack's rules without the engine. They are loaded at run time, so that the rehearsal doesn't depend on the pack. */
 export async function loadPureRules(): Promise<PureRules> {
-  if (isClone) return (await loadAnew(join(policyPack, "rules.ts"))) as PureRules;
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the path is known only at run time
-  return require(join(policyPack, "bin/rules.js")) as PureRules;
+  return (await loadOwn("policies/rules.ts", "policies/bin/rules.js")) as PureRules;
 }
 
 /** The project's own configuration of the pack, if it has one, in the form that the engine takes. */
