@@ -1,2 +1,5 @@
-/** Released commits, oldest first. The first three were all called 0.1.0. After adding one, run `npm run released-programs`. */
-export const releases = ["a1d2663", "0bb1381", "d1222cd"];
+/**
+ * Released commits, oldest first. The first three were all called 0.1.0, and d5e7cdf is 0.2.0. After adding one, run
+ * `npm run released-programs`.
+ */
+export const releases = ["a1d2663", "0bb1381", "d1222cd", "d5e7cdf"];
