@@ -1,4 +1,4 @@
-import { at, isRecord, matchesPattern, parsedJson, type Value } from "./values";
+import { at, isRecord, matchesPattern, parsedJson, unknown, type Value } from "./values";
 
 /** Names of variables with secrets, in capitals. */
 export const secretNames = [
@@ -58,25 +58,46 @@ export function isSecretName(name: string, names: readonly string[]): boolean {
 }
 
 /**
- * Whether the name says that the value is a secret. `DB_PASSWORD` does. `PASSWORD_HASH_ALGORITHM` is about a secret. If the name
- * leaves it open, as `SECRET_STRIPE` does, the value must look generated.
+ * Whether a value is a secret by its name. It is, unless the value plainly is none: a switch, a path, or a setting such as
+ * `SECRETS_BACKEND=vault`.
  */
 export function isNamedSecret(name: string, value: Value, names: readonly string[]): boolean {
   if (!isSecretName(name, names)) return false;
   const words = constantCase(name.replace(fileExtension, "")).replaceAll(".", "_");
-  if (aboutSecret.test(words) || (typeof value === "string" && noSecret.test(value.trim()))) return false;
+  const setting = settings.find(([ending]) => ending.test(words))?.[1];
+  if (value === unknown) return setting === undefined;
+  const text = typeof value === "string" ? value.trim() : JSON.stringify(value ?? "");
+  if (noSecret.test(text)) return false;
   const isUsersChoice = isSecretName(
     name,
     names.filter((pattern) => !secretNames.includes(pattern)),
   );
-  return isUsersChoice || endsInSecret.test(words) || (typeof value === "string" && looksGenerated(value));
+  if (setting === undefined && (isUsersChoice || endsInSecret.test(words) || looksGenerated(text))) return true;
+  // The format then describes it, and baselines hold that description.
+  if (findSecret(value, []) !== undefined) return false;
+  return looksGenerated(text) || !(setting?.test(text) === true || plainSetting.test(text));
 }
 
 const fileExtension = /\.(cfg|conf|env|ini|json|pem|properties|toml|txt|xml|ya?ml)$/;
 
-/** Names whose value is about a secret, and isn't the secret. */
-const aboutSecret =
-  /(_(ALGORITHM|ARN|BACKEND|BUCKET|CLASS|DIR|DRIVER|ENABLED|ENCODER|ENDPOINT|FILE|HASH|HASHERS?|HEADER|HOST|ID|LENGTH|LOCATION|NAME|NAMESPACE|PATH|PATTERN|POLICY|PREFIX|PROJECT|PROVIDER|REF|REGEX|REGION|STORE|TTL|TYPE|URI|URL|VERSION)|(^|_)(EXISTING|PULL|TLS)_SECRETS?)$/;
+/** Endings of names that are about a secret, each with the values that fit it. `PASSWORD_BACKEND` may also be the backend's password. */
+const settings: readonly (readonly [ending: RegExp, values: RegExp])[] = [
+  [/(_(HEADER|ID|NAME|NAMESPACE|REF)|(^|_)(EXISTING|PULL|TLS)_SECRETS?)$/, /^[a-z][\w./,-]*$/i],
+  [/_(ARN|CLASS|DIR|ENDPOINT|FILE|HOST|LOCATION|PATH|URI|URL)$/, /^(localhost|[\w-]*[./][\w./-]*)(:\d+)?$/],
+  [/_(BUCKET|PREFIX|PROJECT)$/, /^[a-z]+[./_-][a-z\d./_-]*$/],
+  [
+    /_(BACKEND|DRIVER|PROVIDER|STORE|TYPE)$/,
+    /^(aws|azure|basic|bearer|env|file|gcp|hashicorp|k8s|kubernetes|local|memory|opaque|secrets?-?manager|sops|ssm|vault)([_-][a-z]+)*$/i,
+  ],
+  [/_(ALGORITHM|ENCODER|HASH|HASHERS?)$/, /^(aes|argon2|bcrypt|[ehr]s\d{3}|md5|pbkdf2|scrypt|sha)[\w-]{0,10}$/i],
+  [/_REGION$/, /^([a-z]+-)+[a-z]*\d$/],
+  [/_(DAYS|ITERATIONS|LENGTH|MINUTES|PORT|SECONDS|TIMEOUT|TTL|VERSION)$/, /^(v?[\d.]+[a-z]{0,2}|latest)$/],
+  [/_(EMAIL|FROM|SENDER)$/, /^[\w.+-]+@[a-z\d.-]+\.[a-z]+$/i],
+  [/_(MESSAGE|PATTERN|POLICY|REGEX|SUBJECT)$/, /[\s^[{]/],
+];
+
+/** No secret, unless the name ends in a word for one: nothing, small numbers, durations, paths, URLs without a query, and scripts. */
+const plainSetting = /^(|\d{1,3}|\d{1,5}(ms|[smhd])|(https?:\/)?\/[\w./:-]*|#!\/[^]*)$/;
 
 /** Names that end in a word for a secret, perhaps with a word for which one or in which form. */
 const endsInSecret =
@@ -84,11 +105,14 @@ const endsInSecret =
 
 /** Switches, names of files, and references to a secret store. */
 const noSecret =
-  /^(true|false|yes|no|on|off|none|null|auto|enabled|disabled|required|optional|always|never|include|omit|same-origin|[01]|[\w./~-]+\.(json|pem|key|txt|ya?ml)|(\.{1,2}|~)\/\S+|(arn|file|op|secretsmanager|ssm|vault):\S+|projects\/[^/]+\/secrets\/\S+|\{\{.*\}\})$/i;
+  /^(true|false|yes|no|on|off|none|null|auto|enabled|disabled|required|optional|always|never|include|omit|same-origin|[01]|[\w./~-]+\.(json|pem|txt|ya?ml)|([\w.-]*\/)*[\w-]+\.key|(\.{1,2}|~)\/\S+|(arn|file|op|secretsmanager|ssm|vault):\S+|projects\/[^/]+\/secrets\/\S+|\{\{.*\}\})$/i;
 
 /** Whether a value has a run of characters that no word, version or region has: eight or more, with a digit before a letter. */
 const looksGenerated = (value: string): boolean =>
   !/\s/.test(value.trim()) && value.split(/[-_.:/,]/).some((run) => run.length >= 8 && /\d[^\d]/.test(run));
+
+/** Endings of variables that say where a secret is, whatever their value. */
+const pointsToSecret = /_(ARN|DIR|ENABLED|FILE|HEADER|ID|LENGTH|NAME|PATH|REF|TTL|URI|URL|VERSION)$/;
 
 /** Describes the secret in an environment variable. `$(…)` and `${…}` are references, not values. */
 export function findSecretInVariable(variable: Value, names: readonly string[]): string | undefined {
@@ -97,6 +121,6 @@ export function findSecretInVariable(variable: Value, names: readonly string[]):
   if (typeof name !== "string" || typeof value !== "string") return undefined;
   const written = value.replace(/\$[({][^)}]*[)}]/g, "");
   const isPlain = written !== "" && !/^(true|false|\d+|\/.*|arn:.*)$/.test(written);
-  const isNamed = isPlain && isNamedSecret(name, written, names);
+  const isNamed = isPlain && !pointsToSecret.test(constantCase(name)) && isNamedSecret(name, written, names);
   return isNamed ? `the value of ${name}` : findSecret(written, []);
 }

@@ -630,6 +630,13 @@ describe("sealed-bindings", () => {
     ["GOOGLE_APPLICATION_CREDENTIALS", "key.json"],
     ["DB_PASSWORD", "vault:secret/data/shop#password"],
     ["existingSecret", "shop-db"],
+    ["DB_SECRET_NAME", "shop-db"],
+    ["SECRET_MOUNT", "/run/secrets"],
+    ["TLS_PRIVATE_KEY", "certs/tls.key"],
+    ["PASSWORD_RESET_PAGE", "https://shop.example.com/reset"],
+    ["PASSWORD_RESET_SUBJECT", "Reset your password"],
+    ["PASSWORD_MAX_ATTEMPTS", "5"],
+    ["SECRETS_HOST", "vault.example.com:8200"],
     ["rotate-secrets.sh", "#!/bin/sh\nexec rotate --keep 2days4ever"],
   ])("accepts %s=%j", (name, value) => expect(reported(name, value)).toBe(0));
 
@@ -639,7 +646,23 @@ describe("sealed-bindings", () => {
     ["SECRET_KEY_BASE", "change me"],
     ["AWS_SECRET_ACCESS_KEY", "hush"],
     ["SECRET_STRIPE", "sk_test_4eC39HqLyjWD"],
+    ["SECRET_STRIPE", "hush"],
+    ["DB_PASSWORD_REPLICA", "correct horse battery staple"],
+    ["PASSWORD_FOR_ADMIN", "Summer2026!"],
+    ["API_KEY_MAPS", "abcdefghijklmnop"],
+    ["CREDENTIALS_SMTP", "shop:hush"],
+    ["SECRET_SMTP", "p@ss.word"],
+    ["JWT_SECRET", "my.own.signing.key"],
+    ["ADMIN_PASSWORD_HASH", "$2b$10$N9qo8uLOickgx2ZMRZoMye"],
+    ...["BACKEND", "HOST", "POLICY", "PROJECT", "STORE", "TYPE"].map((ending) => [`PASSWORD_${ending}`, "hunter2"]),
+    ["SECRET_PREFIX", "4eC39HqLyjWD"],
     ["password.txt", "hush"],
     ["SECRETS_URL", "https://shop:hush@vault.example.com"],
   ])("stops %s=%j", (name, value) => expect(reported(name, value)).toBe(4));
+
+  test.each([
+    ["VAULT_SECRET_ID", "841771dc-11c9-bbc7-bcac-6a3945a69cd9"],
+    ["SECRET_WEBHOOK_URL", "https://hooks.example.com/services/4eC39HqLyjWD"],
+    ["SECRET_PIN", "482913"],
+  ])("stops %s=%j in a Worker's bindings", (name, value) => expect(reported(name, value)).toBe(2));
 });
