@@ -30,6 +30,7 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: make test
+      - run: make test-slow
 
   # Beside the quick tests, whatever becomes of them.
   test-engines:
@@ -37,22 +38,9 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24.x
-          cache: npm
-      # Builds the engines, which the cache then keeps.
-      - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+          # Tests compare with the releases.
+          fetch-depth: 0
+      - uses: ./.github/actions/engines
         with:
-          go-version: 1.26.x
-          cache: false
-      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
-      - uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
-        with:
-          path: ~/.cache/omega-toolchain
-          key: toolchain-${{ hashFiles('rehearsal/toolchain/**', 'tests/harness/tools.ts') }}
-      # As root, so that the tests in tests/e2e/nodes and shop can make nodes that run containers.
-      - run: sudo env "PATH=$PATH" "HOME=$HOME" make test-engines
-      - name: Let the cache read the engines
-        if: always()
-        run: sudo chown -R "$USER" ~/.cache/omega-toolchain
+          target: test-engines

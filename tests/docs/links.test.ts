@@ -17,6 +17,8 @@ const pages = [
   ...rootPages,
   ...["docs", "policies", "examples"].flatMap((folder) => filesOf(folder, /\.md$/)),
   "tests/README.md",
+  "tests/real/README.md",
+  ".github/workflows.md",
 ];
 
 const withoutCode = (text: string): string => text.replace(/^ *```[^]*?^ *```/gm, "");

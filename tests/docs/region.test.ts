@@ -75,7 +75,7 @@ test("pull requests can't read the passwords that the drift check compares", () 
     statementsOf(role).some(({ Action }) => Action.includes("secretsmanager:GetSecretValue"));
   expect([reads("omega-preview"), reads("omega-drift")]).toEqual([false, true]);
   const roleOf = (workflow: string) =>
-    /role-to-assume: (.+)/.exec(readFileSync(join(projectRoot, `.github/workflows/${workflow}.yml`), "utf8"))?.[1];
+    /role-to-assume: (.+)/.exec(readFileSync(join(projectRoot, `examples/workflows/${workflow}.yml`), "utf8"))?.[1];
   expect(roleOf("preview")).not.toContain("AWS_DRIFT_ROLE");
   expect(roleOf("drift")).toContain("AWS_DRIFT_ROLE");
 });

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { projectRoot } from "../../plan/shared/paths";
+import { workflowPath } from "../workflows/of-repository";
 
 const folder = mkdtempSync(join(tmpdir(), "omega-steps-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -18,7 +18,7 @@ interface Job {
  * @param programs their scripts by name; what each is called with is in `calls`
  */
 function runStep(file: string, step: string, programs: Record<string, string>, env: Record<string, string>) {
-  const { jobs } = parse(readFileSync(join(projectRoot, ".github/workflows", file), "utf8")) as {
+  const { jobs } = parse(readFileSync(workflowPath(file), "utf8")) as {
     jobs: Record<string, Job>;
   };
   const script = Object.values(jobs)

@@ -1,15 +1,15 @@
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { projectRoot } from "../../plan/shared/paths";
 import { provideTools } from "../harness/tools";
+import { allWorkflows, workflowPath } from "../workflows/of-repository";
 import { templates, workflowFiles } from "../workflows/of-templates";
 import { run, succeeded } from "./support";
 
 jest.setTimeout(600_000);
 
-const folder = join(projectRoot, ".github/workflows");
 const scratch = mkdtempSync(join(tmpdir(), "omega-workflows-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
@@ -20,11 +20,10 @@ async function lint(...files: string[]) {
 }
 
 test("actionlint finds nothing in the workflows, and does find a planted fault", async () => {
-  const files = readdirSync(folder).map((file) => join(folder, file));
-  expect(await lint(...files)).toEqual({ code: 0, output: "" });
+  expect(await lint(...allWorkflows)).toEqual({ code: 0, output: "" });
   mkdirSync(scratch, { recursive: true });
   const broken = join(scratch, "broken.yml");
-  const text = readFileSync(join(folder, "preview.yml"), "utf8");
+  const text = readFileSync(workflowPath("preview.yml"), "utf8");
   writeFileSync(broken, text.replace("matrix.stack }}", "matrix.stak }}").replace("runs-on:", "run-on:"));
   const { code, output } = await lint(broken);
   expect(output).toMatch(/"stak" is not defined/);
@@ -47,7 +46,7 @@ test.each(templates)("actionlint finds nothing in those of the template %s", asy
 });
 
 test("the teams' workflow finds the stacks that a push or a pull request changes", async () => {
-  const { jobs } = parse(readFileSync(join(folder, "team.yml"), "utf8")) as {
+  const { jobs } = parse(readFileSync(workflowPath("team.yml"), "utf8")) as {
     jobs: { changed: { steps: { id?: string; run?: string }[] } };
   };
   const script = jobs.changed.steps.find(({ id }) => id === "stacks")?.run ?? "";

@@ -54,7 +54,12 @@ test("and each chart and tool: a new one may need `// renovate: datasource=… d
     "tests/harness/tools.ts",
   ];
   expect(unwatched(files, /"v?(\d+\.\d[^":]*)"/dg)).toEqual([]);
-  expect(unwatched(filesOf("**/.github/**/*.yml"), /(?:pulumi-version: |go install \S+@v)(\S+)/dg)).toEqual([]);
+  expect(
+    unwatched(
+      filesOf("**/.github/**/*.yml", "examples/workflows/*.yml", "tests/real/*.yml"),
+      /(?:pulumi-version: |go install \S+@v)(\S+)/dg,
+    ),
+  ).toEqual([]);
   const versions = new Set([...found.map(({ version }) => version), "system"]);
   expect(Object.entries(catalog).filter(([, { version }]) => !versions.has(version))).toEqual([]);
 });

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { parse } from "yaml";
 import { projectRoot } from "../../plan/shared/paths";
+import { allWorkflows } from "./of-repository";
 
 interface Job {
   environment?: string;
@@ -29,8 +30,9 @@ function valueFor(event: string, text: string): string {
   return (named === event ? one : other).replaceAll("'", "");
 }
 
-function signIns(workflow: string): SignIn[] {
-  const { on, jobs } = parse(readFileSync(join(projectRoot, ".github/workflows", workflow), "utf8")) as Workflow;
+function signIns(path: string): SignIn[] {
+  const workflow = basename(path);
+  const { on, jobs } = parse(readFileSync(path, "utf8")) as Workflow;
   return Object.values(jobs).flatMap(({ environment, steps }) =>
     steps
       .filter(({ uses }) => uses?.startsWith("aws-actions/configure-aws-credentials@"))
@@ -47,8 +49,8 @@ function signIns(workflow: string): SignIn[] {
   );
 }
 
-const all = readdirSync(join(projectRoot, ".github/workflows")).flatMap(signIns);
-const rows = ["docs/aws.md", ".github/workflows.md"].flatMap((page) =>
+const all = allWorkflows.flatMap(signIns);
+const rows = ["docs/aws.md", "examples/workflows/README.md", "tests/real/README.md"].flatMap((page) =>
   readFileSync(join(projectRoot, page), "utf8")
     .split("\n")
     .filter((line) => line.startsWith("|")),

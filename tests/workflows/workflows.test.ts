@@ -1,16 +1,20 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { parse } from "yaml";
 import { readStackFile, stackNames } from "../../plan/stack-file";
 import { projectRoot } from "../../plan/shared/paths";
 import { catalog } from "../harness/tools";
+import { activeWorkflows, allWorkflows, workflowPath } from "./of-repository";
 import { setupFile, templates, workflowFiles } from "./of-templates";
 
-const folder = join(projectRoot, ".github/workflows");
-const files = readdirSync(folder);
+const files = allWorkflows.map((path) => basename(path));
+const enginesAction = ".github/actions/engines/action.yml";
+/** @param file a workflow's name, or a path in the repository */
+const textOf = (file: string) =>
+  readFileSync(file.includes("/") ? join(projectRoot, file) : workflowPath(file), "utf8");
 /** Those of projects that are made by a template. */
 const ofTemplates = templates.flatMap((name) =>
-  [...workflowFiles, setupFile].map((file) => `../../templates/${name}/.github/${file}`),
+  [...workflowFiles, setupFile].map((file) => `templates/${name}/.github/${file}`),
 );
 
 interface Step {
@@ -29,12 +33,14 @@ interface Workflow {
 
 /** Inputs that the actions have at the pinned versions, of those that are used here. */
 const inputs: Record<string, string[]> = {
-  "actions/cache": ["path", "key"],
+  "actions/cache/restore": ["path", "key", "restore-keys"],
+  "actions/cache/save": ["path", "key"],
   "actions/checkout": ["fetch-depth", "persist-credentials", "ref"],
   "actions/setup-go": ["go-version", "cache"],
   "actions/setup-node": ["node-version", "cache"],
   "actions/upload-artifact": ["name", "path"],
   "aws-actions/configure-aws-credentials": ["role-to-assume", "aws-region", "role-duration-seconds"],
+  "mamba-org/setup-micromamba": [],
   "pulumi/actions": [
     ...["pulumi-version", "command", "stack-name", "cloud-url", "policyPacks", "policyPackConfigs", "diff"],
     ...["comment-on-pr", "always-include-summary"],
@@ -42,11 +48,11 @@ const inputs: Record<string, string[]> = {
 };
 
 function read(file: string): Workflow & { steps: Step[] } {
-  const { runs, ...workflow } = parse(readFileSync(join(folder, file), "utf8")) as Workflow;
+  const { runs, ...workflow } = parse(textOf(file)) as Workflow;
   return { ...workflow, steps: runs?.steps ?? Object.values(workflow.jobs).flatMap((job) => job.steps) };
 }
 
-describe.each([...files, ...ofTemplates, "../../templates/region/production/production.yml"])("%s", (file) => {
+describe.each([...files, enginesAction, ...ofTemplates, "templates/region/production/production.yml"])("%s", (file) => {
   const { steps } = read(file);
 
   test("uses actions at a commit, with inputs that they have", () => {
@@ -58,7 +64,7 @@ describe.each([...files, ...ofTemplates, "../../templates/region/production/prod
   });
 
   test("has no long-lived key", () => {
-    expect(readFileSync(join(folder, file), "utf8")).not.toMatch(/AWS_SECRET_ACCESS_KEY|aws-secret-access-key/);
+    expect(textOf(file)).not.toMatch(/AWS_SECRET_ACCESS_KEY|aws-secret-access-key/);
   });
 });
 
@@ -77,7 +83,7 @@ test("the manual names the same engine", () => {
   expect(page).toContain(`Pulumi ${catalog.pulumi.version}`);
 });
 
-test("the templates use no action, and no version of one, that this repository's own preview doesn't", () => {
+test("the templates use no action, and no version of one, that the sample production's preview doesn't", () => {
   const actions = (file: string) => read(file).steps.flatMap(({ uses }) => uses ?? []);
   expect(new Set(ofTemplates.flatMap(actions))).toEqual(
     new Set([...actions("preview.yml"), "./.github/actions/setup"]),
@@ -110,20 +116,23 @@ describe.each(["preview.yml", "drift.yml"])("%s", (file) => {
 });
 
 test("a pull request is held to the pack; drift changes nothing and expects nothing to change", () => {
-  const [preview = "", drift = ""] = ["preview.yml", "drift.yml"].map((file) =>
-    readFileSync(join(folder, file), "utf8"),
-  );
+  const [preview = "", drift = ""] = ["preview.yml", "drift.yml"].map(textOf);
   expect(preview).toMatch(/policyPacks: policies/);
   expect(drift).toMatch(/pulumi preview .*--refresh --expect-no-changes/);
   expect(`${preview}${drift}`).not.toMatch(/command: (up|update|refresh|destroy)|pulumi (up|refresh|destroy)/);
 });
 
-test("a pull request's tests may read the repository only, and are the quick ones and those on the engines", () => {
-  const { permissions, steps } = read("ci.yml");
+test.each(activeWorkflows.map((path) => basename(path)))("%s needs no account, so it can pass in a fork", (file) => {
+  expect(textOf(file)).not.toMatch(/secrets\.|vars\.|id-token|environment:/);
+});
+
+test.each([
+  ["ci.yml", ["test", "test-slow", "test-engines"]],
+  ["long.yml", ["test-long"]],
+])("%s may only read the repository, and makes %j", (file, targets) => {
+  const { permissions, steps } = read(file);
   expect(permissions).toEqual({ contents: "read" });
-  expect(readFileSync(join(folder, "ci.yml"), "utf8")).not.toMatch(/secrets\./);
-  const tests = steps.flatMap(({ run }) => /\bmake .*/.exec(run ?? "") ?? []);
-  expect(tests).toEqual(["make test", "make test-engines"]);
+  expect(steps.flatMap((step) => step.with?.target ?? /^make (.*)/.exec(step.run ?? "")?.[1] ?? [])).toEqual(targets);
 });
 
 describe.each(["kind.yml", "proof.yml"])("%s", (file) => {
@@ -144,14 +153,12 @@ describe.each(["kind.yml", "proof.yml"])("%s", (file) => {
   });
 
   test("says that it has not run yet", () => {
-    expect(readFileSync(join(folder, file), "utf8")).toMatch(/^#.*Not run yet/);
+    expect(textOf(file)).toMatch(/^#.*Not run yet/);
   });
 });
 
-test("a pull request's cluster has no secret; real accounts are touched by hand only, and held to the pack", () => {
+test("a pull request's cluster can only read; real accounts are touched by hand only, and held to the pack", () => {
   expect(read("kind.yml").permissions).toEqual({ contents: "read" });
-  const [kind = "", proof = ""] = ["kind.yml", "proof.yml"].map((file) => readFileSync(join(folder, file), "utf8"));
-  expect(kind).not.toMatch(/secrets\.|vars\./);
   expect(Object.keys(read("proof.yml").on)).toEqual(["workflow_dispatch"]);
-  expect(proof).toMatch(/pulumi up .*--policy-pack policies/);
+  expect(textOf("proof.yml")).toMatch(/pulumi up .*--policy-pack policies/);
 });

@@ -1,5 +1,5 @@
 # One region and the edge in real accounts: made, asked, updated again and destroyed. Not run yet: nobody has had the accounts. It costs money
-# for some hours. What it needs is in .github/workflows.md.
+# for some hours. What it needs is in tests/real/README.md.
 name: proof
 
 on:

@@ -1,4 +1,4 @@
-# Shows on a pull request what the teams' stacks in it would change, and updates them after the merge. What it needs is in .github/workflows.md.
+# Shows on a pull request what the teams' stacks in it would change, and updates them after the merge. What it needs is in examples/workflows/README.md.
 # Not run yet.
 name: team
 

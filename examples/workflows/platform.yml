@@ -1,4 +1,4 @@
-# Updates the regions one after the other, and then what they share, after each merge. What it needs is in .github/workflows.md. Not run yet.
+# Updates the regions one after the other, and then what they share, after each merge. What it needs is in examples/workflows/README.md. Not run yet.
 name: platform
 
 on:

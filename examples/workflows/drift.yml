@@ -1,4 +1,4 @@
-# Whether what exists is still what the program says; fails with the differences. What it needs is in .github/workflows.md.
+# Whether what exists is still what the program says; fails with the differences. What it needs is in examples/workflows/README.md.
 name: drift
 
 on:

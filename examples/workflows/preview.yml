@@ -1,5 +1,5 @@
 # What a pull request would change in each production stack, held to the policy pack, and which teams that affects. What it needs is
-# in .github/workflows.md. Not run yet.
+# in examples/workflows/README.md. Not run yet.
 name: preview
 
 on:
