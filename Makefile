@@ -19,7 +19,7 @@ export OMEGA_CHARTS := $(CHARTS)
 endif
 OMEGA := node bin/omega-platform.js
 
-.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-teams bench-failures
+.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-slow test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-teams bench-failures
 
 # MANIFESTS=<folder> also writes the Kubernetes objects there.
 plan doctor: node_modules
@@ -70,15 +70,17 @@ generate: node_modules
 test check: node_modules
 	npm run --silent check
 
-# The end-to-end tests, on the real engines.
-test-engines: node_modules
-	@node --require tsx/cjs tests/tools.ts
-	@node tests/run.js e2e,week
+# Unit tests that plan many whole samples, or start many processes.
+test-slow: node_modules
+	@node tests/run.js slow
 
-# Those that wait for minutes to pass, or need a tool that takes minutes to build.
+# The end-to-end tests of CI, on the real engines.
+test-engines: node_modules
+	@node tests/run.js engines,week
+
+# The other end-to-end tests, in parts of less than an hour: PART=<names of tests/parts.ts, with commas between them>. Default: all.
 test-long: node_modules
-	@node --require tsx/cjs tests/tools.ts long
-	@node tests/run.js shop,long
+	@node tests/run.js "$(or $(PART),long)"
 
 bench-breaker: node_modules
 	@node --require tsx/cjs tests/bench/breaker.ts

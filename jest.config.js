@@ -34,15 +34,7 @@ module.exports = {
       testMatch: ["<rootDir>/tests/**/*.test.ts"],
       testPathIgnorePatterns: ["/tests/e2e/"],
     },
-    {
-      ...shared,
-      displayName: "e2e",
-      testMatch: ["<rootDir>/tests/e2e/**/*.test.ts"],
-      testPathIgnorePatterns: ["/tests/e2e/long/", "/tests/e2e/shop/", "/tests/e2e/week/"],
-    },
-    // Their pods use two processors fully, and would starve a test beside them.
-    { ...shared, displayName: "week", testMatch: ["<rootDir>/tests/e2e/week/*.test.ts"] },
-    { ...shared, displayName: "shop", testMatch: ["<rootDir>/tests/e2e/shop/*.test.ts"] },
-    { ...shared, displayName: "long", testMatch: ["<rootDir>/tests/e2e/long/*.test.ts"] },
+    // tests/parts.ts divides these between CI and the long tests.
+    { ...shared, displayName: "e2e", testMatch: ["<rootDir>/tests/e2e/**/*.test.ts"] },
   ],
 };

@@ -1,5 +1,5 @@
-// Runs the tests of jest projects, with commas between their names (by default those of CI), and further options for jest. Ends
-// with the time of each file, the names of failed tests and one line that counts all tests.
+// Runs tests: `node tests/run.js <names, with commas between them> [options for jest]`. A name is a project of jest.config.js, a part
+// of parts.ts, or `long` for all long parts. Ends with the times, the names of failed tests and one line that counts all tests.
 const { spawnSync } = require("node:child_process");
 const { existsSync, mkdtempSync, readFileSync, rmSync } = require("node:fs");
 const { tmpdir } = require("node:os");
@@ -7,65 +7,87 @@ const { join, relative } = require("node:path");
 const { stripVTControlCharacters } = require("node:util");
 
 // No test asserts a time: what a busy machine takes long for is no failure.
-const projects = {
-  // A worker keeps the modules and plans of its files: a new one takes over before Node's heap is full.
-  unit: ["--maxWorkers=100%", "--testTimeout=60000", "--workerIdleMemoryLimit=2GB"],
-  e2e: ["--maxWorkers=2", `--testSequencer=${join(__dirname, "e2e/longest-first.js")}`],
-  week: ["--runInBand"],
-  shop: ["--runInBand"],
-  long: ["--runInBand"],
-};
-const [only = "unit,e2e,week", ...further] = process.argv.slice(2);
-// Jest takes an option that comes twice for a list.
-const optionsOf = (project) =>
-  projects[project].filter((option) => !further.some((other) => other.split("=")[0] === option.split("=")[0]));
-const results = mkdtempSync(join(tmpdir(), "omega-results-"));
+// A worker keeps the modules of its files: a new one takes over before Node's heap is full.
+const unit = ["--maxWorkers=100%", "--testTimeout=60000", "--workerIdleMemoryLimit=2GB"];
+const projects = { unit, slow: unit, e2e: ["--maxWorkers=2"] };
 // In MiB. A plan makes many objects that are gone at its end: with Node's own 16, a fifth of its time goes into them.
 const youngSpace = "--max-semi-space-size=128";
-// No test uses the machine's Docker.
-const ownBuilder = { OMEGA_BUILDER: "buildah", OMEGA_BUILDAH_DIR: join(results, "buildah") };
+
+const [names = "unit,slow,engines,week", ...further] = process.argv.slice(2);
+const runs = names.split(",").flatMap(runsOf);
 const times = [];
+const durations = [];
 const failures = [];
 let passed = 0;
 let failed = 0;
-for (const project of only.split(",")) {
-  const file = join(results, `${project}.json`);
-  const { signal, status } = spawnSync(
-    process.execPath,
-    [
-      youngSpace,
-      require.resolve("jest/bin/jest"),
-      "--selectProjects",
-      project,
-      "--json",
-      `--outputFile=${file}`,
-      ...optionsOf(project),
-      ...further,
-    ],
-    // The folder also has what the tests of one run share.
-    { stdio: ["inherit", "ignore", "inherit"], env: { ...process.env, ...ownBuilder, OMEGA_TEST_FOLDER: results } },
-  );
-  if (!existsSync(file)) {
-    console.log(`Jest ended before its tests did, with ${signal ?? `exit code ${status}`}.`);
-    failed += 1;
-    continue;
+
+function runsOf(name) {
+  if (Object.hasOwn(projects, name)) return [{ name, project: name, options: projects[name] }];
+  const { ciParts, longParts, filesOf } = require("tsx/cjs/api").require("./parts", __filename);
+  if (name === "long") return Object.keys(longParts).flatMap(runsOf);
+  const part = new Map(Object.entries({ ...ciParts, ...longParts })).get(name);
+  if (part === undefined) {
+    console.error(`There is no part "${name}". The long parts are: ${Object.keys(longParts).join(", ")}.`);
+    process.exit(1);
   }
-  const { numPassedTests, numFailedTests, numFailedTestSuites, testResults } = JSON.parse(readFileSync(file, "utf8"));
+  const options = [
+    ...(part.isSerial ? ["--runInBand"] : projects.e2e),
+    `--testSequencer=${join(__dirname, "e2e/in-order.js")}`,
+    "--runTestsByPath",
+    ...filesOf(part).map((file) => join(__dirname, "e2e", `${file}.test.ts`)),
+  ];
+  return [{ name, project: "e2e", options, variables: part.variables, isPart: true }];
+}
+
+function timed(name, work) {
+  const started = Date.now();
+  const result = work();
+  durations.push(`${name} ${((Date.now() - started) / 60_000).toFixed(1)} min`);
+  return result;
+}
+
+/** @param folder gets the results, and has what the tests share */
+function jest({ name, project, options, variables }, folder) {
+  const file = join(folder, `${name}.json`);
+  // Jest takes an option that comes twice for a list.
+  const own = options.filter((option) => !further.some((other) => other.split("=")[0] === option.split("=")[0]));
+  const argv = ["--selectProjects", project, "--json", `--outputFile=${file}`, ...own, ...further];
+  // No test uses the machine's Docker.
+  const ownBuilder = { OMEGA_BUILDER: "buildah", OMEGA_BUILDAH_DIR: join(folder, "buildah") };
+  const { signal, status } = spawnSync(process.execPath, [youngSpace, require.resolve("jest/bin/jest"), ...argv], {
+    stdio: ["inherit", "ignore", "inherit"],
+    env: { ...process.env, ...ownBuilder, ...variables, OMEGA_TEST_FOLDER: folder },
+  });
+  if (existsSync(file)) return count(JSON.parse(readFileSync(file, "utf8")), status);
+  failures.push(`${name}: jest ended before its tests did, with ${signal ?? `exit code ${status}`}`);
+  failed += 1;
+}
+
+function count({ numPassedTests, numFailedTests, numFailedTestSuites, testResults }, exitCode) {
   passed += numPassedTests;
   // A file that doesn't load has no tests that could fail.
-  failed += Math.max(numFailedTests, numFailedTestSuites, status === 0 ? 0 : 1);
+  failed += Math.max(numFailedTests, numFailedTestSuites, exitCode === 0 ? 0 : 1);
   for (const { name, startTime, endTime, status: result, assertionResults, message } of testResults) {
     const file = relative(__dirname, name);
     times.push([Math.max(0, endTime - startTime) / 1000, file]);
-    const failed = assertionResults.filter(({ status }) => status === "failed").map(({ fullName }) => fullName);
+    const titles = assertionResults.filter(({ status }) => status === "failed").map(({ fullName }) => fullName);
     const outside = /Test suite failed to run\s+(.*)/.exec(stripVTControlCharacters(message))?.[1];
-    if (outside !== undefined || failed.length === 0) failed.push(`outside its tests: ${outside ?? "no reason given"}`);
-    if (result === "failed") failures.push(...failed.map((test) => `${file}: ${test}`));
+    if (outside !== undefined || titles.length === 0) titles.push(`outside its tests: ${outside ?? "no reason given"}`);
+    if (result === "failed") failures.push(...titles.map((test) => `${file}: ${test}`));
   }
 }
-rmSync(results, { recursive: true });
+
+const parts = runs.filter(({ isPart }) => isPart).map(({ name }) => name);
+if (parts.length > 0) {
+  const argv = ["--require", require.resolve("tsx/cjs"), join(__dirname, "tools.ts"), ...parts];
+  if (timed("tools", () => spawnSync(process.execPath, argv, { stdio: "inherit" })).status !== 0) process.exit(1);
+}
+const folder = mkdtempSync(join(tmpdir(), "omega-results-"));
+for (const run of runs) timed(run.name, () => jest(run, folder));
+rmSync(folder, { recursive: true });
 times.sort(([one], [other]) => other - one);
 for (const [seconds, name] of times) console.log(`${seconds.toFixed(1).padStart(7)} s  ${name}`);
+console.log(`Time: ${durations.join(", ")}`);
 for (const failure of failures) console.log(`failed: ${failure}`);
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;

@@ -9,7 +9,7 @@ import { projectRoot } from "../../../plan/shared/paths";
 import { rehearsalPaths } from "../../../rehearsal/shared/paths";
 import { releases } from "../../../scripts/upgrades/releases";
 import { catalog, provideTools } from "../../harness/tools";
-import { ProjectCopy, run, succeeded } from "../support";
+import { commandLineOf, ProjectCopy, run, succeeded } from "../support";
 
 jest.setTimeout(3_600_000);
 
@@ -59,7 +59,8 @@ function withTwoRegions(config: Production): object {
   };
 }
 
-const starts = releases.flatMap((release) => ["dev", "saas-dev", "prod"].map((stack) => [stack, release] as const));
+const chosen = process.env.RELEASE ? [process.env.RELEASE] : releases;
+const starts = chosen.flatMap((release) => ["dev", "saas-dev", "prod"].map((stack) => [stack, release] as const));
 
 describe.each(starts)("%s as %s made it", (stack, release) => {
   const project = new ProjectCopy();
@@ -92,7 +93,9 @@ describe.each(starts)("%s as %s made it", (stack, release) => {
     // What a release creates depends neither on its preview nor on its policies. The first one can't skip them.
     const quick = ["./tests/e2e/without-policies.js"].filter((module) => existsSync(join(former, module)));
     const required = ["tsx/cjs", ...quick].flatMap((module) => ["--require", module]);
-    const argv = ["--stack-trace-limit=0", ...required, "rehearsal/cli.ts", "up", stack];
+    const firstCli = "rehearsal/cli.ts";
+    const command = existsSync(join(former, firstCli)) ? [firstCli, "up", stack] : commandLineOf("up", stack);
+    const argv = ["--stack-trace-limit=0", ...required, ...command];
     const env = project.environment({
       OMEGA_REHEARSAL_DIR: project.rehearsal,
       PATH: await pathWithTools(),

@@ -1,0 +1,128 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { toolsOfEachNode, toolsOfNodes } from "../rehearsal/cluster/nodes/tools";
+import { releases } from "../scripts/upgrades/releases";
+import type { ToolName } from "./harness/tools";
+
+/** Files of tests/e2e that run together. CONTRIBUTING.md says which part a change needs. */
+export interface Part {
+  /** Below tests/e2e, without `.test.ts`. A folder ends with a slash. They start in this order, so the longest come first. */
+  files: readonly string[];
+  /** Besides Pulumi and the control plane. They are installed first, because a build beside a test would starve it. */
+  tools?: readonly ToolName[];
+  /** Only for machines that can make nodes with containers. */
+  nodeTools?: readonly ToolName[];
+  /** One file at a time, for those that use two processors fully. Default: two at a time. */
+  isSerial?: boolean;
+  /** Environment variables for its tests. */
+  variables?: Record<string, string>;
+}
+
+const kafka = ["kafka", "java-runtime"] as const;
+const vitess = ["mysqld", "vtctld", "vtctldclient", "vtgate", "vttablet"] as const;
+const mesh = ["istiod", "envoy"] as const;
+const builder = ["buildah", "netavark", "docker-registry"] as const;
+const cloudNativePg = ["cloudnative-pg", "cloudnative-pg-manifest", "postgres"] as const;
+const smallNode = [...toolsOfEachNode, "podinfo"] as const;
+const shop = [...toolsOfNodes, ...kafka, ...vitess, "opentelemetry-collector", "redis-server", "chromium"] as const;
+
+/** `make test-long PART=<name>`. Each takes less than an hour on two cores, with its tools. */
+export const longParts: Record<string, Part> = {
+  stacks: {
+    files: ["recovery", "saas", "teams/", "production", "control-plane", "two-clusters", "conventions", "edge/global"],
+  },
+  regions: { files: ["long/regions", "long/faults", "long/edge-releases", "long/resharding-order"], isSerial: true },
+  providers: {
+    files: ["long/kubernetes-provider", "long/real-provider", "kubernetes-provider", "providers"],
+    tools: ["pulumi-resource-kubernetes"],
+  },
+  aws: {
+    files: ["long/aws-provider", "long/team-rights", "long/linked-queue"],
+    tools: ["terraform-provider-aws", "pulumi-with-clouds"],
+    isSerial: true,
+  },
+  versions: {
+    files: ["long/newest-kubernetes", "long/pinned-versions", "node"],
+    tools: ["newest-kube-apiserver", "newest-kube-controller-manager", "newest-kube-scheduler", "node-lts"],
+  },
+  packages: {
+    files: ["examples", "packages", "packages-programs", "packages-projects", "remote-component"],
+    tools: ["pulumi-language-yaml"],
+  },
+  charts: {
+    files: ["validators", "charts", "helm", "gateway-api", "operators", "operators-rehearsed", "authority-renewal"],
+    tools: [
+      ...(["helm", "istio-charts", "cert-manager-chart", "metrics-server-chart", "chaos-mesh-chart"] as const),
+      ...(["istioctl", "kube-score", "kubeconform", "cert-manager-controller"] as const),
+    ],
+  },
+  monitoring: {
+    files: [
+      ...["improve", "log-agent", "chaos", "alerts"],
+      ...["cache", "database", "event", "saga", "tenant"].map((area) => `${area}-alerts`),
+    ],
+    tools: ["prometheus", "promtool", "envoy", "opentelemetry-collector"],
+  },
+  controllers: {
+    files: ["long/keda", "long/chaos", "long/releases"],
+    tools: [...kafka, "keda-operator", "chaos-controller-manager", "rollouts-controller", "prometheus"],
+    isSerial: true,
+  },
+  data: {
+    files: [
+      ...["long/resharding", "long/outbox", "long/kafka-sessions", "runtime/tenants"],
+      ...["kafka/dead-letters", "kafka/contract", "kafka/registry"],
+    ],
+    tools: [...kafka, ...vitess, "postgres", "apicurio-registry", "prometheus", "envoy"],
+    isSerial: true,
+  },
+  pods: {
+    files: ["long/links", "long/rollback", "long/images"],
+    nodeTools: [...toolsOfNodes, ...builder],
+    isSerial: true,
+  },
+  stores: {
+    files: ["long/postgres", "long/stores-in-pods"],
+    nodeTools: [
+      ...[...toolsOfNodes, ...cloudNativePg, ...kafka, ...vitess],
+      ...(["plugin-barman-cloud", "plugin-barman-cloud-manifest", "barman", "python", "django", "weed"] as const),
+    ],
+    isSerial: true,
+  },
+  shop: { files: ["shop/"], nodeTools: shop, isSerial: true },
+  orders: { files: ["long/shop"], nodeTools: shop, isSerial: true },
+  ...Object.fromEntries(
+    releases.map((release): [string, Part] => [
+      `upgrade-${release}`,
+      { files: ["long/upgrades"], variables: { RELEASE: release }, isSerial: true },
+    ]),
+  ),
+};
+
+const week: Part = { files: ["week/"], nodeTools: [...toolsOfNodes, ...builder, ...cloudNativePg], isSerial: true };
+
+/** All files of tests/e2e, named as in a part. */
+export const allFiles: string[] = readdirSync(join(__dirname, "e2e"), { recursive: true, encoding: "utf8" })
+  .flatMap((path) => /^(.*)\.test\.ts$/.exec(path)?.[1] ?? [])
+  .sort();
+
+/** With the files of its folders. */
+export const filesOf = ({ files }: Part): string[] =>
+  files.flatMap((name) => (name.endsWith("/") ? allFiles.filter((file) => file.startsWith(name)) : name));
+
+const longestOfCi = ["up", "changes", "data-plane/rate-limit", "data-safety", "manifests", "packages-commands"];
+const placed = new Set([...longestOfCi, ...[week, ...Object.values(longParts)].flatMap(filesOf)]);
+
+/** `make test-engines`. A file that no other part names runs here. */
+export const ciParts: Record<string, Part> = {
+  engines: {
+    files: [...longestOfCi, ...allFiles.filter((file) => !placed.has(file))],
+    tools: [
+      ...[...kafka, ...vitess, ...mesh],
+      ...(["ratelimit", "redis-server", "postgres", "chromium", "wirefilter"] as const),
+      ...(["actionlint", "node-20", "node-24", "pnpm"] as const),
+    ],
+    nodeTools: [...smallNode, ...builder],
+  },
+  week,
+};
