@@ -47,7 +47,7 @@ export type { ChaosWindow } from "./chaos/workflow";
 export type { GatewayArgs, GatewayGuest, LoadBalancer } from "./gateway/gateway-args";
 export type { SecretVariable, StoreConnection, StoreEndpoint, StorePods } from "./shared/store-connection";
 export type { AwsPlacement } from "./data/placement";
-export type { ProtectionArgs } from "./shared/protection";
+export type { ForceDestroyArgs, ProtectionArgs } from "./shared/protection";
 export type { RecoveryObjectives } from "./data/recovery";
 export { AuroraCluster, type AuroraClusterArgs, type AuroraConnection } from "./database/aurora/aurora-cluster";
 export type { BackupArgs, SecretKeyReference } from "./database/backups";

@@ -13,7 +13,7 @@ import type { RegionNamespaces } from "./namespaces";
 import type { LayoutOutput } from "./configuration/previous";
 import { isMonitored } from "./configuration/operator-needs";
 import type { RegionOperators } from "./operators/operators";
-import { protectsData } from "./protection";
+import { deletionArgs, protectsData } from "./protection";
 import { type RegionSection, Scope, type Workload } from "./schema";
 import { podRole } from "./foundation/pod-role";
 import { clientsOf } from "./configuration/team-clients";
@@ -97,7 +97,7 @@ export function buildStores(
       config.eventArchive,
       { ...events, topics: eventDeclarations(config).topics },
       cloud,
-      protectsData(config),
+      deletionArgs(config),
     );
   const bus =
     events &&

@@ -2,13 +2,13 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, wholeNumberProblems } from "../shared/arguments";
 import type { AwsStatement } from "../shared/store-connection";
-import { dataOptions, deletableAnnotations, forceDestroy, type ProtectionArgs } from "../shared/protection";
+import { dataOptions, deletableAnnotations, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
 import { recoveryAnnotations, type RecoveryObjectives, recoveryProblems } from "../data/recovery";
 import { closeBucket } from "../foundation/private-bucket";
 import { type DeepInput, derived, withEntries } from "../shared/inputs";
 import { segmentSeconds } from "./event-store";
 
-export interface EventArchiveArgs extends ProtectionArgs {
+export interface EventArchiveArgs extends ForceDestroyArgs {
   /**
    * Days for which written objects can't be deleted or replaced, except on purpose by a role that may bypass governance. Default
    * 30, from 1 to 3650. With 0 only the versions of objects protect them, for 90 days.

@@ -1,7 +1,7 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
-import type { ProtectionArgs } from "../shared/protection";
+import type { ForceDestroyArgs } from "../shared/protection";
 import { privateBucket } from "./private-bucket";
 
 export interface TrailArgs {
@@ -13,7 +13,7 @@ export interface TrailArgs {
   retentionDays?: pulumi.Input<number>;
 }
 
-export interface AccountGuardsArgs extends ProtectionArgs {
+export interface AccountGuardsArgs extends ForceDestroyArgs {
   /**
    * Whether to switch on GuardDuty in the provider's region, for EKS, S3 and RDS. Default false, for organisations that have it
    * in all accounts.
@@ -71,7 +71,7 @@ export class AccountGuards extends pulumi.ComponentResource {
   private createTrail(
     name: string,
     { trailName, keyArn, retentionDays = defaultTrailDays }: TrailArgs,
-    { protectData }: ProtectionArgs,
+    { protectData, forceDestroy }: ForceDestroyArgs,
   ): aws.cloudtrail.Trail {
     const child = { parent: this };
     const place = pulumi.all([aws.getCallerIdentityOutput({}, child), aws.getRegionOutput({}, child)]);
@@ -95,6 +95,7 @@ export class AccountGuards extends pulumi.ComponentResource {
         keyArn,
         expiryDays: retentionDays,
         protectData,
+        forceDestroy,
         statements: (bucketArn) => [
           allow("TrailLooks", "s3:GetBucketAcl", bucketArn),
           allow("TrailWrites", "s3:PutObject", pulumi.interpolate`${bucketArn}/AWSLogs/${accountId}/*`, {

@@ -10,7 +10,7 @@ import {
   ifUnwrapped,
   wholeNumberProblems,
 } from "../shared/arguments";
-import { dataOptions, forceDestroy, type ProtectionArgs } from "../shared/protection";
+import { dataOptions, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
 import { type DeepInput, derived, text, unwrapped } from "../shared/inputs";
 import { createAlarm } from "./alarm";
 import { iamRole } from "./iam-role";
@@ -20,7 +20,7 @@ interface BackupCopy {
   retentionDays?: pulumi.Input<number>;
 }
 
-export interface BackupsArgs extends ProtectionArgs {
+export interface BackupsArgs extends ForceDestroyArgs {
   /** Name of the vault, unique in its account and region: 2 to 50 letters, digits, `_` and `-`. */
   vaultName: pulumi.Input<string>;
   /** KMS key of the vault. */

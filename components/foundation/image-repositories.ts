@@ -2,9 +2,9 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import { derived, text } from "../shared/inputs";
-import { dataOptions, forceDestroy, type ProtectionArgs } from "../shared/protection";
+import { dataOptions, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
 
-export interface ImageRepositoriesArgs extends ProtectionArgs {
+export interface ImageRepositoriesArgs extends ForceDestroyArgs {
   /** Stands before each name, e.g. `prod` for `prod/web`. Names are unique in their account and region. */
   prefix: pulumi.Input<string>;
   /** Names of the images. */

@@ -1,6 +1,6 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { dataOptions, deletableAnnotations, forceDestroy, type ProtectionArgs } from "../shared/protection";
+import { dataOptions, deletableAnnotations, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
 
 interface Closing {
   bucket: pulumi.Output<string>;
@@ -64,7 +64,7 @@ export function closeBucket(
   return { versioning, encryption, policy };
 }
 
-export interface PrivateBucketArgs extends ProtectionArgs {
+export interface PrivateBucketArgs extends ForceDestroyArgs {
   keyArn: pulumi.Input<string>;
   /** What its writer may do. */
   statements: (bucketArn: pulumi.Output<string>) => pulumi.Input<Record<string, unknown>>[];

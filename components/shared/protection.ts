@@ -14,9 +14,18 @@ export function dataOptions({ protectData = true }: ProtectionArgs): pulumi.Cust
   return protectData ? { protect: true, retainOnDelete: true } : {};
 }
 
-/** AWS deletes only empty buckets and vaults. With this input the provider empties them first. */
-export const forceDestroy = ({ protectData = true }: ProtectionArgs): true | undefined =>
-  protectData ? undefined : true;
+/** Arguments of components with backups, archives or images. */
+export interface ForceDestroyArgs extends ProtectionArgs {
+  /**
+   * Whether its backups, objects or images are deleted with it. It needs `protectData: false`. Default false: AWS refuses to delete a
+   * bucket, vault or repository that isn't empty, and keeps a database's automated backups until they expire.
+   */
+  forceDestroy?: boolean;
+}
+
+/** The input with which the provider empties a store before it deletes it. */
+export const forceDestroy = (args: ForceDestroyArgs): true | undefined =>
+  args.protectData === false && args.forceDestroy === true ? true : undefined;
 
 /**
  * Annotation or tag of something that may be deleted, or of its namespace. In production the policy kept-data requires a reason.

@@ -8,6 +8,7 @@ import { placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { RegionCloud } from "../foundation/cluster";
+import { deletionArgs } from "../protection";
 import { ClusterSource, type DatabaseSection, type PlatformSections, Scope } from "../schema";
 import type { StackEngine } from "./engine";
 import { databaseName, type DatabasePart } from "./parts";
@@ -75,10 +76,11 @@ function dedicatedLogs({ logs = {}, keys }: RegionCloud): LogKeeping {
 /** Creates the database's AWS resources, and the rights of its jobs. */
 function buildAurora(
   { name: part, section, owner }: DatabasePart,
-  { environment, regions, scope }: Pick<PlatformConfig, "environment" | "regions" | "scope">,
+  config: PlatformConfig,
   args: ShardedDatabaseArgs,
   cloud: RegionCloud,
 ): AuroraCluster {
+  const { environment, regions, scope } = config;
   const { options, region: awsRegion, cidrBlock, vpcId, dataSubnetIds, clusterName } = cloud;
   const { aurora } = section;
   const isGlobal = isGlobalDatabase(section.keyspaces, { scope, regions });
@@ -104,7 +106,7 @@ function buildAurora(
       instances: aurora.instances,
       retentionDays: aurora.retentionDays,
       engineVersion: aurora.engineVersion,
-      protectData: args.protectData ?? true,
+      ...deletionArgs(config),
       // Of a Global Database: by promoting another region. Of a single cluster: by a restore to its last minutes.
       recovery: isGlobal ? { pointSeconds: 60, timeSeconds: 900 } : { pointSeconds: 300, timeSeconds: 4 * 3600 },
       connectionBudget: derived(args.size, (size) => engineFacts({ ...args, size }).connectionBudget ?? 0),

@@ -2,7 +2,7 @@ import { DatabaseEngine, type PostgresBackups, RdsPostgres } from "../../compone
 import { regionProblems } from "../../components/database/amazon-rds/authorities";
 import { rdsProblems } from "../../components/database/postgres/rds/rds-postgres";
 import { placed } from "../../components/shared/arguments";
-import { isProduction } from "../protection";
+import { deletionArgs, isProduction } from "../protection";
 import { ClusterSource, type DatabaseSection, type PlatformSections, Scope } from "../schema";
 import type { EngineSections, StackEngine } from "./engine";
 
@@ -47,7 +47,8 @@ export const postgresInStack: StackEngine = {
         ])
       : [],
   namespace: (isOnAws) => ({ hasData: !isOnAws }),
-  buildOnAws: ({ part: { name, section }, config: { environment, regions }, args, cloud }) => {
+  buildOnAws: ({ part: { name, section }, config, args, cloud }) => {
+    const { environment, regions } = config;
     const { region, cidrBlock, vpcId, dataSubnetIds: subnetIds, alarmTopicArn, logs, options } = cloud;
     const place = regions.findIndex((each) => each.name === args.region);
     const rds = new RdsPostgres(
@@ -59,7 +60,7 @@ export const postgresInStack: StackEngine = {
         size: section.size,
         instanceClass: section.postgres.instanceClass,
         gibibytes: section.gibibytes,
-        protectData: args.protectData,
+        ...deletionArgs(config),
         night: { place, longitude: regions[place]?.location?.longitude },
         alarmTopicArn,
         logs,

@@ -9,6 +9,7 @@ import {
   type TopicDeclaration,
   TopicKind,
 } from "../../components";
+import type { ForceDestroyArgs } from "../../components/shared/protection";
 import { defaultExpiryDays } from "../../components/events/event-archive";
 import type { ArchivedTopic } from "../../components/events/engine";
 import { brokerAccount } from "../../components/events/strimzi/cluster";
@@ -78,7 +79,7 @@ export function buildEventArchive(
   { kafkaImage, bucket, lockDays }: EventArchiveSection,
   events: ArchivedBus,
   cloud: RegionCloud | undefined,
-  protectData: boolean,
+  deletion: ForceDestroyArgs,
 ): RegionArchive {
   const nothingMore = { isArchived: false, dependsOn: [], deliver: () => undefined };
   if (bucket !== undefined) {
@@ -91,7 +92,7 @@ export function buildEventArchive(
     // archived.
     const archive = new EventArchive(
       "event-archive",
-      { lockDays, isLockedByPolicy: true, expiryDays: expiryDays(events), protectData },
+      { lockDays, isLockedByPolicy: true, expiryDays: expiryDays(events), ...deletion },
       cloud.options,
     );
     return {
@@ -103,7 +104,7 @@ export function buildEventArchive(
       },
     };
   }
-  const archive = new EventArchive("event-archive", { lockDays, protectData }, cloud.options);
+  const archive = new EventArchive("event-archive", { lockDays, ...deletion }, cloud.options);
   const role = new PodRole(
     "event-archive-brokers",
     {

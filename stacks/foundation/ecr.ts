@@ -7,7 +7,7 @@ import type { ConfigurationError } from "../configuration/configuration-error";
 import { isAwaited } from "../configuration/images";
 import { isJob } from "../configuration/job-sections";
 import type { PlatformConfig } from "../configuration/platform-config";
-import { protectsData } from "../protection";
+import { deletionArgs } from "../protection";
 import { ownName, readOutputs } from "../references";
 import { ClusterSource, type PlatformSections, type RegionSection, Scope } from "../schema";
 import type { RegionCloud } from "./cluster";
@@ -49,7 +49,7 @@ export function buildEcr(
   }
   const running = config.services.filter((each) => !isJob(each) && !isAwaited(each.image)).map(({ name }) => name);
   if (region.name !== regions[0]?.name) return { ecr: { running } };
-  const args = { prefix: environment, ...ecr, protectData: protectsData(config) };
+  const args = { prefix: environment, ...ecr, ...deletionArgs(config) };
   return { ecr: { registry: new ImageRepositories("images", args, cloud.options).registry, running } };
 }
 

@@ -7,7 +7,7 @@ import { defaultBackupResources } from "../../components/foundation/backups";
 import { accessProblems } from "../../components/foundation/cluster-problems";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import { protectsData } from "../protection";
+import { deletionArgs, protectsData } from "../protection";
 import { ClusterSource, type FoundationSection, type PlatformSections, type RegionSection } from "../schema";
 
 /** Rules of the foundation, also together with the regions and the cluster's source. */
@@ -188,7 +188,6 @@ export function buildSafeguards(
   }
   if (foundation === undefined) return;
   const { backups, guardDuty, trail } = foundation;
-  const protectData = protectsData(config);
   if (backups !== undefined && keys !== undefined) {
     const { copies, ...settings } = backups;
     const target = config.regions.find(({ name }) => name === copies[region.name]);
@@ -201,7 +200,7 @@ export function buildSafeguards(
         resources: ofDatabase && [...defaultBackupResources, ...ofDatabase],
         keyArn: keys.keyArn(DataClass.Confidential),
         tags: { [stackTag]: pulumi.getStack() },
-        protectData,
+        ...deletionArgs(config),
         copy: target && { vaultArn: vaultArn(config, target, options) },
         alarmTopicArn,
       },
@@ -214,7 +213,7 @@ export function buildSafeguards(
     "account",
     {
       guardDuty,
-      protectData,
+      ...deletionArgs(config),
       trail:
         isTrailHere && keys !== undefined
           ? {

@@ -218,7 +218,7 @@ export const sections = {
     .boolean()
     .optional()
     .describe(
-      "true: updates may delete databases, topics, buckets and volumes. Works from the update after the one that sets it. Default: true if scope is single, otherwise false",
+      "true: updates may delete databases, topics, buckets and volumes. Works from the update after the one that sets it. Default: false. With scope single they may be deleted by default, but backups on AWS, the event archive, the trail and images are emptied only with true",
     ),
   allowClusterChange: z
     .boolean()

@@ -1,6 +1,6 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { dataOptions, deletableAnnotations, type ProtectionArgs } from "../../shared/protection";
+import { dataOptions, deletableAnnotations, forceDestroy, type ForceDestroyArgs } from "../../shared/protection";
 import { recoveryAnnotations, type RecoveryObjectives, recoveryProblems } from "../../data/recovery";
 import {
   applyDefaults,
@@ -24,7 +24,7 @@ import { auroraPort, createGroups } from "./network";
 import { accountArn, DatabaseProxy } from "./proxy";
 import { auroraSize, instanceProblems } from "./sizes";
 
-export interface AuroraClusterArgs extends ProtectionArgs {
+export interface AuroraClusterArgs extends ForceDestroyArgs {
   /** Name of the cluster, unique in the account and region, e.g. `prod-us-east-database`. */
   clusterName: pulumi.Input<string>;
   placement: pulumi.Input<AwsPlacement>;
@@ -209,7 +209,7 @@ export class AuroraCluster extends pulumi.ComponentResource {
         backupRetentionPeriod: retentionDays,
         ...windows,
         copyTagsToSnapshot: true,
-        deleteAutomatedBackups: !isKept,
+        deleteAutomatedBackups: forceDestroy(args) ?? false,
         deletionProtection: isKept,
         skipFinalSnapshot: false,
         // Otherwise a change waits for the maintenance window, and the update ends before it is done.

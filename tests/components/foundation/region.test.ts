@@ -62,14 +62,18 @@ test("backups are locked, and it is an alarm when none was made", async () => {
   expect(resources["MetricAlarm backups-missing"]).toMatchObject({ treatMissingData: "breaching" });
 });
 
-test.each([true, false])("with protectData %s, only what may be deleted is emptied first", async (protectData) => {
+test.each([
+  [{ protectData: false, forceDestroy: true }, true],
+  [{ protectData: false }, false],
+  [{ forceDestroy: true }, false],
+])("with %j, whether backups, the trail and the archive are emptied first is %s", async (deletion, isEmptied) => {
   const resources = await planned(() => {
-    new Backups("backups", { vaultName: "prod", keyArn, tags: { stack: "prod" }, protectData });
-    new AccountGuards("account", { trail: { trailName: "prod-account", keyArn }, protectData });
-    new EventArchive("archive", { protectData });
+    new Backups("backups", { vaultName: "prod", keyArn, tags: { stack: "prod" }, ...deletion });
+    new AccountGuards("account", { trail: { trailName: "prod-account", keyArn }, ...deletion });
+    new EventArchive("archive", deletion);
   });
   const stores = resources.filter(({ type }) => /:(Bucket|Vault)$/.test(type));
-  expect(stores.map(({ props }) => props.forceDestroy === true)).toEqual(Array(3).fill(!protectData));
+  expect(stores.map(({ props }) => props.forceDestroy === true)).toEqual(Array(3).fill(isEmptied));
 });
 
 test("roles with long names fit into IAM's 64 characters, differ, and keep their former URNs", async () => {

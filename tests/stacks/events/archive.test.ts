@@ -64,7 +64,7 @@ async function built(change: object): Promise<{ archive: RegionArchive; resource
       dedicatedNodes: {},
       options: { providers: [new aws.Provider("aws", { region: "us-east-1" })] },
     };
-    archive = buildEventArchive(eventArchive, bus, cloud, true);
+    archive = buildEventArchive(eventArchive, bus, cloud, {});
   };
   const { resources } = await planProgram(program, "test", { config: {}, secrets: [] });
   if (archive === undefined) throw new Error("There is no archive.");

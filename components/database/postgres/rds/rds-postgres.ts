@@ -13,7 +13,7 @@ import {
   ifKnown,
   ifUnwrapped,
 } from "../../../shared/arguments";
-import { dataOptions, deletableAnnotations, type ProtectionArgs } from "../../../shared/protection";
+import { dataOptions, deletableAnnotations, forceDestroy, type ForceDestroyArgs } from "../../../shared/protection";
 import { instanceAuthority, regionProblems } from "../../amazon-rds/authorities";
 import { finalSnapshotName } from "../../amazon-rds/final-snapshot";
 import { type Night, windowFields } from "../../amazon-rds/windows";
@@ -25,7 +25,7 @@ import { type DeepInput, derived, field, type FieldInputs, text } from "../../..
 import { createAlarms } from "./alarms";
 
 export interface RdsPostgresArgs
-  extends ProtectionArgs, FieldInputs<Pick<PostgresSettings, "highAvailability" | "version" | "retentionDays">> {
+  extends ForceDestroyArgs, FieldInputs<Pick<PostgresSettings, "highAvailability" | "version" | "retentionDays">> {
   /** Name of the instance, unique in the account and region, e.g. `prod-us-east-postgres`. */
   identifier: pulumi.Input<string>;
   placement: pulumi.Input<Omit<AwsPlacement, "clusterName">>;
@@ -172,7 +172,7 @@ export class RdsPostgres extends pulumi.ComponentResource {
         backupWindow: windows.preferredBackupWindow,
         maintenanceWindow: windows.preferredMaintenanceWindow,
         copyTagsToSnapshot: true,
-        deleteAutomatedBackups: !protectData,
+        deleteAutomatedBackups: forceDestroy(args) ?? false,
         deletionProtection: protectData,
         skipFinalSnapshot: false,
         finalSnapshotIdentifier: derived([identifier, key.keyId], (known) => finalSnapshotName(...known)),
