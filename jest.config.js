@@ -21,19 +21,23 @@ const shared = {
   runtime: "<rootDir>/tests/shared-modules/runtime.js",
   testEnvironment: "<rootDir>/tests/shared-modules/environment.js",
   testEnvironmentOptions: { globalsCleanup: "off" },
-  // In jest's sandbox, looking up a global is slow.
-  sandboxInjectedGlobals: ["Array", "Object", "Number"],
+};
+const withoutEngines = {
+  ...shared,
+  moduleNameMapper: { ...shared.moduleNameMapper, "/debuggable$": "<rootDir>/tests/untraced-promises.js" },
+  setupFiles: ["<rootDir>/tests/examples-of-properties.js"],
 };
 
 module.exports = {
   projects: [
     {
-      ...shared,
+      ...withoutEngines,
       displayName: "unit",
-      setupFiles: ["<rootDir>/tests/examples-of-properties.js"],
       testMatch: ["<rootDir>/tests/**/*.test.ts"],
-      testPathIgnorePatterns: ["/tests/e2e/"],
+      testPathIgnorePatterns: ["/tests/e2e/", "\\.slow\\.test\\.ts$"],
     },
+    // Unit tests that plan many whole samples, try thousands of cases or start many processes.
+    { ...withoutEngines, displayName: "slow", testMatch: ["<rootDir>/tests/**/*.slow.test.ts"] },
     // tests/parts.ts divides these between CI and the long tests.
     { ...shared, displayName: "e2e", testMatch: ["<rootDir>/tests/e2e/**/*.test.ts"] },
   ],

@@ -12,6 +12,8 @@ const unit = ["--maxWorkers=100%", "--testTimeout=60000", "--workerIdleMemoryLim
 const projects = { unit, slow: unit, e2e: ["--maxWorkers=2"] };
 // In MiB. A plan makes many objects that are gone at its end: with Node's own 16, a fifth of its time goes into them.
 const youngSpace = "--max-semi-space-size=128";
+// With a worker on each core, the threads of V8's compiler and collector take a third of the time. These flags give them less to do.
+const fewerThreads = ["--no-turbo-inlining", "--single-threaded-gc"];
 
 const [names = "unit,slow,engines,week", ...further] = process.argv.slice(2);
 const runs = names.split(",").flatMap(runsOf);
@@ -54,7 +56,8 @@ function jest({ name, project, options, variables }, folder) {
   const argv = ["--selectProjects", project, "--json", `--outputFile=${file}`, ...own, ...further];
   // No test uses the machine's Docker.
   const ownBuilder = { OMEGA_BUILDER: "buildah", OMEGA_BUILDAH_DIR: join(folder, "buildah") };
-  const { signal, status } = spawnSync(process.execPath, [youngSpace, require.resolve("jest/bin/jest"), ...argv], {
+  const flags = project === "e2e" ? [youngSpace] : [youngSpace, ...fewerThreads];
+  const { signal, status } = spawnSync(process.execPath, [...flags, require.resolve("jest/bin/jest"), ...argv], {
     stdio: ["inherit", "ignore", "inherit"],
     env: { ...process.env, ...ownBuilder, ...variables, OMEGA_TEST_FOLDER: folder },
   });

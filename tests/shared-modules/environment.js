@@ -1,3 +1,4 @@
+const vm = require("node:vm");
 const { TestEnvironment } = require("jest-environment-node");
 
 let kept;
@@ -11,8 +12,19 @@ class KeptEnvironment extends TestEnvironment {
   }
 }
 
+/** Jest's own global object is a proxy behind a sandbox, so each use of `Promise` or `Set` is a slow call. */
+function withOrdinaryGlobal(create) {
+  const { createContext } = vm;
+  vm.createContext = () => createContext(vm.constants.DONT_CONTEXTIFY);
+  try {
+    return create();
+  } finally {
+    vm.createContext = createContext;
+  }
+}
+
 /** One global object for all files of a worker, so that what shared modules make is of the realm that tests are in. */
 module.exports = function environment(...options) {
-  kept ??= new KeptEnvironment(...options);
+  kept ??= withOrdinaryGlobal(() => new KeptEnvironment(...options));
   return kept;
 };

@@ -1,5 +1,6 @@
 const { dirname, join, resolve } = require("node:path");
 const { default: Runtime } = require("jest-runtime");
+const runningTest = require("./running-test");
 
 const tests = join(__dirname, "..");
 /** It remembers whole plans, which several files ask for. */
@@ -20,5 +21,11 @@ module.exports = class SharedModules extends Runtime {
     const path = name.startsWith(".") ? resolve(dirname(from), name) : name;
     const isAnew = path.startsWith("@jest/") || (path.startsWith(`${tests}/`) && path !== plans);
     return isAnew ? super.requireModuleOrMock(from, name) : keeper.requireModuleOrMock(from, name);
+  }
+
+  /** Of jest's own modules, only the test runner has a file's state. It comes as a path, and its packages by their names. */
+  requireInternalModule(from, name) {
+    if (name === "node:async_hooks") return runningTest;
+    return name === undefined ? super.requireInternalModule(from) : keeper.requireInternalModule(from, name);
   }
 };
