@@ -10,8 +10,6 @@ import { Bulkhead } from "../../../components/mesh/bulkheads";
 import { propsByName } from "../props";
 import { aurora, auroraCluster, build, external, graph, known, ordersTable, vitess } from "./fixture";
 
-const yearMilliseconds = 365 * 86_400_000;
-
 const secondRegion: [ShardedDatabaseArgs, AuroraClusterArgs] = [
   { ...aurora, region: "eu-west" },
   { ...auroraCluster, clusterName: "prod-eu-west", isPrimary: false },
@@ -444,7 +442,7 @@ test("a client of Aurora gets the authorities of the cluster and of the proxy, w
     for (const { data } of maps) {
       const texts = data["ca.crt"]?.match(/-----BEGIN[^]+?-----END CERTIFICATE-----/g) ?? [];
       const authorities = texts.map((text) => new X509Certificate(text));
-      expect(authorities.filter(({ validTo }) => Date.parse(validTo) < Date.now() + yearMilliseconds)).toEqual([]);
+      expect(authorities.filter(({ validTo }) => Date.parse(validTo) < Date.UTC(2037, 0))).toEqual([]);
       const names = authorities.map(({ subject }) => /CN=(.*)/.exec(subject)?.[1]);
       expect(names).toEqual(
         expect.arrayContaining([`Amazon RDS ${region} Root CA RSA2048 G1`, "Amazon Root CA 1", "Amazon Root CA 4"]),

@@ -30,7 +30,7 @@ export async function connectThroughProxy(target: number) {
     destroy();
     // The client must have seen the cut, or the next call goes down with the old connection.
     await new Promise((resolve) => {
-      client.getChannel().watchConnectivityState(connectivityState.READY, Date.now() + 2000, resolve);
+      client.getChannel().watchConnectivityState(connectivityState.READY, Infinity, resolve);
     });
   };
   const close = () => {

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import timers from "node:timers/promises";
 import { type Fault, readFaults, withFaults } from "../../../rehearsal/providers/faults";
 import { createTableStandIn } from "../../../rehearsal/providers/table-stand-in";
 import { operation } from "./client";
@@ -62,7 +63,12 @@ it("throttle for a while, and say so", async () => {
   ]);
 });
 
+/** The delays between tries add up to seconds. */
+const withoutDelays = () => jest.spyOn(timers, "setTimeout").mockResolvedValue(undefined);
+afterEach(() => jest.restoreAllMocks());
+
 it("throttle a share of all tries of all types of a package; the provider's retries hide it", async () => {
+  withoutDelays();
   const report = jest.fn();
   const standIn = faulty({ type: "random:*", effect: "throttle", share: 0.3 });
   for (let index = 0; index < 100; index++) {
@@ -91,11 +97,12 @@ it("fail a share of all operations: the same ones every time, others with anothe
 });
 
 it("throttle beyond what the provider retries: its error reaches the user", async () => {
+  withoutDelays();
   const throttled = faulty({ effect: "throttle", share: 1 }).create(resource, {}, operation());
   await expect(throttled).rejects.toThrow(
     "exceeded maximum number of attempts, 25: ThrottlingException: Rate exceeded",
   );
-}, 30_000);
+});
 
 it("slow an operation down until it is cancelled", async () => {
   const controller = new AbortController();
@@ -119,5 +126,4 @@ it.each([false, true])("crash hard, after the write: %p", async (afterWrite) => 
   await crashing.create(resource, {}, operation());
   expect(create).toHaveBeenCalled();
   expect(kill).toHaveBeenCalledWith(process.pid, "SIGKILL");
-  kill.mockRestore();
 });

@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
+import { EventEmitter, once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from "node:fs";
 import { createServer, type Server, type ServerResponse } from "node:http";
 import { type AddressInfo, createServer as createTcpServer, type Server as TcpServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { catalog, type ToolName } from "../../harness/tools";
 import { bareChecksum, listedChecksum } from "../../../rehearsal/toolchain/checksum";
 import { provideFrom } from "../../../rehearsal/toolchain/provide";
@@ -56,13 +56,21 @@ afterAll(() => {
 });
 
 beforeEach(() => void (asked.length = 0));
+afterEach(() => {
+  jest.useRealTimers();
+  jest.restoreAllMocks();
+});
 
-/** Sends the file in three parts, 300 ms apart. */
+/** Emits `part` when a download has got one. */
+const downloads = new EventEmitter();
+
+/** Sends the file in three parts, 300 ms apart by a fake clock. */
 async function drip(response: ServerResponse, file: Buffer = Buffer.alloc(0)): Promise<void> {
   const third = Math.ceil(file.length / 3);
   for (const start of [0, third, 2 * third]) {
     response.write(file.subarray(start, start + third));
-    await sleep(300);
+    await once(downloads, "part");
+    jest.advanceTimersByTime(300);
   }
   response.end();
 }
@@ -191,7 +199,6 @@ describe("a published checksum", () => {
 
 describe("the catalogue's releases", () => {
   const platform = { os: process.platform, architecture: process.arch === "x64" ? "amd64" : process.arch };
-  afterEach(() => jest.restoreAllMocks());
 
   /** The loopback server stands for all hosts: a host's files are in a folder of its name. */
   function serve(host: string, folder: string, served: Record<string, Buffer | string>): void {
@@ -280,7 +287,9 @@ test("a missing file and a server that falls silent are reasons", async () => {
 });
 
 test("a server that is slow, but not silent, gets the time that it needs", async () => {
-  const slow = at("/slow", {}, { answer: patient, stall: 800 });
+  jest.useFakeTimers();
+  const source = at("/slow", {}, { answer: patient, stall: 800 });
+  const slow: Source = { ...source, make: (work) => source.make({ ...work, report: () => downloads.emit("part") }) };
   const { tool } = await provideFrom({ tool: toolFrom(slow) }, ["tool"], { checksums: pin("/plain") });
   expect(readFileSync(tool, "utf8")).toBe(script("1.3.0"));
 });
@@ -308,11 +317,11 @@ describe("an unreachable network", () => {
     const lines: string[] = [];
     const options = { checksums, log: (line: string) => void lines.push(line) };
     await provideFrom({ one: tool, other: tool }, ["one", "other"], options);
-    const before = connections.length;
+    const asking = jest.spyOn(globalThis, "fetch");
     await provideFrom({ later: tool }, ["later"], options);
     silent.close();
     for (const socket of connections) socket.destroy();
-    expect(connections).toHaveLength(before);
+    expect(asking).not.toHaveBeenCalled();
     const { host } = new URL(address);
     const reason = `${host} can't be reached (no answer in 100 ms): its releases aren't used`;
     // Once a call.

@@ -15,9 +15,7 @@ test("the breaker opens after as many failures as are declared, and tries one ca
     requests += 1;
     response.writeHead(isDown ? 500 : 200).end();
   });
-  const calls = new ServiceCalls("cart", [
-    callTo([url], { timeoutMilliseconds: 30_000, breaker: { consecutiveFailures: 3, ejectionSeconds: 30 } }),
-  ]);
+  const calls = new ServiceCalls("cart", [callTo([url], { breaker: { consecutiveFailures: 3, ejectionSeconds: 30 } })]);
   for (let index = 0; index < 5; index += 1) await expect(call(calls)).rejects.toThrow("all its fallbacks failed");
   expect(requests).toBe(3);
   expect(calls.failing).toEqual(["catalog"]);
@@ -56,7 +54,7 @@ test("no more calls of a class are in flight than are declared, and more than ca
           response.end();
         });
       });
-      const calls = new ServiceCalls("cart", [callTo([url], { inFlight, queued, timeoutMilliseconds: 30_000 })]);
+      const calls = new ServiceCalls("cart", [callTo([url], { inFlight, queued })]);
       const all = Array.from({ length: wanted }, () =>
         call(calls).then(
           () => true,

@@ -35,7 +35,10 @@ function pools() {
   return { opened, open };
 }
 
-const settled = () => new Promise((resolve) => setTimeout(resolve, 20));
+beforeEach(() => jest.useFakeTimers());
+afterEach(() => jest.useRealTimers());
+
+const settled = () => jest.advanceTimersByTimeAsync(20);
 
 test("a replaced connection works until its user returns it", async () => {
   const { opened, open } = pools();
@@ -61,7 +64,7 @@ test("connections that nobody returns are closed after the grace period, and onl
     (await lend(connections)).release();
   }
   expect(opened).toHaveLength(2);
-  await new Promise((resolve) => setTimeout(resolve, 200));
+  await jest.advanceTimersByTimeAsync(200);
   await expect(kept.query("SELECT 1")).rejects.toThrow("closed");
   expect(opened.map(({ isEnded }) => isEnded)).toEqual([true, false]);
 });
@@ -103,6 +106,6 @@ test("a connection of PostgreSQL that nobody returns is closed too", async () =>
   if (!("connect" in connections.pool)) throw new Error("This is no pool of PostgreSQL.");
   await connections.pool.connect();
   connections.renew();
-  await new Promise((resolve) => setTimeout(resolve, 100));
+  await jest.advanceTimersByTimeAsync(100);
   expect(end).toHaveBeenCalledTimes(1);
 });

@@ -5,9 +5,12 @@ import { neverAborted } from "../../../runtime/service/scope";
 import type { CallSettings } from "../../../runtime/service/settings";
 
 export const limits = { inFlight: 2, queued: 2, timeoutMilliseconds: 2_000 };
+/** For what is no test of time: a busy machine is no failure. */
+export const patientLimits = { ...limits, timeoutMilliseconds: 60_000 };
 
 export const callTo = (urls: string[], changes: Partial<CallSettings> = {}): CallSettings => ({
-  ...{ service: "catalog", bulkhead: "standard", ...limits, deadlineMilliseconds: 60_000, urls, isExternal: false },
+  ...{ service: "catalog", bulkhead: "standard", ...patientLimits, urls, isExternal: false },
+  deadlineMilliseconds: 600_000,
   breaker: { consecutiveFailures: 5, ejectionSeconds: 30 },
   ...changes,
 });

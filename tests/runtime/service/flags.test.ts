@@ -40,6 +40,7 @@ const acme = scopeOf({ tenant: "acme", user: "ann" });
 const globex = scopeOf({ tenant: "globex", user: "ann" });
 
 test("an answer is used again for a while, for the same tenant and user", async () => {
+  jest.spyOn(Date, "now").mockReturnValue(Date.now());
   patience(endless);
   const { seen, flags } = await edge();
   for (let index = 0; index < 3; index += 1) {

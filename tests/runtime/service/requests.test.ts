@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { ServiceError } from "../../../runtime/service/errors";
 import { boundedListener, type Listener } from "../../../runtime/service/requests";
 import { currentScope } from "../../../runtime/service/scope";
-import { gate, limits, Servers } from "./fixture";
+import { gate, patientLimits as limits, Servers } from "./fixture";
 
 const servers = new Servers();
 afterEach(() => servers.stop());

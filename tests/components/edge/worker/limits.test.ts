@@ -39,6 +39,10 @@ test("who is refused is told when there is a token again", () => {
 test("a lease is a second's worth", () => expect([60, 600, 6000, 61].map(leaseSize)).toEqual([1, 10, 100, 2]));
 
 describe("an isolate", () => {
+  // No lease and no refusal runs out during a test.
+  beforeAll(() => jest.useFakeTimers());
+  afterAll(() => jest.useRealTimers());
+
   const window = new SlidingWindow();
   let asked = 0;
   const limiters = {
