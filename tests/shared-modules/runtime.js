@@ -3,8 +3,6 @@ const { default: Runtime } = require("jest-runtime");
 const runningTest = require("./running-test");
 
 const tests = join(__dirname, "..");
-/** It remembers whole plans, which several files ask for. */
-const plans = join(tests, "stacks", "planned");
 let keeper;
 
 /**
@@ -19,7 +17,7 @@ module.exports = class SharedModules extends Runtime {
 
   requireModuleOrMock(from, name) {
     const path = name.startsWith(".") ? resolve(dirname(from), name) : name;
-    const isAnew = path.startsWith("@jest/") || (path.startsWith(`${tests}/`) && path !== plans);
+    const isAnew = path.startsWith("@jest/") || path.startsWith(`${tests}/`);
     return isAnew ? super.requireModuleOrMock(from, name) : keeper.requireModuleOrMock(from, name);
   }
 

@@ -1,32 +1,41 @@
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { type Plan, planProgram } from "../../plan/plan";
 import { readStackFile, type StackFile } from "../../plan/stack-file";
 import { projectRoot } from "../../plan/shared/paths";
-import { readConfiguration, writtenSections } from "../../stacks/read";
-import { gatewayAddresses } from "../../stacks/global";
-import { buildPlatform } from "../../stacks/platform";
-import { previousLayout } from "../../stacks/configuration/previous";
-import { findRelatedStacks } from "../../stacks/teams/related-stacks";
+import { platform } from "../../stacks";
 
 // A whole stack takes seconds, and more beside other tests.
 jest.setTimeout(60_000);
 
-const known = new Map<string, Promise<Plan>>();
-
-/** A stack as its file and a change of it say, under mocks. Plans without a change are kept: many files ask for them. */
-export function planned(stack: string, change: Record<string, unknown> = {}, isPreview = true): Promise<Plan> {
-  if (Object.keys(change).length > 0) return planAnew(stack, change, isPreview);
-  const question = JSON.stringify([stack, isPreview]);
-  const plan = known.get(question) ?? planAnew(stack, change, isPreview);
-  known.set(question, plan);
-  return plan;
+/**
+ * A sample stack as its file and a change of it say, under mocks. It is planned once in a run of tests/run.js, whose workers share
+ * a folder. Each caller gets a copy of its own.
+ */
+export async function planned(stack: string, change: Record<string, unknown> = {}, isPreview = true): Promise<Plan> {
+  const { config, secrets } = readStackFile(projectRoot, stack);
+  const file = { config: { ...config, ...change }, secrets };
+  const text = await once(JSON.stringify([stack, file, isPreview]), async () => {
+    const plan = await plannedFile(stack, file, isPreview);
+    return JSON.stringify(plan);
+  });
+  const fingerprint = () => {
+    throw new Error("A shared plan has no fingerprint: use plannedFile");
+  };
+  return { ...(JSON.parse(text) as Plan), fingerprint };
 }
 
-const { stackTraceLimit } = Error;
-const { warn } = console;
-
-function planAnew(stack: string, change: Record<string, unknown>, isPreview: boolean): Promise<Plan> {
-  const { config, secrets } = readStackFile(projectRoot, stack);
-  return plannedFile(stack, { config: { ...config, ...change }, secrets }, isPreview);
+async function once(key: string, make: () => Promise<string>): Promise<string> {
+  const folder = process.env.OMEGA_TEST_FOLDER;
+  if (folder === undefined) return make();
+  const path = join(folder, `plan-${createHash("sha256").update(key).digest("hex")}.json`);
+  if (!existsSync(path)) {
+    // Another worker sees all of the file, or none.
+    writeFileSync(`${path}.${process.pid}`, await make());
+    renameSync(`${path}.${process.pid}`, path);
+  }
+  return readFileSync(path, "utf8");
 }
 
 /** A stack that has no file here. @param outputsOf other stacks */
@@ -35,7 +44,10 @@ export const plannedFile = (
   file: StackFile,
   isPreview = true,
   outputsOf?: Parameters<typeof planProgram>[4],
-): Promise<Plan> => quietly(() => planUnderMocks(stack, file, isPreview, outputsOf));
+): Promise<Plan> => quietly(() => planProgram(() => platform(projectRoot), stack, file, isPreview, outputsOf));
+
+const { stackTraceLimit } = Error;
+const { warn } = console;
 
 /** Makes a plan quickly, and without the warnings that the sample's own stacks have. */
 export async function quietly(plan: () => Promise<Plan>): Promise<Plan> {
@@ -48,18 +60,4 @@ export async function quietly(plan: () => Promise<Plan>): Promise<Plan> {
     Error.stackTraceLimit = stackTraceLimit;
     console.warn = warn;
   }
-}
-
-function planUnderMocks(
-  stack: string,
-  file: StackFile,
-  isPreview: boolean,
-  outputsOf?: Parameters<typeof planProgram>[4],
-): Promise<Plan> {
-  const program = async () => {
-    const relatedStacks = await findRelatedStacks(writtenSections(projectRoot));
-    const configuration = readConfiguration(projectRoot, await previousLayout(), relatedStacks);
-    return { ...buildPlatform(configuration, await gatewayAddresses(configuration)) };
-  };
-  return planProgram(program, stack, file, isPreview, outputsOf);
 }
