@@ -1,15 +1,4 @@
 import { assessState, type Entry, object } from "./fixture";
-import { pairs } from "./single-points";
-
-const singlePoints = (entries: readonly Entry[]): string[] =>
-  assessState(entries)
-    .losses.filter(({ singlePoint }) => singlePoint !== undefined)
-    .map(({ id }) => id);
-
-test.each(pairs)("$what is found, and nothing once it is repaired", ({ id, planted, repaired }) => {
-  expect(singlePoints(planted)).toEqual([id]);
-  expect(singlePoints(repaired)).toEqual([]);
-});
 
 const web: Entry = ["web", "aws:ecs/service:Service", { desiredCount: 2 }, ["data"]];
 const reports: Entry = ["reports", "aws:ecs/service:Service", { desiredCount: 2 }];

@@ -1,24 +1,8 @@
-import { execFile, spawnSync } from "node:child_process";
-import { promisify } from "node:util";
+import { spawnSync } from "node:child_process";
 import { program } from "../../cli/commands";
 import { helpOf } from "../../cli/help";
 import { ownCommands } from "../../plan/shared/command-line";
-import { commandFile, projectRoot } from "../../plan/shared/paths";
-
-interface Ended {
-  code: number;
-  stdout: string;
-  stderr: string;
-}
-
-async function omega(...argv: string[]): Promise<Ended> {
-  const command = [commandFile, ...argv];
-  const ended = promisify(execFile)(process.execPath, command, { cwd: projectRoot });
-  return ended.then(
-    ({ stdout, stderr }) => ({ code: 0, stdout, stderr }),
-    (failed: Ended) => failed,
-  );
-}
+import { projectRoot } from "../../plan/shared/paths";
 
 test("the help lists all commands, and each command its options", () => {
   const help = helpOf(program, []);
@@ -33,43 +17,6 @@ test("the help lists all commands, and each command its options", () => {
 test("messages know which commands stand outside of `rehearse`", () => {
   const own = Object.entries(program.commands ?? {}).filter(([, { run }]) => run !== undefined);
   expect(own.map(([name]) => name)).toEqual(ownCommands);
-});
-
-test("a stack's full name means its file", async () => {
-  const { code, stdout } = await omega("plan", "--stack", "acme/demo/hello");
-  expect([code, stdout]).toEqual([0, expect.stringMatching(/^hello: \d+ resources/)]);
-});
-
-test("an empty value is the option's default, as a variable of make that isn't set", async () => {
-  const { stderr } = await omega("improve", "--stack", "none", "--days", "");
-  expect(stderr).toMatch(/^there is no stack "none"/);
-});
-
-test.each([
-  ["--help", []],
-  ["a group", ["rehearse"]],
-  ["help for a command", ["help", "plan"]],
-  ["the version", ["--version"]],
-])("%s is no error", async (_, argv) => {
-  const { code, stdout, stderr } = await omega(...argv);
-  expect([code, stderr]).toEqual([0, ""]);
-  expect(stdout).not.toBe("");
-});
-
-test.each([
-  [["pln"], 'unknown command "pln"', "npx omega-platform plan", "npx omega-platform --help"],
-  [["up"], 'unknown command "up"', "npx omega-platform rehearse up", "npx omega-platform --help"],
-  [["rehearse", "pp"], 'unknown command "pp"', "npx omega-platform rehearse up", "npx omega-platform rehearse --help"],
-  [["plan", "--stak", "dev"], "unknown option --stak", "--stack", "npx omega-platform plan --help"],
-  [["constructor"], 'unknown command "constructor"', undefined, "npx omega-platform --help"],
-  [["plan", "dev"], 'unexpected argument "dev"', undefined, "npx omega-platform plan --help"],
-])("%j is refused with what was probably meant", async (argv, message, meant, usage) => {
-  const suggestion = meant === undefined ? "" : `\nDid you mean this?\n  ${meant}\n`;
-  expect(await omega(...argv)).toMatchObject({
-    code: 1,
-    stdout: "",
-    stderr: `${message}\n${suggestion}\nUsage: ${usage}\n`,
-  });
 });
 
 test.each([

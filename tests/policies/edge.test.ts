@@ -6,9 +6,9 @@ import { reports } from "./reports";
 const placeholder = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
 const is = (target: string) => (each: ResourceUnderTest) => `${each.type.split(":").at(-1)}/${each.name}` === target;
 const places = (stack: readonly ResourceUnderTest[], policy: string, config: PackConfig = {}): string[] =>
-  evaluate(stack, config)
-    .filter((each) => each.policy === policy)
-    .map(({ type, resource, path }) => `${type.split(":").at(-1)}/${resource} ${path}`);
+  evaluate(stack, { all: "disabled", [policy]: { enforcementLevel: "mandatory", ...Object(config[policy]) } }).map(
+    ({ type, resource, path }) => `${type.split(":").at(-1)}/${resource} ${path}`,
+  );
 
 describe("a zone that visitors are served from", () => {
   const edgeOf = (...targets: string[]) => compliant.filter((each) => targets.some((target) => is(target)(each)));

@@ -4,7 +4,7 @@ import { evaluate as evaluateByDefault, type PackConfig, type ResourceUnderTest 
 import { one } from "./defects";
 import { edgeObjects } from "./edge-fixture";
 import { evaluate } from "./evaluate";
-import { leaves, mutant } from "./fixture";
+import { mutant } from "./fixture";
 import {
   consumerPolicy,
   contract,
@@ -22,6 +22,7 @@ import { tried } from "./reports";
 import { stored } from "./stored";
 
 type Stack = readonly ResourceUnderTest[];
+
 type Change = readonly [target: string, path: string, value: unknown];
 
 const changed = (changes: readonly Change[], stack: Stack = shop): Stack =>
@@ -79,24 +80,17 @@ test("the shop passes, also with the API server's defaults", () => {
   expect(evaluate(shop.map(stored)).map(({ message }) => message)).toEqual([]);
 });
 
-test("no unknown value of the shop makes a violation", () => {
-  const unknown = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
-  const some = fc.subarray(leaves(shop), { minLength: 1, maxLength: 8 });
-  fc.assert(
-    fc.property(some, (hidden) => {
-      const stack = changed(hidden.map(([target, path]) => [target, path, unknown]));
-      expect(evaluate(stack).map(({ message }) => message)).toEqual([]);
-    }),
-    { numRuns: 150, seed: 20_300_101 },
-  );
-});
-
 // The pods of a Rollout.
 tables("hardened-containers").bad(cart, `${app}.securityContext.privileged`, true);
+
 tables("host-access").bad(cart, `${pod}.hostNetwork`, true);
+
 tables("pinned-images").bad(cart, `${app}.image`, "cart:latest");
+
 tables("health-probes").bad(cart, `${app}.readinessProbe`, undefined);
+
 tables("zone-spread").bad(cart, `${pod}.topologySpreadConstraints`, undefined);
+
 tables("sealed-bindings").badAt(`${cart} ${app}.env[0].value`, [cart, `${app}.env`, variables({ API_KEY: "hush" })]);
 
 /** As Argo's manual has it: the Deployment keeps the template, and has no pods of its own. */

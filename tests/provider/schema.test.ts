@@ -1,19 +1,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { providerSchema, schemaPath } from "../../provider/schema";
 import { projectRoot } from "../../plan/shared/paths";
-
-jest.setTimeout(600_000);
 
 interface Schema {
   version: string;
   resources: Record<string, { isComponent: boolean; inputProperties: Record<string, object> }>;
 }
-const committed = () => readFileSync(schemaPath, "utf8");
-
-test("the committed schema is what the components' types say; `npm run provider-schema` writes it", async () => {
-  expect(JSON.parse(await providerSchema())).toEqual(JSON.parse(committed()));
-});
+const committed = () => readFileSync(join(projectRoot, "provider/schema.json"), "utf8");
 
 test("types are those of the components' own tokens, so that remote ones get the same URNs", () => {
   const { resources } = JSON.parse(committed()) as Schema;

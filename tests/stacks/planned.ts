@@ -46,6 +46,12 @@ export const plannedFile = (
   outputsOf?: Parameters<typeof planProgram>[4],
 ): Promise<Plan> => quietly(() => planProgram(() => platform(projectRoot), stack, file, isPreview, outputsOf));
 
+/** The smallest stack with a feature, from its sections. It takes a fraction of a sample's time. */
+export function plannedSections(stack: string, sections: object, isPreview = true): Promise<Plan> {
+  const config = Object.fromEntries(Object.entries(sections).map(([key, value]) => [`omega:${key}`, value]));
+  return plannedFile(stack, { config, secrets: [] }, isPreview);
+}
+
 const { stackTraceLimit } = Error;
 const { warn } = console;
 

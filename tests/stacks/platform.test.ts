@@ -97,8 +97,8 @@ test("without EKS a region needs no cloud", async () => {
 
 test("the kill switch takes away all that experiments need", async () => {
   const chaos = readStackFile(projectRoot, "dev").config["omega:chaos"] as object;
-  const found = async (enabled: boolean) => {
-    const { resources } = await planned("dev", { "omega:chaos": { ...chaos, enabled } });
+  const found = async (change: Record<string, unknown>) => {
+    const { resources } = await planned("dev", change);
     const containing = (kind: string, text: string) =>
       resources
         .filter(({ props }) => props.kind === kind && JSON.stringify(props).includes(text))
@@ -110,11 +110,16 @@ test("the kill switch takes away all that experiments need", async () => {
       callers: containing("AuthorizationPolicy", "x-omega-chaos"),
     };
   };
-  expect(await found(true)).toEqual({
+  expect(await found({})).toEqual({
     schedules: ["chaos-schedule"],
     faults: ["catalog-virtual-service"],
     optedIn: ["shop-namespace"],
     callers: ["chaos-catalog-traffic"],
   });
-  expect(await found(false)).toEqual({ schedules: [], faults: [], optedIn: [], callers: [] });
+  expect(await found({ "omega:chaos": { ...chaos, enabled: false } })).toEqual({
+    schedules: [],
+    faults: [],
+    optedIn: [],
+    callers: [],
+  });
 });

@@ -1,3 +1,5 @@
+import Ajv2020 from "ajv/dist/2020";
+import addFormats from "ajv-formats";
 import fc from "fast-check";
 import { type DataSchema, DataType } from "../../../components/events/data-schema";
 
@@ -51,4 +53,14 @@ function textOf({ enum: choices, pattern, format, minLength = 0, maxLength = Inf
   if (pattern !== undefined) return fc.stringMatching(new RegExp(pattern, "u")).filter(fits);
   const ofFormat = format === undefined ? undefined : formatted[format];
   return ofFormat?.filter(fits) ?? fc.string({ minLength, maxLength: Math.min(maxLength, minLength + 20) });
+}
+
+const ajv = new Ajv2020({ strict: true });
+addFormats(ajv);
+
+/** Whether Ajv finds the data valid. */
+export function reads(schema: DataSchema, data: unknown): boolean {
+  const isValid = ajv.compile(schema)(data);
+  ajv.removeSchema(schema);
+  return isValid;
 }

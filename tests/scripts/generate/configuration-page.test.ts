@@ -3,12 +3,13 @@ import { configurationPage, configurationPagePath } from "../../../scripts/gener
 import { withSmallDefaults } from "../../../stacks/configuration/small-stack";
 import { secretKeys, sections } from "../../../stacks/schema";
 
+const page = configurationPage();
+
 test("docs/configuration.md is what the schema says (else run npm run configuration)", () => {
-  expect(readFileSync(configurationPagePath, "utf8")).toBe(configurationPage());
+  expect(readFileSync(configurationPagePath, "utf8")).toBe(page);
 });
 
 test("no key is without a row, and none stands twice", () => {
-  const page = configurationPage();
   const rows = [...page.matchAll(/^\| `([^`]+)` \|/gm)].map(([, key]) => key);
   expect(new Set(rows).size).toBe(rows.length);
   for (const key of Object.keys(sections)) {
@@ -18,14 +19,12 @@ test("no key is without a row, and none stands twice", () => {
 });
 
 test("bounds, defaults and lists are in it", () => {
-  const page = configurationPage();
   expect(page).toContain('| `cache.engine` | dragonfly, elasticache | `"dragonfly"` | ');
   expect(page).toMatch(/^\| `observability.traceSamplingPercent` \| number from 0 to 100 \| `1` \|/m);
   expect(page).toMatch(/^\| `tenants\[\].tier` \| free, pro, enterprise \|  \| \*\*required\*\*: /m);
 });
 
 test("defaults of small stacks are what these stacks have", () => {
-  const page = configurationPage();
   const small = withSmallDefaults({ services: [{}], cache: {} }, "hello");
   expect(small).toMatchObject({ namespace: "hello", cache: { namespace: "hello-cache" } });
   expect(small).toMatchObject({ services: [{ replicas: { min: 2, max: 2 }, health: { tcp: true } }] });

@@ -1,5 +1,5 @@
 import { resolveChain } from "../../../components/shared/overrides";
-import { planned } from "../planned";
+import { planned, plannedSections } from "../planned";
 
 const overrideServices = (sections: Record<string, unknown>) => resolveChain([{ stack: "dev", sections }]);
 
@@ -38,9 +38,9 @@ test("a wrong value is reported where the region's file has it", async () => {
   await expect(wrong).rejects.toThrow(/^ {2}serviceOverrides\.catalog\.replicas\.min: must be [^(]*$/m);
 });
 
-test("a region can run another version than the others", async () => {
-  const image = `registry.example.com/shop/catalog:9.9.9@sha256:${"0".repeat(64)}`;
-  const { resources } = await planned("prod-us-east", { "omega:serviceOverrides": { catalog: { image } } });
+test("a stack can run another version than its parent", async () => {
+  const image = `registry.example.com/podinfo:9.9.9@sha256:${"0".repeat(64)}`;
+  const { resources } = await plannedSections("next", { inherits: "hello", serviceOverrides: { podinfo: { image } } });
   const pods = resources.flatMap(({ type, props }) => (type.endsWith(":Deployment") ? [JSON.stringify(props)] : []));
   expect(pods.filter((pod) => pod.includes(image))).toHaveLength(1);
 });

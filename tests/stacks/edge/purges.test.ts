@@ -1,7 +1,4 @@
-import { projectRoot } from "../../../plan/shared/paths";
-import { readStackFile } from "../../../plan/stack-file";
 import { releaseOf } from "../../../stacks/edge/purges";
-import { plannedFile } from "../planned";
 import { entriesOf, planTeam, planTown, serviceAt, shared, withOrder } from "./site";
 
 const services = [serviceAt("/products", "1", shared), serviceAt("/login", "1")];
@@ -30,19 +27,6 @@ test("a team's cached route must be public", async () => {
   await expect(planTown({}, services, { isCached: true, isPublic: false })).rejects.toThrow(
     "teams[0].routes[0].isCached: needs isPublic",
   );
-});
-
-test("a region writes to the shared stack's store, and passes it on to its teams", async () => {
-  const releaseStore = { accountId: "1".repeat(32), namespaceId: "2".repeat(32) };
-  const { config, secrets } = readStackFile(projectRoot, "prod-us-east");
-  const edge = { ...(readStackFile(projectRoot, "prod").config["omega:edge"] as object), purgeOnDeploy: true };
-  const file = { config: { ...config, "omega:edge": edge }, secrets };
-  const plan = await plannedFile("prod-us-east", file, true, (stack) =>
-    stack === "prod" ? { releaseStore } : undefined,
-  );
-  const { props } = plan.resources.find(({ name }) => name === "release-catalog") ?? {};
-  expect(props).toMatchObject({ ...releaseStore, keyName: "releases:us-east::catalog" });
-  expect(plan.outputs.releaseStore).toEqual(releaseStore);
 });
 
 describe("a release", () => {

@@ -5,7 +5,7 @@ import { type PlannedResource, planProgram } from "../../../plan/plan";
 import { buildEventArchive, type RegionArchive } from "../../../stacks/events/archive";
 import type { EventArchiveSection, EventsSection } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";
-import { planned } from "../planned";
+import { plannedSections } from "../planned";
 
 const regions = [{ name: "us-east", aws: "us-east-1", cidrBlock: "10.0.0.0/16" }];
 const events = { topics: [{ name: "orders", events: ["order.*"], kind: "event-store" }] };
@@ -114,16 +114,9 @@ test.each([
 });
 
 test("a stack's brokers move what is old to the bucket that it names", async () => {
-  const { resources } = await planned("dev", {
-    "omega:events": JSON.stringify({
-      topics: ["product", "cart", "order", "payment", "inventory", "shipment"].map((subject) => ({
-        ...{ name: `${subject}-topic`, events: [`${subject}.*`], kind: "event-store" },
-      })),
-    }),
-    "omega:eventArchive": JSON.stringify({ kafkaImage, bucket }),
-  });
+  const { resources } = await plannedSections("dev", { ...dev, eventArchive: { kafkaImage, bucket } });
   expect(JSON.stringify(propsOf(resources, "events-kafka"))).toContain('"storage.s3.bucket.name":"shop-events"');
-  expect(JSON.stringify(propsOf(resources, "order-topic-topic"))).toContain('"remote.storage.enable":"true"');
+  expect(JSON.stringify(propsOf(resources, "orders-topic"))).toContain('"remote.storage.enable":"true"');
   const policy = JSON.stringify(propsOf(resources, "kafka-network-default-deny"));
   expect(policy).toMatch(/"port":443/);
 });

@@ -1,6 +1,6 @@
 import { validate } from "../../../stacks/validation";
 import { orderSaga, orderServices } from "../../components/events/order-saga";
-import { planned } from "../planned";
+import { plannedSections } from "../planned";
 
 const services = orderServices.map((contract) => ({
   ...contract,
@@ -56,7 +56,8 @@ test.each<[string, object, string[]]>([
 });
 
 test("its coordinator is told of it, and the stack shows it", async () => {
-  const { resources, outputs } = await planned("dev", { "omega:sagas": JSON.stringify([orderSaga]) });
+  const observability = { backend: { host: "telemetry.example.com" } };
+  const { resources, outputs } = await plannedSections("dev", { ...shop, observability, sagas: [orderSaga] });
   const configuration = (service: string) => resources.find(({ name }) => name === `${service}-configuration`)?.props;
   const { data } = configuration("order") as { data: Record<string, string> };
   expect(JSON.parse(data.OMEGA_SAGAS ?? "")).toMatchObject([

@@ -1,5 +1,5 @@
 import { validate } from "../../../stacks/validation";
-import { planned } from "../planned";
+import { planned, plannedSections } from "../planned";
 
 const service = (name: string, given: object = {}) => ({
   ...{ name, version: "1.0.0", capabilities: ["search"], image: `registry.example.com/${name}:1` },
@@ -68,12 +68,17 @@ test.each<[string, object, string[]]>([
 
 test("its database's password is a Secret of the platform's where the stack has it, and refused without a name", async () => {
   const made = async (change: Record<string, unknown>) => {
-    const { resources } = await planned("prod-us-east", change);
+    const { resources } = await plannedSections("dev", {
+      ...shop,
+      services: [service("catalog")],
+      schemaRegistry: { database },
+      ...change,
+    });
     return resources.filter(({ type, name }) => type.endsWith(":Secret") && name.startsWith("schemaRegistryPassword"));
   };
   expect(await made({})).toEqual([]);
-  const [secret] = await made({ "omega:schemaRegistryPassword": "hidden" });
-  expect(secret?.props).toMatchObject({ metadata: { name: "schema-registry-database", namespace: "shop" } });
+  const [secret] = await made({ schemaRegistryPassword: "hidden" });
+  expect(secret?.props).toMatchObject({ metadata: { name: "registry", namespace: "shop" } });
   expect(secret?.secretProperties).toEqual(["stringData"]);
   expect(validate(shop, ["schemaRegistryPassword"]).errors).toEqual([
     { path: "schemaRegistry.database.password", reason: "is missing, but schemaRegistryPassword is set" },
@@ -87,25 +92,10 @@ test("each region's registry has the database of its region", async () => {
 });
 
 test("it is in the plan with the schemas of entities too, and its brokers let it in", async () => {
-  const { resources } = await planned("dev", { "omega:schemaRegistry": "{}" });
+  const { resources } = await planned("dev");
   const propsOf = (wanted: string) => JSON.stringify(resources.find(({ name }) => name === wanted)?.props ?? {});
   expect(propsOf("schema-registry-registrar-content")).toContain("user.created-1.artifact.json");
   expect(propsOf("schema-registry-registrar-content")).toContain("order.created-1.artifact.json");
   expect(propsOf("events-kafka")).toContain('"schema-registry"');
   expect(propsOf("schema-registry-deployment")).toContain("kafka-schema-registry");
-});
-
-test("Secrets of one name in two namespaces are two", async () => {
-  const database = {
-    host: "registry",
-    username: "registry",
-    password: { secretName: "cloudflare-dns", key: "password" },
-  };
-  const { resources } = await planned("prod-us-east", {
-    "omega:schemaRegistry": JSON.stringify({ database }),
-    "omega:schemaRegistryPassword": "hidden",
-    "omega:acmeCloudflareToken": "hidden",
-  });
-  const secrets = resources.filter(({ type }) => type === "omega:index:ClusterSecret");
-  expect(new Set(secrets.map(({ urn }) => urn)).size).toBe(2);
 });

@@ -1,10 +1,13 @@
 import { validate } from "../../../stacks/validation";
-import { planned } from "../planned";
+import { plannedSections } from "../planned";
 
 const stack = "organization/infrastructure/dev";
 
 test("a cluster that another stack made is reached by what that one gives out", async () => {
-  const { resources, unchecked } = await planned("dev", { "omega:cluster": { source: "existing", stack } });
+  const { resources, unchecked } = await plannedSections("dev", {
+    ...{ scope: "single", environment: "dev", regions: [{ name: "us-east" }] },
+    cluster: { source: "existing", stack },
+  });
   const provider = resources.find(({ type }) => type === "pulumi:providers:kubernetes");
   expect(provider?.props.kubeconfig).toEqual({ __pulumiUnknown: true });
   expect(unchecked).toEqual([{ kind: "existing", token: "pulumi:pulumi:StackReference", name: "cluster" }]);

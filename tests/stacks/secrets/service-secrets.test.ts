@@ -1,11 +1,18 @@
-import { readStackFile } from "../../../plan/stack-file";
-import { projectRoot } from "../../../plan/shared/paths";
-import { planned } from "../planned";
+import { plannedSections } from "../planned";
 
-const text = (secrets: unknown) => ({ "omega:serviceSecrets": JSON.stringify(secrets) });
+const image = "registry.example.com/app:1";
+const cart = { name: "cart", image, secrets: [{ variable: "FLAGS_TOKEN", secretName: "flags", key: "token" }] };
+const payment = {
+  ...{ name: "payment", image, isolation: "dedicated" },
+  secrets: [{ variable: "PSP_KEY", secretName: "psp", key: "key" }],
+};
+const shop = (change: object, isPreview = true) =>
+  plannedSections("shop", { services: [cart, payment], ...change }, isPreview);
+
+const text = (secrets: unknown) => ({ serviceSecrets: JSON.stringify(secrets) });
 
 test("values that the stack has become Secrets, each in the namespace of the service that asks for it", async () => {
-  const { resources } = await planned("prod-us-east", text({ flags: { token: "hidden" }, psp: { key: "hidden" } }));
+  const { resources } = await shop(text({ flags: { token: "hidden" }, psp: { key: "hidden" } }));
   const secrets = resources.filter(({ type, name }) => type.endsWith(":Secret") && /flags|psp/.test(name));
   expect(secrets.map(({ props }) => props.metadata)).toEqual([
     { name: "flags", namespace: "shop" },
@@ -15,30 +22,22 @@ test("values that the stack has become Secrets, each in the namespace of the ser
 });
 
 const secretsOf = async (change: Record<string, unknown>) =>
-  (await planned("prod-us-east", change, false)).resources.filter(
-    ({ type, name }) => type.endsWith(":Secret") && name.includes("psp"),
-  );
+  (await shop(change, false)).resources.filter(({ type, name }) => type.endsWith(":Secret") && name.includes("psp"));
 
 test("a service's own Secret is found in states that know it by its former name", async () => {
   const secrets = await secretsOf(text({ flags: { token: "hidden" }, psp: { key: "hidden" } }));
   const urn = (name: string) =>
-    `urn:pulumi:prod-us-east::omega::omega:index:ClusterSecret$kubernetes:core/v1:Secret::${name}-secret`;
+    `urn:pulumi:shop::omega::omega:index:ClusterSecret$kubernetes:core/v1:Secret::${name}-secret`;
   expect(secrets.map(({ engineUrn, formerUrns }) => [engineUrn, formerUrns])).toEqual([
     [urn("payment.psp"), expect.arrayContaining([urn("payment-psp")])],
   ]);
 });
 
 test("a service's own Secret and a shared one are two, whatever dashes their names have", async () => {
-  const services = readStackFile(projectRoot, "prod").config["omega:services"] as {
-    name: string;
-    secrets?: object[];
-  }[];
   const paying = { variable: "PSP_KEY", secretName: "payment-psp", key: "key" };
-  const asking = services.map((service) =>
-    service.name === "cart" ? { ...service, secrets: [...(service.secrets ?? []), paying] } : service,
-  );
+  const services = [{ ...cart, secrets: [...cart.secrets, paying] }, payment];
   const values = { flags: { token: "hidden" }, psp: { key: "hidden" }, "payment-psp": { key: "hidden" } };
-  const secrets = await secretsOf({ ...text(values), "omega:services": asking });
+  const secrets = await secretsOf({ ...text(values), services });
   expect(secrets.map(({ props }) => props.metadata)).toEqual([
     { name: "payment-psp", namespace: "shop" },
     { name: "psp", namespace: "shop-payment" },
@@ -60,7 +59,7 @@ test.each([
     ],
   ],
 ])("is refused without its values being told: %s", async (_, value, reasons) => {
-  const refused: unknown = await planned("prod-us-east", { "omega:serviceSecrets": value }).catch((error) => error);
+  const refused: unknown = await shop({ serviceSecrets: value }).catch((error) => error);
   for (const reason of reasons) expect(String(refused)).toContain(reason);
   expect(String(refused)).not.toContain("hidden");
 });

@@ -1,7 +1,5 @@
-import { readStackFile } from "../../../plan/stack-file";
-import { projectRoot } from "../../../plan/shared/paths";
 import { evaluate } from "../../policies/evaluate";
-import { planned, plannedFile } from "../planned";
+import { plannedFile } from "../planned";
 
 const api = { name: "api", image: "registry.example.com/api:1.0.0" };
 const ownCluster = { "omega:scope": "single", "omega:environment": "dev", "omega:regions": [{ name: "here" }] };
@@ -24,16 +22,6 @@ test("replicas: 0 keeps a service's address and volumes, and nothing that has po
   const { resources, kinds } = await objectsOf({ replicas: 0, volumes: [{ path: "/data", gibibytes: 1 }] });
   expect(Object.keys(kinds).sort()).toEqual(["PersistentVolumeClaim", "Service", "ServiceAccount"]);
   expect(evaluate(resources)).toEqual([]);
-});
-
-test("services with callers, routes and stores can be stopped too", async () => {
-  const services = readStackFile(projectRoot, "dev").config["omega:services"] as { name: string }[];
-  const { resources } = await planned("dev", { "omega:services": services.map((each) => ({ ...each, replicas: 0 })) });
-  const names = resources.map(({ name }) => name);
-  for (const { name } of services) expect(names).not.toContain(`${name}-deployment`);
-  expect(JSON.stringify(resources)).not.toMatch(/NaN|Infinity|perCalleeReplica\\":\s*null/);
-  // Experiments rightly lack their targets.
-  expect(evaluate(resources).filter(({ resource }) => !resource.startsWith("chaos-"))).toEqual([]);
 });
 
 test("the pack doesn't count a number that only the state has from before the autoscaler", async () => {

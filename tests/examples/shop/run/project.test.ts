@@ -1,12 +1,4 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { readStackFile } from "../../../../plan/stack-file";
-import { imagesOf } from "../../../../rehearsal/cluster/nodes/choice";
-import { builtImage } from "../../../../rehearsal/cluster/nodes/own-images";
-import { merge, shopStack, writeProject } from "../../../../examples/shop/run/project";
-import { evaluate } from "../../../policies/evaluate";
-import { plannedFile } from "../../../stacks/planned";
+import { merge } from "../../../../examples/shop/run/project";
 
 test("lists of named items are joined by name, and other values replaced", () => {
   const base = { services: [{ name: "cart", port: 1 }, { name: "order" }], regions: ["us"], scope: "single" };
@@ -16,20 +8,4 @@ test("lists of named items are joined by name, and other values replaced", () =>
     regions: ["us", "eu"],
     scope: "region",
   });
-});
-
-test("the shop's stack passes the policies, and all of its images are made here", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "omega-shop-"));
-  try {
-    writeProject(folder, "dev");
-    const { resources } = await plannedFile(shopStack, readStackFile(folder, shopStack), false);
-    expect(evaluate(resources).map(({ message }) => message)).toEqual([]);
-    const images = imagesOf(resources).filter((name) => builtImage(name) === undefined);
-    const services = ["account", "cart", "catalog", "inventory", "order", "payment", "shipping"];
-    expect(images.sort()).toEqual(
-      services.map((name) => expect.stringMatching(`^omega.local/shop/${name}:`) as string),
-    );
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
 });

@@ -25,7 +25,9 @@ interface JobSpec {
 }
 
 /** What a command does while which the pod is stopped, and what notes whether something else ran before it had ended. */
-const stopped = 'kill -TERM "$(cat "$STATE/pid")"; /bin/sleep 2; touch "$STATE/ended"; exit 1';
+const stopped = `kill -TERM "$(cat "$STATE/pid")"
+for _ in $(seq 200); do if [ -e "$STATE/at-once" ] || [ ! -e "$STATE" ]; then exit 1; fi; /bin/sleep 0.1; done
+touch "$STATE/ended"; exit 1`;
 const noteWhetherAtOnce = 'if [ ! -e "$STATE/ended" ]; then touch "$STATE/at-once"; fi';
 
 describe("Vitess' restore drill", () => {

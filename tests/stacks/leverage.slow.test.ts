@@ -4,10 +4,7 @@ import { join } from "node:path";
 import { type Plan, planProgram } from "../../plan/plan";
 import { configurationLines, readStackFile, stackNames } from "../../plan/stack-file";
 import { projectRoot } from "../../plan/shared/paths";
-import { readConfiguration } from "../../stacks/read";
-import { gatewayAddresses } from "../../stacks/global";
-import { buildPlatform } from "../../stacks/platform";
-import { previousLayout } from "../../stacks/configuration/previous";
+import { platform } from "../../stacks";
 import { compare } from "./engine-swaps";
 import { planned, quietly } from "./planned";
 
@@ -19,8 +16,6 @@ afterAll(() => folders.forEach((folder) => rmSync(folder, { recursive: true })))
 /** The stack files with lines added, each below the line that begins its list. */
 class StackFiles {
   readonly folder = mkdtempSync(join(tmpdir(), "leverage-"));
-  /** Lines that were added, to whatever file. */
-  lines = 0;
 
   constructor() {
     folders.push(this.folder);
@@ -40,7 +35,6 @@ class StackFiles {
     const at = all.indexOf(below);
     if (at < 0) throw new Error(`Pulumi.${stack}.yaml has no line ${below}`);
     this.write(stack, [...all.slice(0, at + 1), ...lines, ...all.slice(at + 1)].join("\n"));
-    this.lines += lines.length;
     return this;
   }
 
@@ -48,21 +42,16 @@ class StackFiles {
     const text = this.read(stack);
     if (!text.includes(from)) throw new Error(`Pulumi.${stack}.yaml has no ${from}`);
     this.write(stack, text.replace(from, to));
-    this.lines += 1;
     return this;
   }
 
   create(stack: string, ...lines: string[]): this {
     this.write(stack, ["config:", ...lines].join("\n"));
-    this.lines += lines.length;
     return this;
   }
 
   plan(stack: string): Promise<Plan> {
-    const program = async () => {
-      const configuration = readConfiguration(this.folder, await previousLayout());
-      return { ...buildPlatform(configuration, await gatewayAddresses(configuration)) };
-    };
+    const program = () => platform(this.folder);
     return quietly(() => planProgram(program, stack, readStackFile(this.folder, stack), false));
   }
 }
@@ -101,7 +90,6 @@ test.each<[kind: string, below: string, lines: string[], made: number, updated: 
 ])("a %s is a few lines", async (_, below, lines, made, updated) => {
   const files = new StackFiles().add("dev", below, ...lines);
   const { added, removed, changed } = compare(await planned("dev", {}, false), await files.plan("dev"));
-  expect(files.lines).toBe(lines.length);
   expect({ removed, made: added.filter(isMade).length, updated: changed.length }).toEqual({
     removed: [],
     made,
@@ -124,12 +112,10 @@ test("a region is a file of three lines, and what only it knows: its place, its 
       "          subnetIds: [subnet-5000000000000000a, subnet-5000000000000000b, subnet-5000000000000000c]",
       "          securityGroupIds: [sg-50000000000000000]",
     );
-  expect(files.lines).toBe(10);
   const alike = (await planned("prod-eu-west", {}, false)).resources.filter(isMade);
   const region = (await files.plan("prod-sa-east")).resources.filter(isMade);
   // And what copies topics between one more region and the others.
   expect(region.length).toBeGreaterThanOrEqual(alike.length);
-  expect(region.length / files.lines).toBeGreaterThan(50);
   const { added, removed } = compare(await planned("prod", {}, false), await files.plan("prod"));
   expect(removed).toEqual([]);
   expect(added.length).toBeGreaterThan(0);

@@ -1,0 +1,25 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { readStackFile } from "../../../../plan/stack-file";
+import { imagesOf } from "../../../../rehearsal/cluster/nodes/choice";
+import { builtImage } from "../../../../rehearsal/cluster/nodes/own-images";
+import { shopStack, writeProject } from "../../../../examples/shop/run/project";
+import { evaluate } from "../../../policies/evaluate";
+import { plannedFile } from "../../../stacks/planned";
+
+test("the shop's stack passes the policies, and all of its images are made here", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "omega-shop-"));
+  try {
+    writeProject(folder, "dev");
+    const { resources } = await plannedFile(shopStack, readStackFile(folder, shopStack), false);
+    expect(evaluate(resources).map(({ message }) => message)).toEqual([]);
+    const images = imagesOf(resources).filter((name) => builtImage(name) === undefined);
+    const services = ["account", "cart", "catalog", "inventory", "order", "payment", "shipping"];
+    expect(images.sort()).toEqual(
+      services.map((name) => expect.stringMatching(`^omega.local/shop/${name}:`) as string),
+    );
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});

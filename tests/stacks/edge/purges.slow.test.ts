@@ -1,0 +1,16 @@
+import { projectRoot } from "../../../plan/shared/paths";
+import { readStackFile } from "../../../plan/stack-file";
+import { plannedFile } from "../planned";
+
+test("a region writes to the shared stack's store, and passes it on to its teams", async () => {
+  const releaseStore = { accountId: "1".repeat(32), namespaceId: "2".repeat(32) };
+  const { config, secrets } = readStackFile(projectRoot, "prod-us-east");
+  const edge = { ...(readStackFile(projectRoot, "prod").config["omega:edge"] as object), purgeOnDeploy: true };
+  const file = { config: { ...config, "omega:edge": edge }, secrets };
+  const plan = await plannedFile("prod-us-east", file, true, (stack) =>
+    stack === "prod" ? { releaseStore } : undefined,
+  );
+  const { props } = plan.resources.find(({ name }) => name === "release-catalog") ?? {};
+  expect(props).toMatchObject({ ...releaseStore, keyName: "releases:us-east::catalog" });
+  expect(plan.outputs.releaseStore).toEqual(releaseStore);
+});

@@ -1,0 +1,14 @@
+import { readStackFile } from "../../../plan/stack-file";
+import { projectRoot } from "../../../plan/shared/paths";
+import { evaluate } from "../../policies/evaluate";
+import { planned } from "../planned";
+
+test("services with callers, routes and stores can be stopped too", async () => {
+  const services = readStackFile(projectRoot, "dev").config["omega:services"] as { name: string }[];
+  const { resources } = await planned("dev", { "omega:services": services.map((each) => ({ ...each, replicas: 0 })) });
+  const names = resources.map(({ name }) => name);
+  for (const { name } of services) expect(names).not.toContain(`${name}-deployment`);
+  expect(JSON.stringify(resources)).not.toMatch(/NaN|Infinity|perCalleeReplica\\":\s*null/);
+  // Experiments rightly lack their targets.
+  expect(evaluate(resources).filter(({ resource }) => !resource.startsWith("chaos-"))).toEqual([]);
+});
