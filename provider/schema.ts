@@ -10,6 +10,7 @@ export const schemaPath = join(__dirname, "schema.json");
 /** The private part of Pulumi's analyzer that reads the members of a class or an interface. */
 interface MemberReader {
   checker: ts.TypeChecker;
+  analyzeComponent(node: ts.Node): unknown;
   analyzeSymbols(context: { component: string }, members: ts.Symbol[]): unknown;
 }
 
@@ -29,6 +30,28 @@ reader.analyzeSymbols = function (context, members) {
     `${context.component}.${member.name}` === "Cluster.cluster" ||
     !isChild(this.checker, this.checker.getTypeOfSymbol(member));
   return analyzeSymbols.call(this, context, members.filter(isOffered));
+};
+
+/** The types of components/shared/results.ts are for TypeScript only. Other languages get their first type argument. */
+function declared(node: ts.Node | undefined): ts.Node | undefined {
+  const { typeName, typeArguments } = (node ?? {}) as Partial<ts.TypeReferenceNode>;
+  return /^(Inferring|PlainAt|Result)$/.test(typeName?.getText() ?? "") ? typeArguments?.[0] : undefined;
+}
+
+const { analyzeComponent } = reader;
+reader.analyzeComponent = function (node) {
+  const { checker } = this;
+  this.checker = {
+    ...checker,
+    getTypeAtLocation: (at) => checker.getTypeAtLocation(declared(at) ?? at),
+    getTypeOfSymbolAtLocation: (symbol, at) => {
+      const type = declared((at as ts.PropertyDeclaration | undefined)?.type);
+      return type === undefined ? checker.getTypeOfSymbolAtLocation(symbol, at) : checker.getTypeAtLocation(type);
+    },
+  };
+  const component = analyzeComponent.call(this, node);
+  this.checker = checker;
+  return component;
 };
 
 /** What other languages' SDKs are made from, read from the components' types. Takes half a minute. */

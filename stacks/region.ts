@@ -3,7 +3,7 @@ import {
   type AgenticService,
   ChaosExperiments,
   monitoringNamespace,
-  type MskSource,
+  type EventBus,
   Observability,
   PriorityClasses,
   ReleaseAnalysis,
@@ -57,7 +57,7 @@ export interface RegionOutputs extends PreviewsOutputs {
   /** Only with the section `ecr`. */
   ecr?: EcrOutput;
   /** For `events.regions[].msk` of the other regions. */
-  msk?: MskSource;
+  msk?: EventBus["source"];
   /** Only with the scope `services`: what the stack installed besides its own namespaces, with reasons. */
   operators?: string[];
   /** For stacks of teams. */

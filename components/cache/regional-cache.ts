@@ -3,9 +3,10 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { checked } from "../shared/arguments";
-import type { StoreConnection } from "../shared/store-connection";
-import type { RedisAddress } from "../gateway/rate-limiter-pod";
+import type { ConnectionValues, StoreConnection } from "../shared/store-connection";
+import type { AddressValues, RedisAddress } from "../gateway/rate-limiter-pod";
 import { derived, text } from "../shared/inputs";
+import { asResult, type Inferring, type Result, type Unstated } from "../shared/results";
 import { tierEnvironment } from "./answers";
 import { DragonflyEngine } from "./dragonfly/engine";
 import { ElastiCacheEngine } from "./elasticache/engine";
@@ -24,6 +25,8 @@ export interface CacheUse {
   connectionsPerReplica: number;
 }
 
+type Sources = "namespace" | "placement.cidrBlock";
+
 /**
  * The cache between a region's services and their data: a store that speaks Redis' protocol, with TLS and a password, and
  * survives the loss of a zone. It holds only what can be computed again.
@@ -39,20 +42,22 @@ export interface CacheUse {
  *   issuer: { kind: IssuerKind.ClusterIssuer, name: "stores" },
  * });
  */
-export class RegionalCache extends pulumi.ComponentResource {
+export class RegionalCache<Given = Unstated> extends pulumi.ComponentResource {
   /** With the engine ElastiCache. */
   readonly serverlessCache: aws.elasticache.ServerlessCache | undefined;
   /** With the engine Dragonfly. */
   readonly dragonfly: kubernetes.apiextensions.CustomResource | undefined;
+  private readonly args: RegionalCacheArgs;
   private readonly server: CacheServer;
   private readonly accessSecretName: pulumi.Output<string>;
 
   constructor(
     private readonly name: string,
-    private readonly args: RegionalCacheArgs,
+    args: Inferring<RegionalCacheArgs, Given>,
     options?: pulumi.ComponentResourceOptions,
   ) {
     super("omega:index:RegionalCache", name, {}, checked(`RegionalCache "${name}"`, args, cacheProblems, options));
+    this.args = args;
     const password = new random.RandomPassword(
       `${name}-password`,
       // ElastiCache doesn't allow quotes, slashes and @.
@@ -94,11 +99,14 @@ export class RegionalCache extends pulumi.ComponentResource {
   }
 
   /** What a service needs to use the cache. */
-  connectionOf({ profile, connectionsPerReplica }: CacheUse): StoreConnection {
+  connectionOf({
+    profile,
+    connectionsPerReplica,
+  }: CacheUse): Result<StoreConnection, ConnectionValues, Given, Sources> {
     const { endpoint, reader, userName, isClustered, authoritySecretName } = this.server;
     const { name } = this;
     const lifetimes = derived(this.args.tiers, (tiers) => tierEnvironment(cacheTiers(profile, tiers)));
-    return {
+    return asResult({
       name,
       connectionsPerReplica,
       endpoints: [endpoint, reader],
@@ -120,14 +128,14 @@ export class RegionalCache extends pulumi.ComponentResource {
       },
       secrets: [{ variable: "CACHE_PASSWORD", secretName: this.accessSecretName, key: "password" }],
       authoritySecretName,
-    };
+    });
   }
 
   /** Address for a gateway's rate limiter, if the gateway is in the clients' namespace. */
-  rateLimitAddress(): RedisAddress {
+  rateLimitAddress(): Result<RedisAddress, AddressValues, Given, Sources> {
     const { endpoint, authoritySecretName } = this.server;
     const { host, port, pods } = endpoint;
-    return {
+    return asResult({
       host,
       port,
       tls: true,
@@ -135,7 +143,7 @@ export class RegionalCache extends pulumi.ComponentResource {
       authoritySecretName,
       podNamespace: pods?.namespace,
       podLabels: pods?.labels,
-    };
+    });
   }
 }
 

@@ -1,10 +1,11 @@
 import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked } from "../shared/arguments";
-import type { StoreConnection, StoreEndpoint } from "../shared/store-connection";
+import type { ConnectionValues, StoreConnection, StoreEndpoint } from "../shared/store-connection";
 import { recoveryProblems } from "../data/recovery";
 import { tierLimits } from "../gateway/rate-limits";
 import { text } from "../shared/inputs";
+import { asResult, type Inferring, type Result, type Unstated } from "../shared/results";
 import { capabilitiesOf, ReadPreference } from "./capabilities";
 import { type ShardedDatabaseArgs, withDefaults } from "./database-args";
 import { missingFor } from "./definition";
@@ -14,6 +15,8 @@ import { engineDefinitions, isEngine } from "./engines";
 import { poolVariables } from "./pools";
 import { databaseProblems } from "./problems";
 import { KeyspaceIsolation } from "./tenancy";
+
+type Sources = "namespace" | "external.port" | "external.password.key" | "aurora.cidrBlock" | "rds.cidrBlock";
 
 /**
  * The services' database, whatever engine runs it. Each service has an account, which reaches its own keyspace and nothing
@@ -40,31 +43,29 @@ import { KeyspaceIsolation } from "./tenancy";
  *   },
  * });
  */
-export class ShardedDatabase extends pulumi.ComponentResource {
+export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource {
   /** Host for writes. */
-  readonly writerEndpoint: StoreEndpoint;
+  readonly writerEndpoint: Result<StoreEndpoint, ConnectionValues, Given, Sources>;
   /** Host of this region's replicas. */
-  readonly readerEndpoint: StoreEndpoint;
+  readonly readerEndpoint: Result<StoreEndpoint, ConnectionValues, Given, Sources>;
   /** Connection for jobs that change the database. Undefined where there is none. */
-  readonly administration: DatabaseAdministration | undefined;
+  readonly administration: Result<DatabaseAdministration | undefined, "port", Given, Sources>;
   /** The VitessCluster, or CloudNativePG's Cluster. Undefined for a database outside Kubernetes. */
   readonly cluster: pulumi.CustomResource | undefined;
   /** A Job for each keyspace with `reshardStep`. */
   readonly reshardJobs: kubernetes.batch.v1.Job[];
+  private readonly args: ShardedDatabaseArgs;
   private readonly access: DatabaseEngineAccess;
   private readonly filled: WithInputs<EngineArgs>;
 
-  constructor(
-    name: string,
-    private readonly args: ShardedDatabaseArgs,
-    options?: pulumi.ComponentResourceOptions,
-  ) {
+  constructor(name: string, args: Inferring<ShardedDatabaseArgs, Given>, options?: pulumi.ComponentResourceOptions) {
     super(
       "omega:index:ShardedDatabase",
       name,
       {},
       checked(`ShardedDatabase "${name}"`, args, argumentProblems, options),
     );
+    this.args = args;
     const { namespace, clientsNamespace, storageClassName, issuer } = args;
     this.filled = {
       ...withDefaults(args),
@@ -79,14 +80,14 @@ export class ShardedDatabase extends pulumi.ComponentResource {
     this.access = access;
     this.cluster = access.cluster;
     this.reshardJobs = access.reshardJobs ?? [];
-    this.writerEndpoint = this.access.writer;
-    this.readerEndpoint = this.access.reader;
-    this.administration = this.access.administration;
-    this.registerOutputs({ writerHost: this.writerEndpoint.host, readerHost: this.readerEndpoint.host });
+    this.writerEndpoint = asResult(access.writer);
+    this.readerEndpoint = asResult(access.reader);
+    this.administration = asResult(access.administration);
+    this.registerOutputs({ writerHost: access.writer.host, readerHost: access.reader.host });
   }
 
   /** Connection for a service's `stores`. The service must be one of the clients. */
-  connectionOf(service: string): StoreConnection {
+  connectionOf(service: string): Result<StoreConnection, ConnectionValues, Given, Sources> {
     const client = this.filled.clients.find((each) => each.service === service);
     if (client === undefined) throw new pulumi.RunError(`${service} is no client of this database`);
     const { writer, reader, dialect } = this.access;
@@ -98,7 +99,7 @@ export class ShardedDatabase extends pulumi.ComponentResource {
     const hasSharedRows = capabilitiesOf(engine).spansRegions && regions.length > 1 && keyspace?.spansRegions !== false;
     const { authoritySecretName, authorityConfigMapName } = access;
     const hasAuthority = authoritySecretName !== undefined || authorityConfigMapName !== undefined;
-    return {
+    return asResult({
       name: "database",
       endpoints: readsFrom === writer ? [writer] : [writer, readsFrom],
       connectionsPerReplica: client.connectionsPerReplica,
@@ -130,7 +131,7 @@ export class ShardedDatabase extends pulumi.ComponentResource {
       authoritySecretName,
       configMapName: authorityConfigMapName,
       awsStatements: access.awsStatements,
-    };
+    });
   }
 }
 

@@ -1,7 +1,7 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, wholeNumberProblems } from "../shared/arguments";
-import type { AwsStatement } from "../shared/store-connection";
+import type { PlainStatement } from "../shared/store-connection";
 import { dataOptions, deletableAnnotations, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
 import { recoveryAnnotations, type RecoveryObjectives, recoveryProblems } from "../data/recovery";
 import { closeBucket } from "../foundation/private-bucket";
@@ -122,7 +122,7 @@ export class EventArchive extends pulumi.ComponentResource {
   }
 
   /** Rights of brokers, which write closed segments, read them, and delete those of deleted topics. */
-  get brokerStatements(): AwsStatement[] {
+  get brokerStatements(): PlainStatement[] {
     const objects = pulumi.interpolate`${this.bucketArn}/*`;
     return [
       { actions: ["s3:PutObject", "s3:GetObject", "s3:DeleteObject", "s3:AbortMultipartUpload"], resources: [objects] },
@@ -132,7 +132,7 @@ export class EventArchive extends pulumi.ComponentResource {
   }
 
   /** Rights of programs that only add objects. */
-  get writerStatements(): AwsStatement[] {
+  get writerStatements(): PlainStatement[] {
     const objects = pulumi.interpolate`${this.bucketArn}/*`;
     return [
       // The rights that Firehose's documentation lists:

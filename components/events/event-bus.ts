@@ -3,13 +3,14 @@ import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, boundsProblems, checked, ifKnown, placed } from "../shared/arguments";
 import type { IssuerReference } from "../certificates/certificates";
-import type { StoreConnection } from "../shared/store-connection";
+import type { ConnectionValues, StoreConnection } from "../shared/store-connection";
 import type { AwsPlacement } from "../data/placement";
 import type { LogKeeping } from "../foundation/log-retention";
 import type { ProtectionArgs } from "../shared/protection";
 import { type RecoveryObjectives, recoveryProblems } from "../data/recovery";
 import type { ConsumerLag } from "../service/autoscaling";
 import type { DeepInput } from "../shared/inputs";
+import { asResult, type Inferring, type Result, type Unstated } from "../shared/results";
 import type { EventAlertRulesArgs } from "./alert-rules";
 import { brokerProblems, type Brokers, brokerSettings } from "./brokers";
 import type {
@@ -86,6 +87,15 @@ export interface EventBusArgs extends ProtectionArgs {
   recovery?: DeepInput<RecoveryObjectives>;
 }
 
+type Monitored = Pick<EventAlertRulesArgs, "minInSyncReplicas" | "hasOwnBrokers"> & Pick<EventBusArgs, "namespace">;
+export type BusConnection<Given> = Result<
+  StoreConnection,
+  ConnectionValues,
+  Given,
+  "namespace" | "placement.cidrBlock"
+>;
+type LagValues = "topic" | "group" | "messagesPerReplica" | "authentication" | "awsRegion";
+
 /**
  * Kafka as the services' event bus. It is encrypted, and each client has an account with only the rights that it was granted. The
  * component also creates topics and clients, with the same interface for all engines.
@@ -101,15 +111,13 @@ export interface EventBusArgs extends ProtectionArgs {
  *   issuer: { kind: IssuerKind.ClusterIssuer, name: "stores" },
  * });
  */
-export class EventBus extends pulumi.ComponentResource {
+export class EventBus<Given = Unstated> extends pulumi.ComponentResource {
   /** Data for the alerts. */
-  readonly monitored: Pick<EventAlertRulesArgs, "minInSyncReplicas" | "hasOwnBrokers"> & {
-    namespace: pulumi.Input<string>;
-  };
+  readonly monitored: Result<Monitored, "namespace", Given, "namespace">;
   /** Whether old events of event stores move to an object store. */
   readonly isTiered: boolean;
   /** MSK only: data with which other regions' buses replicate it. */
-  readonly source: MskSource | undefined;
+  readonly source: Result<MskSource | undefined, "subnetIds", Given, "placement.subnetIds">;
   /** With the engine Strimzi. */
   readonly kafka: kubernetes.apiextensions.CustomResource | undefined;
   /** With the engine MSK. */
@@ -117,7 +125,7 @@ export class EventBus extends pulumi.ComponentResource {
   private readonly engine: EventEngine;
   private readonly brokerCount: number;
 
-  constructor(name: string, args: EventBusArgs, options?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, args: Inferring<EventBusArgs, Given>, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:EventBus", name, {}, checked(`EventBus "${name}"`, args, eventBusProblems, options));
     const { brokers = {}, recovery = usualRecovery } = args;
     const settings = {
@@ -137,14 +145,14 @@ export class EventBus extends pulumi.ComponentResource {
             { parent: this },
           )
         : new StrimziEngine(name, { ...settings, recovery, issuer: required(args.issuer, "issuer") }, { parent: this });
-    this.source = this.engine.source;
+    this.source = asResult(this.engine.source);
     this.kafka = this.engine instanceof StrimziEngine ? this.engine.kafka : undefined;
     this.mskCluster = this.engine instanceof MskEngine ? this.engine.cluster : undefined;
-    this.monitored = {
+    this.monitored = asResult({
       namespace: args.namespace,
       minInSyncReplicas: settings.brokers.minInSyncReplicas,
       hasOwnBrokers: args.engine === EventBusEngine.Strimzi,
-    };
+    });
     this.registerOutputs({});
   }
 
@@ -174,10 +182,10 @@ export class EventBus extends pulumi.ComponentResource {
   }
 
   /** Connection for a service's `stores`. */
-  connectionOf(client: EventClientPlan): StoreConnection {
+  connectionOf(client: EventClientPlan): BusConnection<Given> {
     const { environment, ...access } = this.engine.accessOf(client);
     const name = "events";
-    return {
+    return asResult({
       name,
       connectionsPerReplica: connectionsPerReplica(client, this.brokerCount),
       ...access,
@@ -186,18 +194,22 @@ export class EventBus extends pulumi.ComponentResource {
         ...(access.authoritySecretName === undefined ? {} : { KAFKA_SSL_CA_LOCATION: `/etc/omega/${name}/ca.crt` }),
         OMEGA_EVENTS: eventsVariable(client),
       },
-    };
+    });
   }
 
   /** Source of the lag by which KEDA scales a service. Undefined if it consumes nothing. */
-  lagOf(client: EventClientPlan, messagesPerReplica: number): ConsumerLag | undefined {
-    if (client.subscriptions.length === 0) return undefined;
+  lagOf(
+    client: EventClientPlan,
+    messagesPerReplica: number,
+  ): Result<ConsumerLag | undefined, LagValues, Given, "placement.region"> {
+    if (client.subscriptions.length === 0) return asResult(undefined);
     const subscriptions = client.subscriptions.map(({ topic, group, retryTopics }) => ({
       topic,
       group,
       retryTopics: retryTopics.map((retry) => retry.topic),
     }));
-    return { ...this.engine.lagOf(client), subscriptions, messagesPerReplica };
+    const lag: ConsumerLag = { ...this.engine.lagOf(client), subscriptions, messagesPerReplica };
+    return asResult(lag);
   }
 }
 

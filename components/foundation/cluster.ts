@@ -2,6 +2,7 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { checked } from "../shared/arguments";
 import { derived, text } from "../shared/inputs";
+import { asResult, type Inferring, type Result, type Unstated } from "../shared/results";
 import { openApi } from "./api-sources";
 import { accessEntries, type ClusterAccess } from "./cluster-access";
 import { clusterProblems } from "./cluster-problems";
@@ -102,17 +103,17 @@ const volumeTagging = {
  * const network = new Network("network", { cidrBlock: "10.0.0.0/16" });
  * new Cluster("cluster", { region: "us-east-1", privateSubnetIds: network.privateSubnetIds });
  */
-export class Cluster extends pulumi.ComponentResource {
+export class Cluster<Given = Unstated> extends pulumi.ComponentResource {
   readonly clusterName: pulumi.Output<string>;
   /** It contains no credentials: users sign in with `aws eks get-token`. */
   readonly kubeconfig: pulumi.Output<string>;
   /** For the option `deletedWith` of resources in the cluster. */
   readonly cluster: aws.eks.Cluster;
   /** By the name of the dedicated service. */
-  readonly dedicatedNodes: Readonly<Record<string, NodeSettings>>;
+  readonly dedicatedNodes: Result<Readonly<Record<string, NodeSettings>>, "subnetIds", Given, "privateSubnetIds">;
   readonly nodeRole: aws.iam.Role;
 
-  constructor(name: string, args: ClusterArgs, options?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, args: Inferring<ClusterArgs, Given>, options?: pulumi.ComponentResourceOptions) {
     const problemsOf = (given: ClusterArgs) => clusterProblems({ ...given, clusterName: given.clusterName ?? name });
     super("omega:index:Cluster", name, {}, checked(`Cluster "${name}"`, args, problemsOf, options));
     const { clusterName = name, access = [], apiSources = [], deletionProtection = true, logs = {} } = args;
@@ -191,7 +192,7 @@ export class Cluster extends pulumi.ComponentResource {
     const securityGroupId = this.cluster.vpcConfig.clusterSecurityGroupId;
     openApi(name, { sources: apiSources, securityGroupId, tags }, child);
 
-    this.dedicatedNodes = Object.fromEntries(
+    const dedicatedNodes = Object.fromEntries(
       groups.map(({ id }, index) => [
         services[index] ?? "",
         {
@@ -202,6 +203,7 @@ export class Cluster extends pulumi.ComponentResource {
         },
       ]),
     );
+    this.dedicatedNodes = asResult(dedicatedNodes);
     this.clusterName = this.cluster.name;
     this.kubeconfig = pulumi
       .all([this.cluster.name, this.cluster.endpoint, this.cluster.certificateAuthority.data, args.region])

@@ -14,9 +14,10 @@ import {
 } from "../service/pod";
 import { resourceRequirements } from "../service/size";
 import { limitConnections, podAccount } from "../service/platform-pods";
-import { limiterName, type RedisAddress } from "./rate-limiter-pod";
+import { type AddressValues, limiterName, type RedisAddress } from "./rate-limiter-pod";
 import { formerName } from "../shared/aliases";
 import { images } from "../shared/images";
+import type { PlainAt } from "../shared/results";
 
 export interface CounterStoreArgs {
   /** Name of the rate limiter's namespace. */
@@ -44,7 +45,7 @@ const memoryMebibytes = 256;
  */
 export class CounterStore extends pulumi.ComponentResource {
   /** Address for a `RateLimiter`, which then starts after the store. */
-  readonly redis: RedisAddress;
+  readonly redis: PlainAt<RedisAddress, AddressValues>;
   readonly deployment: kubernetes.apps.v1.Deployment;
   readonly service: kubernetes.core.v1.Service;
 

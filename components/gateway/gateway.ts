@@ -14,11 +14,14 @@ import {
   createServiceFilters,
   gatewayObjects,
 } from "./objects";
+import type { PlainAt } from "../shared/results";
 import { isOpen } from "./internet";
 import { defaultGatewayName } from "./proxy";
 import { makeWorkload } from "./workload";
 
 /** The gateway as one of a service's `callers`. Without it a service refuses the gateway, like anybody else. */
+export function gatewayCaller(namespace: string, gatewayName?: string): PlainAt<Caller, "namespace">;
+export function gatewayCaller(namespace: pulumi.Input<string>, gatewayName?: string): Caller;
 export function gatewayCaller(namespace: pulumi.Input<string>, gatewayName = defaultGatewayName): Caller {
   return { service: gatewayName, namespace };
 }

@@ -26,6 +26,9 @@ export interface RedisAddress {
   podNamespace?: pulumi.Input<string>;
 }
 
+/** Fields of an address that are plain in a `Result`. */
+export type AddressValues = "port" | "tls" | "podNamespace";
+
 export const defaultRedisPort = 6379;
 export const redisPort = ({ port = defaultRedisPort }: RedisAddress): pulumi.Input<number> => port;
 

@@ -1,5 +1,6 @@
 import type { ArgumentProblem } from "../shared/arguments";
 import { append } from "../shared/grouping";
+import type { PlainAt } from "../shared/results";
 import { Bulkhead } from "../mesh/bulkheads";
 import { callPolicy, type CallPolicyArgs, escalation } from "../mesh/call-policy";
 import type { Caller } from "../mesh/routing";
@@ -13,18 +14,20 @@ export interface ServiceNode {
   dependencies: ServiceDependency[];
 }
 
-const known = new WeakMap<readonly ServiceNode[], Map<string, Caller[]>>();
+type PlainCaller = PlainAt<Caller, "namespace">;
+
+const known = new WeakMap<readonly ServiceNode[], Map<string, PlainCaller[]>>();
 
 /** Services that may call this one, and how: each that depends on it, or uses it as a fallback. */
-export function callersOf(name: string, services: readonly ServiceNode[]): Caller[] {
+export function callersOf(name: string, services: readonly ServiceNode[]): PlainCaller[] {
   // Computed once, because it is needed for each service.
   const callers = known.get(services) ?? allCallers(services);
   known.set(services, callers);
   return callers.get(name) ?? [];
 }
 
-function allCallers(services: readonly ServiceNode[]): Map<string, Caller[]> {
-  const callers = new Map<string, Caller[]>();
+function allCallers(services: readonly ServiceNode[]): Map<string, PlainCaller[]> {
+  const callers = new Map<string, PlainCaller[]>();
   for (const { name: service, dependencies } of services) {
     for (const called of calledServices({ dependencies })) {
       const calls = onePerClass(dependencies.flatMap((dependency) => callsTo(called, dependency)));

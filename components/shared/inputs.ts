@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 
-type Pending<Value> = Promise<Value> | pulumi.OutputInstance<Value>;
-type Leaf = string | number | boolean | null | undefined | pulumi.Resource | Pending<unknown>;
+export type Pending<Value> = Promise<Value> | pulumi.OutputInstance<Value>;
+export type Leaf = string | number | boolean | null | undefined | pulumi.Resource | Pending<unknown>;
 
 /** An `Input` of an object or a list. Its fields and entries may be Outputs too, at any depth. */
 export type DeepInput<Value> = WithInputs<Value> | Promise<Value> | pulumi.OutputInstance<Value>;

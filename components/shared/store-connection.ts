@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { PlainAt } from "./results";
 
 /** A database, a cache or a broker, with the address for its clients. */
 export interface StoreEndpoint {
@@ -54,6 +55,9 @@ export interface StoreConnection {
   awsStatements?: AwsStatement[];
 }
 
+/** Fields of a connection and of its parts that are plain in a store's `Result`. */
+export type ConnectionValues = "port" | "namespace" | "cidrBlock" | "key" | "value";
+
 /** A statement of an IAM policy that allows something. */
 export interface AwsStatement {
   /** E.g. `kafka-cluster:Connect`. */
@@ -63,6 +67,8 @@ export interface AwsStatement {
   /** It allows them only under this condition. Default: always. */
   condition?: AwsCondition;
 }
+
+export type PlainStatement = PlainAt<AwsStatement, "value">;
 
 export interface AwsCondition {
   /** E.g. `Bool`. */

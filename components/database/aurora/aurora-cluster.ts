@@ -18,6 +18,7 @@ import { finalSnapshotName } from "../amazon-rds/final-snapshot";
 import { type Night, windowFields } from "../amazon-rds/windows";
 import { transactionSeconds } from "../transactions";
 import { type DeepInput, derived, picked, text } from "../../shared/inputs";
+import { asResult, type Inferring, type Result, type Unstated } from "../../shared/results";
 import { createAlarms } from "./alarms";
 import { masterCredentials } from "./master";
 import { auroraPort, createGroups } from "./network";
@@ -92,6 +93,9 @@ export interface AuroraConnection {
   instanceClass: pulumi.Input<string>;
 }
 
+type Values = "region" | "clusterName" | "cidrBlock" | "instanceClass";
+type Sources = "placement.region" | "clusterName" | "placement.cidrBlock" | "size";
+
 const engine = "aurora-postgresql";
 
 /** A test in tests/upgrades fails four months before this version's support ends. */
@@ -119,12 +123,13 @@ export const auroraRetentionBounds = [7, 35] as const;
  *   connectionBudget: 500,
  * });
  */
-export class AuroraCluster extends pulumi.ComponentResource {
-  readonly connection: AuroraConnection;
+export class AuroraCluster<Given = Unstated> extends pulumi.ComponentResource {
+  readonly connection: Result<AuroraConnection, Values, Given, Sources>;
   readonly cluster: aws.rds.Cluster;
   readonly instances: aws.rds.ClusterInstance[];
 
-  constructor(name: string, args: AuroraClusterArgs, options?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, given: Inferring<AuroraClusterArgs, Given>, options?: pulumi.ComponentResourceOptions) {
+    const args: AuroraClusterArgs = given;
     super("omega:index:AuroraCluster", name, {}, checked(`AuroraCluster "${name}"`, args, clusterProblems, options));
     const { instances, retentionDays, size, engineVersion } = applyDefaults(auroraDefaults, args);
     const { clusterName, isPrimary, globalName, sourceRegion } = args;
@@ -272,7 +277,7 @@ export class AuroraCluster extends pulumi.ComponentResource {
     createAlarms(name, { ...args, clusterName, isGlobal: globalName !== undefined }, { ...child, dependsOn: created });
 
     const accounts = pulumi.all([cluster.arn, cluster.clusterResourceId]).apply(([arn, id]) => accountArn(arn, id));
-    this.connection = {
+    const connection: AuroraConnection = {
       region: placement.region,
       cidrBlock: placement.cidrBlock,
       clusterName,
@@ -286,9 +291,10 @@ export class AuroraCluster extends pulumi.ComponentResource {
       subnetGroupName: subnets.name,
       securityGroupId: groups.database.id,
     };
+    this.connection = asResult(connection);
     this.cluster = cluster;
     this.instances = created;
-    this.registerOutputs({ writerHost: this.connection.writerHost, readerHost: this.connection.readerHost });
+    this.registerOutputs({ writerHost: connection.writerHost, readerHost: connection.readerHost });
   }
 }
 

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { AwsStatement } from "../../shared/store-connection";
+import type { AwsStatement, PlainStatement } from "../../shared/store-connection";
 import { type EventClientPlan, TopicRight } from "../event-plan";
 
 type MskResource = "topic" | "group";
@@ -51,7 +51,7 @@ export function clientStatements(
 }
 
 /** For programs that only read offsets and lags. */
-export function observerStatements(clusterArn: pulumi.Input<string>): AwsStatement[] {
+export function observerStatements(clusterArn: pulumi.Input<string>): PlainStatement[] {
   return [
     { actions: ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster"], resources: [clusterArn] },
     { actions: ["kafka-cluster:DescribeTopic"], resources: [mskArn(clusterArn, "topic", "*")] },

@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { AwsPlacement } from "../../data/placement";
 import { charts } from "../../foundation/operators/charts";
 import type { PodRoleArgs } from "../../foundation/pod-role";
+import type { PlainStatement } from "../../shared/store-connection";
 import { observerStatements } from "./access";
 
 /**
@@ -13,7 +14,7 @@ import { observerStatements } from "./access";
 export function lagReader(
   bus: string,
   { region, clusterName }: Pick<AwsPlacement, "region" | "clusterName">,
-): PodRoleArgs {
+): Omit<PodRoleArgs, "serviceAccount" | "statements"> & { serviceAccount: string; statements: PlainStatement[] } {
   return {
     clusterName,
     namespace: charts.keda.namespace,

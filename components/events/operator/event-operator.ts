@@ -6,13 +6,14 @@ import { toPlatform } from "../../service/network-policy";
 import { storeHost } from "../../shared/store-connection";
 import { storeAnnotations, storeEgress } from "../../service/stores";
 import { onlyReaching, podAccount } from "../../service/platform-pods";
-import type { EventBus } from "../event-bus";
+import type { Unstated } from "../../shared/results";
+import type { BusConnection, EventBus } from "../event-bus";
 import type { Subscription } from "../subscriptions";
 import { keptJobs, operatorJobSpec } from "./job";
 import { operatorName, operatorPlan } from "../operator-rights";
 
-export interface EventOperatorArgs {
-  bus: EventBus;
+export interface EventOperatorArgs<Given = Unstated> {
+  bus: EventBus<Given>;
   /** Name of the services' namespace, in which its jobs run. */
   namespace: pulumi.Input<string>;
   /** Subscriptions of all consumers. At least one. */
@@ -37,13 +38,13 @@ export interface EventOperatorArgs {
  *   subscriptions: plan.topics.flatMap(({ subscriptions }) => subscriptions),
  * });
  */
-export class EventOperator extends pulumi.ComponentResource {
+export class EventOperator<Given = Unstated> extends pulumi.ComponentResource {
   /** Connection for its pods. On MSK their ServiceAccount needs a role with its `awsStatements`, which the stack creates. */
-  readonly connection: StoreConnection;
+  readonly connection: BusConnection<Given>;
   /** Undefined without an image. */
   readonly cronJob: kubernetes.batch.v1.CronJob | undefined;
 
-  constructor(name: string, args: EventOperatorArgs, options?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, args: EventOperatorArgs<Given>, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:EventOperator", name, {}, options);
     const { bus, namespace, subscriptions, image } = args;
     const isEmpty = subscriptions.length === 0;
@@ -53,8 +54,8 @@ export class EventOperator extends pulumi.ComponentResource {
     );
     const child = { parent: this };
     const plan = operatorPlan(subscriptions);
-    const store = bus.connectionOf(plan);
-    this.connection = store;
+    this.connection = bus.connectionOf(plan);
+    const store: StoreConnection = this.connection;
     const labels = { "app.kubernetes.io/name": operatorName };
     const metadata = { name: operatorName, namespace, labels };
     bus.createClient(name, { client: plan, isMeasured: false }, child);

@@ -1,7 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { SecretVariable, StoreConnection } from "../../shared/store-connection";
+import type { ConnectionValues, SecretVariable, StoreConnection } from "../../shared/store-connection";
 import { dataOptions, type ProtectionArgs } from "../../shared/protection";
-import { type EventBus } from "../event-bus";
+import { asResult, type Inferring, type Result, type Unstated } from "../../shared/results";
+import type { BusConnection, EventBus } from "../event-bus";
 import { clusterLabel, secretPrefix } from "../strimzi/cluster";
 import { type Acl, KafkaUser } from "../strimzi/resources";
 import { hours, type TopicSettings } from "../topics";
@@ -17,8 +18,8 @@ const topicNames = {
 };
 const groupPrefix = "schema-registry.";
 
-export interface RegistryTopicsArgs extends ProtectionArgs {
-  bus: EventBus;
+export interface RegistryTopicsArgs<Given = Unstated> extends ProtectionArgs {
+  bus: EventBus<Given>;
   /** Name of the services' namespace. */
   namespace: pulumi.Input<string>;
 }
@@ -32,11 +33,11 @@ export interface RegistryTopicsArgs extends ProtectionArgs {
  *
  * new RegistryTopics("registry-topics", { bus, namespace: "kafka" });
  */
-export class RegistryTopics extends pulumi.ComponentResource {
-  readonly connection: StoreConnection;
+export class RegistryTopics<Given = Unstated> extends pulumi.ComponentResource {
+  readonly connection: BusConnection<Given>;
   readonly user: KafkaUser;
 
-  constructor(name: string, args: RegistryTopicsArgs, options?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, args: RegistryTopicsArgs<Given>, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:RegistryTopics", name, {}, options);
     const { bus, namespace } = args;
     const kept = { parent: this, ...dataOptions(args) };
@@ -68,7 +69,7 @@ export class RegistryTopics extends pulumi.ComponentResource {
       publishes: {},
       subscriptions: [],
     });
-    this.connection = {
+    this.connection = asResult({
       name: "events",
       endpoints,
       // It has a producer, an administrator, and readers of the journal and of the snapshots.
@@ -82,7 +83,7 @@ export class RegistryTopics extends pulumi.ComponentResource {
           key: "sasl.jaas.config",
         },
       ],
-    };
+    });
     this.registerOutputs({});
   }
 }
@@ -145,14 +146,14 @@ export interface RegistryDatabase {
 }
 
 /** For platforms without a Kafka that the registry can use: any PostgreSQL with TLS and a certificate from a public CA. */
-export function databaseConnection({
+export function databaseConnection<Given = Unstated>({
   host,
   port = 5432,
   database = "schema_registry",
   username,
   password,
-}: RegistryDatabase): StoreConnection {
-  return {
+}: Inferring<RegistryDatabase, Given>): Result<StoreConnection, ConnectionValues, Given, "password.key"> {
+  return asResult({
     name: "schema-registry-database",
     endpoints: [{ host, port }],
     connectionsPerReplica: 20,
@@ -164,5 +165,5 @@ export function databaseConnection({
       APICURIO_DATASOURCE_JDBC_MAX_SIZE: "20",
     },
     secrets: [{ variable: "APICURIO_DATASOURCE_PASSWORD", ...password }],
-  };
+  });
 }
