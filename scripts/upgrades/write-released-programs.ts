@@ -3,10 +3,22 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import ts from "typescript";
+import { argumentTypes, isOwn, isPublic, TypeWriter } from "./released-types";
 import { releases } from "./releases";
 
-// Writes tests/upgrades/released-programs.ts: statements that use every export, argument and field of each release. `npm run types` compiles
-// them with today's types. They never run.
+// Writes tests/upgrades/released-programs.ts: statements that use every export, argument and field of each release, and assign each result to
+// the type that it had in that release. `npm run types` compiles them with today's types. They never run.
+//
+// A type that an export takes is written, but not read by its name, because an argument may come to accept more. A result of such a type is
+// read all the same.
+
+/** Types that were only results in a release, and accept more now. They aren't read by their names, nor written into a result. */
+const laterArguments = new Set([
+  // `TenantOffboarding` takes it, and since 0.2.0 its `port` may be an Output.
+  "omega.DatabaseAdministration",
+  // Its fields are those of `EventMirror`'s sources, and since 0.2.0 its `subnetIds` may be an Output.
+  "omega.MskSource",
+]);
 
 const root = join(__dirname, "../..");
 const folder = mkdtempSync(join(tmpdir(), "omega-releases-"));
@@ -40,12 +52,11 @@ const checker = program.getTypeChecker();
 /** Exports by their first name, e.g. `omega.Gateway`. */
 const named = new Map<ts.Symbol, string>();
 
-const isOwn = (symbol: ts.Symbol | undefined): boolean =>
-  symbol?.declarations?.some((each) => !each.getSourceFile().fileName.includes("node_modules")) === true;
+const types = new TypeWriter(checker, named);
 
-/** `required`: only what must be given. A number: all fields, and that member of each union. */
-type Variant = "required" | number;
-const variants: Variant[] = ["required", 0, 1, 2];
+/** `required`: only what must be given. `outputs`: an Output wherever one fits. A number: all fields, and that member of each union. */
+type Variant = "required" | "outputs" | number;
+const variants: Variant[] = ["required", "outputs", 0, 1, 2];
 
 /** An expression of a type. Exported types have statements of their own, and `any` stands for what isn't looked into. */
 function valueOf(type: ts.Type, variant: Variant, path: ts.Type[] = [], isTop = false): string {
@@ -58,11 +69,12 @@ function valueOf(type: ts.Type, variant: Variant, path: ts.Type[] = [], isTop = 
   if (type.isUnion()) {
     const members = type.types.filter(({ flags }) => !(flags & (ts.TypeFlags.Undefined | ts.TypeFlags.Null)));
     const isWrapped = (pattern: RegExp) => (each: ts.Type) => pattern.test(checker.typeToString(each));
+    if (variant === "outputs" && members.some(isWrapped(/^OutputInstance</))) return "output";
     if (members.some(isWrapped(/^Promise<string>$/))) return "input";
     const plain = members.filter((each) => !isWrapped(/^(Promise|OutputInstance|Output)</)(each));
     if (plain.length === 0) return "any";
     if (plain.length === 2 && plain.every(({ flags }) => flags & ts.TypeFlags.BooleanLiteral)) return "flag";
-    return inner(plain[(variant === "required" ? 0 : variant) % plain.length] as ts.Type);
+    return inner(plain[(typeof variant === "number" ? variant : 0) % plain.length] as ts.Type);
   }
   if (type.flags & ts.TypeFlags.Never) return "some<never>()";
   if (type.flags & ts.TypeFlags.String) return "text";
@@ -84,14 +96,17 @@ function valueOf(type: ts.Type, variant: Variant, path: ts.Type[] = [], isTop = 
   return `{ ${given.map((field) => `${key(field)}: ${inner(checker.getTypeOfSymbol(field))}`).join(", ")} }`;
 }
 
-function callsOf(callee: string, signatures: readonly ts.Signature[]): string[] {
+const read = (value: string, type: string): string => `use<${type}>(${value});`;
+
+function callsOf(callee: string, signatures: readonly ts.Signature[], result?: string): string[] {
   return signatures.flatMap((signature) =>
     variants.map((variant) => {
       const given = signature.parameters.filter(({ valueDeclaration: declaration }) => {
         const parameter = declaration as ts.ParameterDeclaration;
         return !parameter.dotDotDotToken && (variant !== "required" || !checker.isOptionalParameter(parameter));
       });
-      return `${callee}(${given.map((each) => valueOf(checker.getTypeOfSymbol(each), variant)).join(", ")});`;
+      const call = `${callee}(${given.map((each) => valueOf(checker.getTypeOfSymbol(each), variant)).join(", ")})`;
+      return read(call, result ?? types.textOf(signature.getReturnType()));
     }),
   );
 }
@@ -103,44 +118,44 @@ interface Export {
   isValue: boolean;
 }
 
-const isHidden = (declaration: ts.Declaration | undefined): boolean =>
-  declaration !== undefined &&
-  (ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.NonPublicAccessibilityModifier) !== 0;
-
-function statementsOf({ symbol, name, isValue }: Export): string[] {
+function statementsOf({ symbol, name, isValue }: Export, taken: ReadonlySet<ts.Type>): string[] {
   const declared = checker.getDeclaredTypeOfSymbol(symbol);
   const parameters = (symbol.declarations?.[0] as ts.InterfaceDeclaration | undefined)?.typeParameters ?? [];
   const type = parameters.length === 0 ? name : `${name}<${parameters.map(() => "any").join(", ")}>`;
   const value = checker.getTypeOfSymbol(symbol);
   if (named.get(symbol) !== name) return [isValue ? `use(${name});` : `some<${type}>();`];
   if (symbol.flags & ts.SymbolFlags.Class) {
-    const members = declared
+    const members = types.membersOf(declared);
+    const methods = declared
       .getProperties()
-      .filter((each) => isOwn(each) && !isHidden(each.valueDeclaration) && /^\w+$/.test(each.name));
-    const constructors = value.getConstructSignatures().filter(({ declaration }) => !isHidden(declaration));
+      .filter((each) => each.flags & ts.SymbolFlags.Method && isOwn(each) && isPublic(each.valueDeclaration))
+      .filter((each) => /^\w+$/.test(each.name));
+    const constructors = value.getConstructSignatures().filter(({ declaration }) => isValue && isPublic(declaration));
     return [
-      ...callsOf(`new ${name}`, isValue ? constructors : []),
-      ...members.flatMap((member) => {
-        const read = `some<${type}>().${member.name}`;
-        return member.flags & ts.SymbolFlags.Method
-          ? callsOf(read, checker.getTypeOfSymbol(member).getCallSignatures())
-          : [`use(${read});`];
-      }),
+      read(`some<${type}>()`, members),
+      ...callsOf(`new ${name}`, constructors, `${type} & ${members}`),
+      ...methods.flatMap((method) =>
+        callsOf(`some<${type}>().${method.name}`, checker.getTypeOfSymbol(method).getCallSignatures()),
+      ),
     ];
   }
   if (symbol.flags & ts.SymbolFlags.Enum) return value.getProperties().map((member) => `use(${name}.${member.name});`);
   if (!isValue) {
-    return variants.map((variant) => `use<${type}>(${valueOf(declared, variant, [], true)});`);
+    const writes = variants.map((variant) => read(valueOf(declared, variant, [], true), type));
+    if (taken.has(declared) || laterArguments.has(name)) return writes;
+    const withoutLater = (write: string) =>
+      write.replace(/some<([\w.]+)>\(\)/g, (value, inner: string) => (laterArguments.has(inner) ? "any" : value));
+    return [...writes.map(withoutLater), read(`some<${type}>()`, types.textOf(declared))];
   }
   const calls = callsOf(name, value.getCallSignatures());
-  return calls.length > 0 ? calls : [`use(${name});`];
+  return calls.length > 0 ? calls : [read(name, types.textOf(value))];
 }
 
 const lines = new Set([
   "// `npm run released-programs` writes this file from the released commits. An error here is a break: mend the export, not this.",
-  'import type { Input } from "@pulumi/pulumi";',
+  'import type { Input, Output, OutputInstance } from "@pulumi/pulumi";',
   ...all.map(({ specifier, alias }) => `import * as ${alias} from "${specifier}";`),
-  "declare const text: string, count: number, flag: boolean, input: Input<string>, any: any;",
+  "declare const text: string, count: number, flag: boolean, input: Input<string>, output: OutputInstance<any>, any: any;",
   "declare function some<Value>(): Value;",
   "declare function use<Value>(value: Value): void;",
 ]);
@@ -159,7 +174,13 @@ for (const [release, entries] of entryPoints) {
   });
   for (const { name, symbol } of exports) if (!named.has(symbol)) named.set(symbol, name);
   lines.add(`\n// Since ${release}`);
-  for (const statement of exports.flatMap(statementsOf)) lines.add(statement);
+  const taken = argumentTypes(
+    checker,
+    exports.map(({ symbol }) => symbol),
+  );
+  for (const statement of exports.flatMap((each) => statementsOf(each, taken))) lines.add(statement);
 }
+lines.add("\n// Results, as the releases typed them");
+for (const [text, name] of types.aliases) lines.add(`type ${name} = ${text};`);
 writeFileSync(join(root, "tests/upgrades/released-programs.ts"), `${[...lines].join("\n")}\n`);
 rmSync(folder, { recursive: true });
