@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { suggestion } from "../components/shared/suggestion";
 import { loadCompilerOnDemand } from "../plan/light-sdk";
+import { hasAbandonedProgram, leaveProcessToPrograms } from "../plan/program-end";
 import { fail, messageOf, missingPackage, UserError } from "../plan/shared/errors";
 import { formatStacksWithMessages } from "../plan/stack-traces";
 import { type AnyValues, type Command, listedOptions, type Option, type Options, optionsOf } from "./command";
@@ -32,6 +33,8 @@ async function main(argv: string[]): Promise<void> {
   }
   loadCompilerOnDemand();
   formatStacksWithMessages();
+  // A rehearsal has work of its own beside the program.
+  if (path[0] !== "rehearse") leaveProcessToPrograms();
   await command.run(values, positionals);
 }
 
@@ -97,4 +100,5 @@ function valueOf(option: Option, given: unknown): AnyValues[string] {
 main(process.argv.slice(2)).catch((error: unknown) => {
   const missing = missingPackage(error);
   fail(missing === undefined ? error : `This command needs ${missing}: npm install --save-dev ${missing}`);
+  if (hasAbandonedProgram()) setTimeout(() => process.exit(), 1000).unref();
 });

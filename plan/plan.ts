@@ -61,11 +61,14 @@ export async function planProgram(
   try {
     return await planOnce(program, stack, file, options);
   } catch (error) {
-    const secretsForm = needsForm(file.config) ? formIn(messageOf(error)) : undefined;
+    const secretsForm = formAskedBy(error, file.config);
     if (secretsForm === undefined) throw error;
     return { ...(await planOnce(program, stack, file, options, secretsForm)), secretsForm };
   }
 }
+
+const formAskedBy = (failure: unknown, config: StackFile["config"]): SecretsForm | undefined =>
+  needsForm(config) ? formIn(messageOf(failure)) : undefined;
 
 async function planOnce(
   program: PulumiFn,
@@ -90,7 +93,8 @@ async function planOnce(
   const { resources, problems } = monitor;
   const { unchecked } = answers;
   const folder = process.cwd();
-  const { outputs, shownOutputs } = await withQuickMocks(() => runProgram(program))
+  const isRetried = (failure: unknown) => secretsForm === undefined && formAskedBy(failure, config) !== undefined;
+  const { outputs, shownOutputs } = await withQuickMocks(() => runProgram(program, isRetried))
     .catch((error: unknown) => {
       throw new UserError([...problems.sort(), messageOf(error), ...possibleCauses(unchecked)].join("\n"));
     })

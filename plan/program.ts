@@ -1,10 +1,12 @@
 import { basename } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { PulumiFn } from "@pulumi/pulumi/automation";
+import * as runtime from "@pulumi/pulumi/runtime";
 import { type EntryPoint, entryPointOf } from "./entry-point";
 import { loadAnew } from "./load";
 import { UserError } from "./shared/errors";
 import { isRecord } from "./shared/records";
+
+const loaded = new WeakSet<PulumiFn>();
 
 /**
  * A folder's Pulumi program, which runs in this process. Its modules are evaluated again for each run, like in a new process of
@@ -12,26 +14,20 @@ import { isRecord } from "./shared/records";
  */
 export function loadProgram(directory: string): PulumiFn {
   const entryPoint = entryPointOf(directory);
-  return async () => {
+  const program: PulumiFn = async () => {
     process.chdir(entryPoint.folder);
-    const before = pendingWork();
     const exported = exportOf(entryPoint, await loadAnew(entryPoint.file, entryPoint.isModule));
-    if (typeof exported === "function") return (exported as PulumiFn)();
-    // The language host lets a program run until it has nothing left to do, also if it exports no promise of that.
-    const deadline = Date.now() + longestMilliseconds;
-    while (pendingWork() > before && Date.now() < deadline) await sleep(5);
-    return exported as Awaited<ReturnType<PulumiFn>>;
+    return typeof exported === "function" ? (exported as PulumiFn)() : (exported as Awaited<ReturnType<PulumiFn>>);
   };
+  loaded.add(program);
+  return program;
 }
 
-/** For a program that never ends, such as one with an interval. */
-const longestMilliseconds = 60_000;
+/** A folder's program must run to its end, with `runToEnd`. An inline program has ended when its function has. */
+export const isLoaded = (program: PulumiFn): boolean => loaded.has(program);
 
-/** Timers, and requests to files, networks and other processes. */
-const pendingWork = (): number =>
-  process
-    .getActiveResourcesInfo()
-    .filter((kind) => /^(Timeout|Immediate|FS|File|Close|Get|TCP|Connect|Process)/.test(kind)).length;
+/** Resolves when the SDK has no call to the engine under way. Its types leave this function out. */
+export const registered = (): Promise<void> => (runtime as unknown as { waitForRPCs(): Promise<void> }).waitForRPCs();
 
 /** What Pulumi takes of a module: a function to call, or the outputs. */
 function exportOf({ file, isModule }: EntryPoint, module: unknown): unknown {

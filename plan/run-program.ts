@@ -1,5 +1,8 @@
+import { once } from "node:events";
 import * as pulumi from "@pulumi/pulumi";
 import type { PulumiFn } from "@pulumi/pulumi/automation";
+import { isLoaded, registered } from "./program";
+import { runToEnd } from "./program-end";
 import { missingPackage, UserError } from "./shared/errors";
 import { isRecord } from "./shared/records";
 
@@ -17,38 +20,55 @@ let endLast: () => void = () => undefined;
 /**
  * Runs a program until all its resources are registered, and returns its outputs.
  *
+ * @param isRetried whether another run follows this failure. The program then runs to its end, so that its late resources stay out of that run
  * @throws UserError with every failure
  */
-export async function runProgram(program: PulumiFn): Promise<Outputs> {
+export async function runProgram(program: PulumiFn, isRetried: (failure: unknown) => boolean): Promise<Outputs> {
   const failures = new Set<unknown>();
-  let conclude: () => void = () => undefined;
-  // Resources that depend on a failed one wait forever. Other failures have this long to arrive.
-  const concluded = new Promise<void>((resolve) => (conclude = () => setTimeout(resolve, othersMilliseconds)));
+  const concluded = new AbortController();
+  const { signal } = concluded;
+  let noteFailure: () => void = () => undefined;
+  const failed = new Promise<void>((resolve) => (noteFailure = resolve));
   const collect = (failure: unknown): void => {
     failures.add(failure);
-    conclude();
+    noteFailure();
+    if (isLoaded(program) && isRetried(failure)) return;
+    // Resources that depend on a failed one wait forever. Other failures have this long to arrive.
+    const timer = setTimeout(() => concluded.abort(), othersMilliseconds);
+    // It would count as the program's work.
+    if (isLoaded(program)) timer.unref();
   };
   // Failures inside an apply are only reported here.
   endLast();
-  process.on("unhandledRejection", collect);
+  process.on("unhandledRejection", collect).on("uncaughtException", collect);
   endLast = () => process.off("unhandledRejection", collect);
   let outputs: Record<string, unknown> = {};
-  const ended = pulumi.runtime.runInPulumiStack(async () => {
-    try {
-      const exported = await program();
-      outputs = pulumi.Output.isInstance(exported) ? await fieldsOf(exported) : { ...exported };
-      // As in `export const outputs = platform(__dirname)`. Its failure is the program's.
-      await Promise.all(Object.values(outputs));
-      return outputs;
-    } catch (failure) {
-      // If it were thrown, each output that depends on the program's would repeat it.
-      collect(failure);
-      return {};
-    }
-  });
-  await Promise.race([ended.then(() => pulumi.runtime.disconnect(), collect), concluded]);
+  const start = () =>
+    pulumi.runtime.runInPulumiStack(async () => {
+      try {
+        const exported = await program();
+        outputs = pulumi.Output.isInstance(exported) ? await fieldsOf(exported) : { ...exported };
+        // As in `export const outputs = platform(__dirname)`. Its failure is the program's.
+        await Promise.all(Object.values(outputs));
+        return outputs;
+      } catch (failure) {
+        // If it were thrown, each output that depends on the program's would repeat it.
+        collect(failure);
+        return {};
+      }
+    });
+  const toEnd = async (): Promise<void> => {
+    const unlessFailed = (wait: () => Promise<unknown>) => () => Promise.race([wait().catch(collect), failed]);
+    const run = { start: unlessFailed(start), registered: unlessFailed(registered), signal, hasEngine: false };
+    // That a failed program doesn't end is no news.
+    await runToEnd(run).catch((error: unknown) => failures.size === 0 && collect(error));
+    if (failures.size > 0) concluded.abort();
+  };
+  const ended = isLoaded(program) ? toEnd() : start();
+  await Promise.race([ended.then(() => pulumi.runtime.disconnect(), collect), once(signal, "abort")]);
   // Node reports the last rejections a turn later.
   await new Promise((next) => setImmediate(next));
+  process.off("uncaughtException", collect);
   // Without a listener, Node would end the process for a late rejection.
   setTimeout(endLast, othersMilliseconds).unref();
   if (failures.size === 0)

@@ -146,6 +146,17 @@ ${text}`,
     expect(process.cwd()).toBe(projectRoot);
   });
 
+  test("that runs again for the form of its secrets has its late resources once", async () => {
+    const folder = project({
+      "Pulumi.dev.yaml": "config: { omega:serviceSecrets: { secure: v1:AAAA:AAAA } }",
+      "index.js": `const { ComponentResource, Config, RunError } = require("@pulumi/pulumi");
+const isRefused = !new Config("omega").get("serviceSecrets").startsWith("{");
+require("node:child_process").execFile("sleep", [isRefused ? "0.6" : "0.3"], () => new ComponentResource("a:b:C", "c"));
+if (isRefused) throw new RunError('serviceSecrets: must be JSON: {"psp":{"key":""}}');`,
+    });
+    expect(await planStack(folder, "dev")).toMatchObject({ resources: [{ name: "c" }], secretsForm: { psp: {} } });
+  });
+
   test.each([
     ["export default make;", /^index.ts: its default export is a function that Pulumi never calls/],
     ['import "@pulumi/gcp";', /^the program imports @pulumi\/gcp, which isn't installed: npm install @pulumi\/gcp$/],
