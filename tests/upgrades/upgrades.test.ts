@@ -1,6 +1,5 @@
 import { readStackFile, stackNames } from "../../plan/stack-file";
 import { projectRoot } from "../../plan/shared/paths";
-import { engineVersions } from "../../rehearsal/providers/refusals/ends-of-support";
 import { problemReport, upgradeProblems } from "../../scripts/upgrades/compare";
 import { type ListedResource, listedStacks, listOf, parsed, readList, written } from "../../scripts/upgrades/urn-list";
 import { planned } from "../stacks/planned";
@@ -10,23 +9,6 @@ const stacks = listedStacks();
 test.each(stacks)("an update of a %s that is as listed deletes and replaces nothing", async (stack) => {
   const problems = upgradeProblems(readList(stack), listOf(await planned(stack, {}, false)));
   expect(problemReport(stack, problems)).toBe("");
-});
-
-test("AWS supports each engine version that production names for four more months", async () => {
-  const { resources } = await planned("prod-us-east", {}, false);
-  const named = resources.flatMap(({ type, props }) => {
-    const versions = engineVersions[type];
-    return versions === undefined ? [] : [{ type, version: String(props[versions.input]), ...versions }];
-  });
-  expect(new Set(named.map(({ type }) => type))).toEqual(new Set(Object.keys(engineVersions)));
-  const soon = new Date();
-  soon.setMonth(soon.getMonth() + 4);
-  const ending = named
-    .filter(({ version, ends }) => new Date(ends[version] ?? 0) < soon)
-    .map(
-      ({ type, version, ends, source }) => `${type} ${version} ends ${ends[version] ?? "on an unknown day"}: ${source}`,
-    );
-  expect([...new Set(ending)]).toEqual([]);
 });
 
 test("every stack is listed, or one that inherits the same", () => {

@@ -1,4 +1,5 @@
 import type { PlannedResource } from "../../../plan/plan";
+import { engineVersions } from "../../../rehearsal/providers/refusals/ends-of-support";
 import { planned } from "../../stacks/planned";
 
 /**
@@ -35,4 +36,21 @@ test("each version that the platform installs is supported for another month", a
     expect([source, version, pinned.some((each) => each.startsWith(version))]).toEqual([source, version, true]);
     expect([source, version, new Date(until) > soon]).toEqual([source, version, true]);
   }
+});
+
+test("AWS supports each engine version that production names for four more months", async () => {
+  const { resources } = await planned("prod-us-east", {}, false);
+  const named = resources.flatMap(({ type, props }) => {
+    const versions = engineVersions[type];
+    return versions === undefined ? [] : [{ type, version: String(props[versions.input]), ...versions }];
+  });
+  expect(new Set(named.map(({ type }) => type))).toEqual(new Set(Object.keys(engineVersions)));
+  const soon = new Date();
+  soon.setMonth(soon.getMonth() + 4);
+  const ending = named
+    .filter(({ version, ends }) => new Date(ends[version] ?? 0) < soon)
+    .map(
+      ({ type, version, ends, source }) => `${type} ${version} ends ${ends[version] ?? "on an unknown day"}: ${source}`,
+    );
+  expect([...new Set(ending)]).toEqual([]);
 });
