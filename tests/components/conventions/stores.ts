@@ -239,6 +239,7 @@ export const storeSamples = [
     lockDays: 0,
     isLockedByPolicy: true,
     protectData: false,
+    forceDestroy: true,
   }),
   sample(omega.ArchiveDelivery, () => ({ bus: mskBus(), archive: new omega.EventArchive("archive"), topics }), {
     topics: [{ name: "carts" }],
