@@ -125,8 +125,10 @@ function statementsOf({ symbol, name, isValue }: Export, taken: ReadonlySet<ts.T
   const value = checker.getTypeOfSymbol(symbol);
   if (named.get(symbol) !== name) return [isValue ? `use(${name});` : `some<${type}>();`];
   if (symbol.flags & ts.SymbolFlags.Class) {
-    const members = types.membersOf(declared);
-    const methods = declared
+    // It has `any` for the class's type parameters, so the results that depend on them are resolved.
+    const instance = checker.getTypeOfSymbol(value.getProperty("prototype") as ts.Symbol);
+    const members = types.membersOf(instance);
+    const methods = instance
       .getProperties()
       .filter((each) => each.flags & ts.SymbolFlags.Method && isOwn(each) && isPublic(each.valueDeclaration))
       .filter((each) => /^\w+$/.test(each.name));
