@@ -1,0 +1,43 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { packageRoot } from "../../plan/shared/paths";
+import { filesIn, furtherProjects, plansOf, type Project, writeReleasedPlans } from "./released-plans";
+import { releases } from "./releases";
+
+// `npm run released-plans [-- <release>…]` writes tests/upgrades/plans: what each release's own program makes of its stack files.
+
+/** Samples, examples and templates, and between them the region that the last template joins. */
+function projectsIn(tree: string): Project[] {
+  const within = (parent: string): Project[] =>
+    (existsSync(join(tree, parent)) ? readdirSync(join(tree, parent), { withFileTypes: true }) : [])
+      .filter((entry) => entry.isDirectory())
+      .map(({ name }) => {
+        const folders = [join(tree, parent, name), join(tree, parent, name, "production")].filter(existsSync);
+        return { folder: `${parent}/${name}`, files: filesIn(...folders) };
+      })
+      .filter(({ files }) => Object.keys(files).some((file) => file.startsWith("Pulumi.")));
+  const { "index.ts": _, ...samples } = filesIn(tree);
+  const all = [{ folder: "samples", files: samples }, ...within("examples"), ...within("templates")];
+  const isTeam = ({ folder }: Project) => folder === "templates/team";
+  return [...all.filter((each) => !isTeam(each)), ...furtherProjects(), ...all.filter(isTeam)];
+}
+
+const named = process.argv.slice(2);
+for (const release of named.length > 0 ? named : releases) {
+  const tree = mkdtempSync(join(tmpdir(), "omega-release-"));
+  const archive = execFileSync("git", ["archive", release], { cwd: packageRoot, maxBuffer: 2 ** 30 });
+  execFileSync("tar", ["-x", "-C", tree], { input: archive });
+  symlinkSync(join(packageRoot, "node_modules"), join(tree, "node_modules"));
+  const projects = projectsIn(tree);
+  const plans = plansOf(tree, projects);
+  rmSync(tree, { recursive: true });
+  const released = projects.map((project, index) => ({ ...project, plans: plans[index] ?? {} }));
+  writeReleasedPlans(release, released);
+  const stacks = released.flatMap(({ folder, plans: ofProject }) =>
+    Object.entries(ofProject).map(([stack, plan]) => ({ name: `${folder}/${stack}`, plan })),
+  );
+  const refused = stacks.filter(({ plan }) => "refusal" in plan).map(({ name }) => name);
+  console.log(`${release}: ${stacks.length - refused.length} plans. It refuses: ${refused.join(", ") || "nothing"}`);
+}

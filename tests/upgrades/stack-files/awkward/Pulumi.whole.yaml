@@ -1,0 +1,2 @@
+config:
+  omega:inherits: whole-parent
