@@ -84,6 +84,8 @@ export class Answers {
       if (outputs === undefined) throw Object.assign(new Error(), { details: "unknown stack" });
       return { outputs };
     }
+    // A plan takes its own stack never to have been updated.
+    if (token === "pulumi:pulumi:readStackResourceOutputs") return { outputs: {} };
     try {
       const results = mockCall(token, given);
       return this.options.areAnswersMadeUp ? results : { ...mapFields(results, () => UNKNOWN), ...given };

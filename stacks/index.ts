@@ -4,11 +4,12 @@ import { needPeers } from "../components/shared/peers";
 
 needPeers("omega-platform/stack", ["@pulumi/kubernetes", "@pulumi/pulumi"]);
 
+import { refuseChangedValues } from "./configuration/changed-values";
 import { previousLayout } from "./configuration/previous";
 import { checkCluster } from "./foundation/cluster-identity";
 import { refuseStoppedServices } from "./foundation/ecr";
 import { findParent } from "./previews/parent";
-import { parentOfPreview, readConfiguration, writtenSections } from "./read";
+import { parentOfPreview, readConfiguration, writtenLayers, writtenSections } from "./read";
 import { gatewayAddresses } from "./global";
 import type { PlatformArgs } from "./links/link";
 import { buildPlatform, type Platform, type PlatformOutputs } from "./platform";
@@ -24,6 +25,7 @@ export type { Platform, PlatformArgs, PlatformOutputs };
  * @throws pulumi.RunError with every error of the configuration, each with its path
  */
 export async function platform(directory: string, args: PlatformArgs = {}): Promise<Platform> {
+  await refuseChangedValues(directory, writtenLayers(directory));
   const parent = parentOfPreview(directory);
   const relatedStacks = await (parent === undefined
     ? findRelatedStacks(writtenSections(directory))

@@ -201,6 +201,10 @@ export function sectionsOfStack(projectDirectory: string, stack: string): Record
 export const writtenSections = (projectDirectory: string): Record<string, unknown> =>
   resolveWorkloads(readChain(projectDirectory, ownSections(projectDirectory)).sections).sections;
 
+/** The stack's own sections, then those of its ancestors, unchecked. */
+export const writtenLayers = (projectDirectory: string): Layer[] =>
+  readChain(projectDirectory, ownSections(projectDirectory)).layers;
+
 /** The stack that a preview runs beside, with the sections that it inherits. Undefined if this stack is no preview. */
 export function parentOfPreview(projectDirectory: string): Layer | undefined {
   const own = ownSections(projectDirectory);

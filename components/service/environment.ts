@@ -14,7 +14,7 @@ export function referencesIn(text: string): string[] {
 }
 
 /** In a ConfigMap Kubernetes leaves `$$(NAME)` as it is. Other dollar signs stay, as in a password's hash. */
-const unescaped = (text: string): string =>
+export const unescaped = (text: string): string =>
   text.replace(/\$\$(\([^)]*\))?/g, (both, name?: string) => (name === undefined ? both : `$${name}`));
 
 /** @param given names of the container's other variables, which can't be replaced */

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import { parse } from "yaml";
 import { chainOf, fileOf, isPullRequest, type Layer, prefix, previewStack } from "../../components/shared/inheritance";
 import { parseYaml, readYaml, YamlError } from "../../components/shared/pulumi-yaml";
 import { isRecord } from "../../components/shared/records";
@@ -53,6 +54,19 @@ export function readStack(directory: string, stack: string): Ancestor | undefine
   };
 }
 
+/** A file as releases before 0.2.0 read a parent's: by YAML 1.2. Undefined if they couldn't read it. */
+export function readStackBefore020(directory: string, stack: string): Layer | undefined {
+  try {
+    const entries = entriesIn(parse(readYaml(join(directory, fileOf(stack))), { merge: true, logLevel: "error" }));
+    const sections = entries
+      .filter(([key]) => !isSecretKey(key))
+      .map(([key, value]) => [key, asPassed(value)] as const);
+    return { stack, sections: Object.fromEntries(sections) };
+  } catch {
+    return undefined;
+  }
+}
+
 /** The sections that Pulumi.yaml gives to each stack. */
 export function projectSections(directory: string): Record<string, unknown> {
   const file = join(directory, "Pulumi.yaml");
@@ -89,14 +103,17 @@ export function decode(value: string): unknown {
 const asPassed = (value: unknown): unknown =>
   typeof value === "object" && value !== null ? value : decode(String(value ?? ""));
 
+function entriesIn(document: unknown): [string, unknown][] {
+  const config = isRecord(document) && isRecord(document.config) ? document.config : {};
+  return Object.entries(config).flatMap(([key, each]): [string, unknown][] =>
+    key.startsWith(prefix) ? [[key.slice(prefix.length), each]] : [],
+  );
+}
+
 function entriesOf(file: string): [string, unknown][] {
   try {
     // Another order of keys would change the digests of existing stacks, and so restart their pods and run their jobs.
-    const { value } = parseYaml(basename(file), readYaml(file), { sortsKeys: false });
-    const config = isRecord(value) && isRecord(value.config) ? value.config : {};
-    return Object.entries(config).flatMap(([key, each]): [string, unknown][] =>
-      key.startsWith(prefix) ? [[key.slice(prefix.length), each]] : [],
-    );
+    return entriesIn(parseYaml(basename(file), readYaml(file), { sortsKeys: false }).value);
   } catch (error) {
     throw error instanceof YamlError ? new pulumi.RunError(error.message) : error;
   }

@@ -157,6 +157,7 @@ export function clusterProvider(args: kubernetes.ProviderArgs): kubernetes.Provi
     ...args,
     enablePatchForce: true,
     enableConfigMapMutable: true,
+    // `isBefore020` knows by it that a stack has been updated since then.
     enableSecretMutable: true,
   });
 }

@@ -226,6 +226,12 @@ export const sections = {
     .describe(
       "false: refuses an update that would go to another existing cluster than the last one. true: allows it. Default: clusters aren't compared",
     ),
+  acceptChangedValues: z
+    .boolean()
+    .optional()
+    .describe(
+      "true: a stack whose last update was before 0.2.0 is updated although its files are now read differently. It counts only in the stack's own file. Default: the update is refused, with each difference",
+    ),
   cloudflareAccountId: z
     .string()
     .regex(/^[0-9a-f]{32}$/, "must be 32 hexadecimal digits")

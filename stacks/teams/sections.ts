@@ -12,6 +12,7 @@ const ownSections = [
   "jobs",
   "images",
   "preview",
+  "acceptChangedValues",
   "allowClusterChange",
   "allowDataDeletion",
   "patches",
