@@ -36,6 +36,7 @@ async function byEngine(): Promise<Resources> {
       .catch(() => {
         throw new Error(steps.delete === undefined ? errors.join("") : "it failed, and the engine went on to delete");
       });
+    if (steps.delete === undefined) throw new Error("it succeeded, but the engine deletes nothing");
     return steps.create ?? [];
   };
 }
