@@ -37,7 +37,7 @@ async function loadTables(): Promise<void> {
   const { describe, test } = globalThis;
   Object.assign(globalThis, { describe: ignored, test: ignored });
   try {
-    const files = readdirSync(__dirname).filter((file) => file.endsWith("mutants.test.ts"));
+    const files = readdirSync(__dirname).filter((file) => /mutants(\.slow)?\.test\.ts$/.test(file));
     for (const file of files) await import(join(__dirname, file));
   } finally {
     Object.assign(globalThis, { describe, test });

@@ -24,7 +24,7 @@ export const compliant: readonly ResourceUnderTest[] = [
 const unchanged = new Set(compliant);
 const defaults = {};
 
-/** Many mutants of other policies break a reference or a spec too. These policies have tables in reliability-mutants.test.ts. */
+/** Many mutants of other policies break a reference or a spec too. These policies have tables in reliability-mutants.slow.test.ts. */
 const overlapping = new Set(["rolling-updates", "valid-references", "valid-specs"]);
 const separate = settled.filter(({ metadata }) => !overlapping.has(metadata.name));
 

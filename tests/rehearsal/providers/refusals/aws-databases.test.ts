@@ -20,6 +20,10 @@ beforeAll(async () => {
   released = { ...now, engineVersion: "17.5", finalSnapshotIdentifier: "prod-us-east-final" };
 });
 
+// After the support of the first release's version has ended, and before that of any later one.
+beforeEach(() => void jest.spyOn(Date, "now").mockReturnValue(Date.UTC(2027, 0)));
+afterEach(() => jest.restoreAllMocks());
+
 const refusal = (type: string, inputs: Inputs, existing: Record<string, Inputs[]> = {}) =>
   refusalOf(type, { inputs, settings: {} }, (token) =>
     (existing[token] ?? []).map((properties) => ({
