@@ -1,5 +1,6 @@
 /**
  * Released commits, oldest first. The first three were all called 0.1.0, and d5e7cdf is 0.2.0. After adding one, run
- * `npm run released-programs` and `npm run released-plans -- <commit>`, and put it in place of `unreleased` in tests/upgrades/differences.txt.
+ * `npm run released-programs` and `npm run released-plans -- <commit>`. In tests/upgrades/differences.txt it takes over the
+ * reasons of `[unreleased]`.
  */
 export const releases = ["a1d2663", "0bb1381", "d1222cd", "d5e7cdf"];
