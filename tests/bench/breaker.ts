@@ -6,7 +6,7 @@ const hours = 2;
 
 async function main(): Promise<void> {
   console.log(
-    "| trace | failed calls | calls sent while it is down | worst single trace, of either |\n| --- | --- | --- | --- |",
+    "| trace | failed calls | calls sent while the service is down | largest increase |\n| --- | --- | --- | --- |",
   );
   for (const shape of Object.keys(shapes) as (keyof typeof shapes)[]) {
     const pairs = [];

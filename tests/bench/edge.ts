@@ -189,14 +189,14 @@ async function main(): Promise<void> {
   const constant = await Workerd.start({ script: constantScript });
   const edge = await startEdge(address);
   const fixed = () => "/products/1?page=2&utm_source=mail";
-  const miss: Kind = { name: "miss, kept", process: edge, host: "shop.test", path: (index) => `/products/${index}` };
+  const miss: Kind = { name: "miss, stored", process: edge, host: "shop.test", path: (index) => `/products/${index}` };
   const kinds: Kind[] = [
     { name: "bare forward", process: bare, host: "shop.test", path: fixed },
     { name: "constant", process: constant, host: "shop.test", path: fixed },
     { name: "hit", process: edge, host: "shop.test", path: fixed },
     { name: "hit of a tenant", process: edge, host: "acme.test", path: fixed },
     miss,
-    { name: "pass, not kept", process: edge, host: "shop.test", path: () => "/private/1?page=2" },
+    { name: "miss, not stored", process: edge, host: "shop.test", path: () => "/private/1?page=2" },
   ];
   try {
     const measures = await measure(kinds);
