@@ -39,6 +39,11 @@ module.exports = {
     // Unit tests that plan many whole samples, try thousands of cases or start many processes.
     { ...withoutEngines, displayName: "slow", testMatch: ["<rootDir>/tests/**/*.slow.test.ts"] },
     // tests/parts.ts divides these between CI and the long tests.
-    { ...shared, displayName: "e2e", testMatch: ["<rootDir>/tests/e2e/**/*.test.ts"] },
+    {
+      ...shared,
+      displayName: "e2e",
+      testMatch: ["<rootDir>/tests/e2e/**/*.test.ts"],
+      globalTeardown: "<rootDir>/tests/e2e/teardown.ts",
+    },
   ],
 };

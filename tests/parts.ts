@@ -110,13 +110,15 @@ export const allFiles: string[] = readdirSync(join(__dirname, "e2e"), { recursiv
 export const filesOf = ({ files }: Part): string[] =>
   files.flatMap((name) => (name.endsWith("/") ? allFiles.filter((file) => file.startsWith(name)) : name));
 
-const longestOfCi = ["up", "changes", "data-plane/rate-limit", "data-safety", "manifests", "packages-commands"];
-const placed = new Set([...longestOfCi, ...[week, ...Object.values(longParts)].flatMap(filesOf)]);
+const longest = ["up", "changes", "data-safety", "manifests", "packages-commands", "nodes/nodes"];
+/** These share a control plane. They come last, so that it doesn't run idle beside the others. */
+const sharing = ["data-plane/", "definitions", "kafka/rehearsed"];
+const placed = new Set([{ files: [...longest, ...sharing] }, week, ...Object.values(longParts)].flatMap(filesOf));
 
 /** `make test-engines`. A file that no other part names runs here. */
 export const ciParts: Record<string, Part> = {
   engines: {
-    files: [...longestOfCi, ...allFiles.filter((file) => !placed.has(file))],
+    files: [...longest, ...allFiles.filter((file) => !placed.has(file)), ...sharing],
     tools: [
       ...[...kafka, ...vitess, ...mesh],
       ...(["ratelimit", "redis-server", "postgres", "chromium", "wirefilter"] as const),

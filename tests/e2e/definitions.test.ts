@@ -8,11 +8,12 @@ import { ShardedDatabase } from "../../components/database/sharded-database";
 import { ColumnType } from "../../components/database/tables";
 import { ownDefinitions } from "../../rehearsal/cluster/definitions";
 import { planProgram } from "../../plan/plan";
-import { TestRehearsal } from "./support";
+import { SharedCluster } from "../harness/shared-cluster";
 
 jest.setTimeout(300_000);
 
-const rehearsal = new TestRehearsal();
+const namespace = "stores";
+const rehearsal = new SharedCluster();
 const kubectl = (command: string, input?: object) => rehearsal.kubectl(command, input);
 const issuer = { kind: IssuerKind.ClusterIssuer, name: "stores" };
 
@@ -29,7 +30,7 @@ let cache: Declared;
 function program(): void {
   new ShardedDatabase("database", {
     engine: DatabaseEngine.Vitess,
-    namespace: "default",
+    namespace,
     clientsNamespace: "shop",
     region: "us-east-1",
     regions: ["us-east-1"],
@@ -60,7 +61,7 @@ function program(): void {
   });
   new RegionalCache("cache", {
     engine: CacheEngine.Dragonfly,
-    namespace: "default",
+    namespace,
     clientsNamespace: "shop",
     clients: ["cart"],
     issuer,
@@ -76,7 +77,8 @@ beforeAll(async () => {
     return found;
   };
   [database, cache] = [declared("VitessCluster"), declared("Dragonfly")];
-  await rehearsal.startClusters(["us-east-1"], Object.values(ownDefinitions));
+  await rehearsal.start(Object.values(ownDefinitions));
+  rehearsal.useNamespace(namespace);
 });
 
 afterAll(() => rehearsal.remove());

@@ -12,13 +12,10 @@ import {
 import { controlPlaneOptions } from "../../rehearsal/environment";
 import { rehearsalPaths } from "../../rehearsal/shared/paths";
 
-/** Of the folders, among temporary files. */
-export const clustersPrefix = "omega-clusters-";
-
 /** Control planes in a folder of their own, beside the user's rehearsal. */
 export class LocalClusters {
-  readonly paths = rehearsalPaths(mkdtempSync(join(tmpdir(), clustersPrefix)));
-  private options: ControlPlaneOptions | undefined;
+  readonly paths = rehearsalPaths(mkdtempSync(join(tmpdir(), "omega-clusters-")));
+  protected options: ControlPlaneOptions | undefined;
 
   /**
    * Without operators' CRDs, unless files or folders with some are named.

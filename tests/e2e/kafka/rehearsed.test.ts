@@ -1,15 +1,15 @@
 import { definitionsOf } from "../../../rehearsal/cluster/definitions";
-import { TestRehearsal } from "../support";
+import { SharedCluster } from "../../harness/shared-cluster";
 
 jest.setTimeout(600_000);
 
-const rehearsal = new TestRehearsal();
+const rehearsal = new SharedCluster();
 const kubectl = (command: string, input?: object) => rehearsal.kubectl(command, input);
 
 const declared = (kind: string, name: string, spec: object) => ({
   apiVersion: "kafka.strimzi.io/v1",
   kind,
-  metadata: { name, namespace: "default", labels: { "strimzi.io/cluster": "omega" } },
+  metadata: { name, labels: { "strimzi.io/cluster": "omega" } },
   spec,
 });
 const listener = { name: "client", port: 9093, type: "internal", tls: true };
@@ -21,7 +21,8 @@ const objects = [
 ];
 
 beforeAll(async () => {
-  await rehearsal.startClusters(["one"], [definitionsOf("strimzi")]);
+  await rehearsal.start([definitionsOf("strimzi")]);
+  rehearsal.useNamespace("kafka");
   for (const object of objects) kubectl("apply --filename=-", object);
 });
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { stringify } from "yaml";
 import { definitionsOf } from "../../../rehearsal/cluster/definitions";
 import { provideTools } from "../tools";
-import { LocalClusters } from "../clusters";
+import { SharedCluster } from "../shared-cluster";
 import { type MeshObject, withoutIdentities } from "./adapt";
 import { Envoy, type EnvoyOptions } from "./envoy";
 import { get } from "../../../examples/shop/run/http";
@@ -39,7 +39,7 @@ interface MeshOptions {
 export class Mesh {
   /** Of istiod. */
   metricsPort = 0;
-  private readonly rehearsal = new LocalClusters();
+  private readonly rehearsal = new SharedCluster();
   private readonly envoys: Envoy[] = [];
   private readonly upstreams: Upstream[] = [];
   private istiod: RunningProgram | undefined;
@@ -53,7 +53,7 @@ export class Mesh {
   async start(namespaces: string[] = ["shop"]): Promise<void> {
     const tools = await provideTools(["istiod", "envoy"]);
     this.envoy = tools.envoy;
-    await this.rehearsal.startClusters(["mesh"], [definitionsOf("istio"), definitionsOf("gateway-api")]);
+    await this.rehearsal.start([definitionsOf("istio"), definitionsOf("gateway-api")]);
     // They make up the status of gateways, which istiod writes: both would write it again and again.
     this.kubectl("delete stages.kwok.x-k8s.io gateway gateway-fail");
     for (const namespace of ["istio-system", ...namespaces]) this.kubectl(`create namespace ${namespace}`);

@@ -1,0 +1,1 @@
+export { stopSharedClusters as default } from "../harness/shared-cluster";
