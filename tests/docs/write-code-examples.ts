@@ -24,7 +24,9 @@ function writeExamples(): string[] {
   for (const file of readdirSync(components, { recursive: true, encoding: "utf8" })) {
     if (!file.endsWith(".ts")) continue;
     const text = readFileSync(join(components, file), "utf8");
-    for (const { 1: name = "", index } of text.matchAll(/^export class (\w+) extends pulumi\.ComponentResource/gm)) {
+    for (const { 1: name = "", index } of text.matchAll(
+      /^export class (\w+)(?:<[^>]*>)? extends pulumi\.ComponentResource/gm,
+    )) {
       if (!exported.has(name)) continue;
       const comment = text.slice(text.lastIndexOf("/**", index), index);
       const [, example] = /@example\n([^]*?)\n \*\//.exec(comment) ?? [];
