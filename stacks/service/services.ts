@@ -15,6 +15,7 @@ import { externalHostName } from "../../components/mesh/external-host";
 import * as pulumi from "@pulumi/pulumi";
 import type { RegionCloud } from "../foundation/cluster";
 import type { PlatformConfig } from "../configuration/platform-config";
+import { registryNodes } from "../events/schema-registry";
 import { gatewayName, isRouted } from "../gateway";
 import { servicesBeforeJobs } from "./before-jobs";
 import { versionOfImage } from "./image-version";
@@ -67,7 +68,7 @@ export function buildServices(
       {
         namespace: namespaces.shared.namespaceName,
         services: services.map(registeredService),
-        others: foreignNodes(config, config.relatedStacks),
+        others: [...foreignNodes(config, config.relatedStacks), ...registryNodes(config)],
       },
       options,
     );

@@ -70,7 +70,6 @@ test("its database's password is a Secret of the platform's where the stack has 
   const made = async (change: Record<string, unknown>) => {
     const { resources } = await plannedSections("dev", {
       ...shop,
-      services: [service("catalog")],
       schemaRegistry: { database },
       ...change,
     });
