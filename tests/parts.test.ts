@@ -38,8 +38,10 @@ test("CONTRIBUTING says which change needs each long part", () => {
   expect(listed).toEqual([...new Set(names)]);
 });
 
-test("a mistyped part is refused with the names of all", () => {
-  const { status, stderr } = spawnSync(process.execPath, [join(__dirname, "run.js"), "pod"], { encoding: "utf8" });
-  expect(stderr).toBe(`There is no part "pod". The long parts are: ${Object.keys(longParts).join(", ")}.\n`);
-  expect(status).toBe(1);
+test.each([
+  [["pod"], `There is no part "pod". The long parts are: ${Object.keys(longParts).join(", ")}.`],
+  [["long", "long/keda"], "A part runs whole. For some files: node tests/run.js e2e long/keda"],
+])("%j is refused before any tool is built", (argv, message) => {
+  const { status, stderr } = spawnSync(process.execPath, [join(__dirname, "run.js"), ...argv], { encoding: "utf8" });
+  expect([status, stderr]).toEqual([1, `${message}\n`]);
 });

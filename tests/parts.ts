@@ -110,7 +110,16 @@ export const allFiles: string[] = readdirSync(join(__dirname, "e2e"), { recursiv
 export const filesOf = ({ files }: Part): string[] =>
   files.flatMap((name) => (name.endsWith("/") ? allFiles.filter((file) => file.startsWith(name)) : name));
 
-const longest = ["up", "changes", "data-safety", "manifests", "packages-commands", "nodes/nodes"];
+const longest = [
+  "up",
+  "released-plans",
+  "program-endings",
+  "changes",
+  "data-safety",
+  "manifests",
+  "packages-commands",
+  "nodes/nodes",
+];
 /** These share a control plane. They come last, so that it doesn't run idle beside the others. */
 const sharing = ["data-plane/", "definitions", "kafka/rehearsed"];
 const placed = new Set([{ files: [...longest, ...sharing] }, week, ...Object.values(longParts)].flatMap(filesOf));

@@ -28,10 +28,11 @@ function runsOf(name) {
   const { ciParts, longParts, filesOf } = require("tsx/cjs/api").require("./parts", __filename);
   if (name === "long") return Object.keys(longParts).flatMap(runsOf);
   const part = new Map(Object.entries({ ...ciParts, ...longParts })).get(name);
-  if (part === undefined) {
-    console.error(`There is no part "${name}". The long parts are: ${Object.keys(longParts).join(", ")}.`);
-    process.exit(1);
-  }
+  if (part === undefined)
+    refuse(`There is no part "${name}". The long parts are: ${Object.keys(longParts).join(", ")}.`);
+  // Jest would add the path to the part's files.
+  if (further[0]?.startsWith("-") === false)
+    refuse(`A part runs whole. For some files: node tests/run.js e2e ${further[0]}`);
   const options = [
     ...(part.isSerial ? ["--runInBand"] : projects.e2e),
     `--testSequencer=${join(__dirname, "e2e/in-order.js")}`,
@@ -39,6 +40,11 @@ function runsOf(name) {
     ...filesOf(part).map((file) => join(__dirname, "e2e", `${file}.test.ts`)),
   ];
   return [{ name, project: "e2e", options, variables: part.variables, isPart: true }];
+}
+
+function refuse(message) {
+  console.error(message);
+  process.exit(1);
 }
 
 function timed(name, work) {
