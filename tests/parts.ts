@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { toolsOfEachNode, toolsOfNodes } from "../rehearsal/cluster/nodes/tools";
+import { toolsOfNodes } from "../rehearsal/cluster/nodes/tools";
 import { releases } from "../scripts/upgrades/releases";
 import type { ToolName } from "./harness/tools";
 
@@ -23,11 +23,16 @@ const vitess = ["mysqld", "vtctld", "vtctldclient", "vtgate", "vttablet"] as con
 const mesh = ["istiod", "envoy"] as const;
 const builder = ["buildah", "netavark", "docker-registry"] as const;
 const cloudNativePg = ["cloudnative-pg", "cloudnative-pg-manifest", "postgres"] as const;
-const smallNode = [...toolsOfEachNode, "podinfo"] as const;
 const shop = [...toolsOfNodes, ...kafka, ...vitess, "opentelemetry-collector", "redis-server", "chromium"] as const;
 
 /** `make test-long PART=<name>`. Each takes less than an hour on two cores, with its tools. */
 export const longParts: Record<string, Part> = {
+  updates: {
+    files: [
+      ...["changes", "program-endings", "data-safety", "manifests", "workloads", "own-program", "environments"],
+      ...["small-stack", "previous-layout", "rewritten-stack-files"],
+    ],
+  },
   stacks: {
     files: ["recovery", "saas", "teams/", "production", "control-plane", "two-clusters", "conventions", "edge/global"],
   },
@@ -46,8 +51,12 @@ export const longParts: Record<string, Part> = {
     tools: ["newest-kube-apiserver", "newest-kube-controller-manager", "newest-kube-scheduler", "node-lts"],
   },
   packages: {
-    files: ["examples", "packages", "packages-programs", "packages-projects", "remote-component"],
-    tools: ["pulumi-language-yaml"],
+    files: [
+      ...["packages-commands", "examples", "policies-elsewhere", "packages", "packages-programs", "packages-projects"],
+      ...["remote-component", "build"],
+    ],
+    tools: ["pulumi-language-yaml", "node-20", "node-24", "pnpm"],
+    nodeTools: builder,
   },
   charts: {
     files: ["validators", "charts", "helm", "gateway-api", "operators", "operators-rehearsed", "authority-renewal"],
@@ -77,7 +86,7 @@ export const longParts: Record<string, Part> = {
     isSerial: true,
   },
   pods: {
-    files: ["long/links", "long/rollback", "long/images"],
+    files: ["nodes/", "long/links", "long/rollback", "long/images"],
     nodeTools: [...toolsOfNodes, ...builder],
     isSerial: true,
   },
@@ -110,16 +119,7 @@ export const allFiles: string[] = readdirSync(join(__dirname, "e2e"), { recursiv
 export const filesOf = ({ files }: Part): string[] =>
   files.flatMap((name) => (name.endsWith("/") ? allFiles.filter((file) => file.startsWith(name)) : name));
 
-const longest = [
-  "up",
-  "released-plans",
-  "program-endings",
-  "changes",
-  "data-safety",
-  "manifests",
-  "packages-commands",
-  "nodes/nodes",
-];
+const longest = ["up", "released-plans", "kafka/broker", "kafka/outbox"];
 /** These share a control plane. They come last, so that it doesn't run idle beside the others. */
 const sharing = ["data-plane/", "definitions", "kafka/rehearsed"];
 const placed = new Set([{ files: [...longest, ...sharing] }, week, ...Object.values(longParts)].flatMap(filesOf));
@@ -130,10 +130,8 @@ export const ciParts: Record<string, Part> = {
     files: [...longest, ...allFiles.filter((file) => !placed.has(file)), ...sharing],
     tools: [
       ...[...kafka, ...vitess, ...mesh],
-      ...(["ratelimit", "redis-server", "postgres", "chromium", "wirefilter"] as const),
-      ...(["actionlint", "node-20", "node-24", "pnpm"] as const),
+      ...(["ratelimit", "redis-server", "postgres", "chromium", "wirefilter", "actionlint"] as const),
     ],
-    nodeTools: [...smallNode, ...builder],
   },
   week,
 };
