@@ -95,6 +95,27 @@ const consumerMissing = (groups: string[], sleeping: SleepingGroup[]): Alert => 
   description: "For 15 minutes no consumer has been in the group {{ $labels.consumergroup }}: its messages wait.",
 });
 
+/**
+ * Age in seconds of a service's oldest unpublished event, or 0 if there is none. Each replica reports it without labels: these
+ * two come from scraping.
+ */
+const oldestInOutbox = "max by (namespace, service) (omega_outbox_oldest_event_seconds)";
+
+/**
+ * A service without pods reports nothing, so its last report counts for a day. That age no longer grows, so its threshold is
+ * lower: just above the 10 seconds in which a relay takes over another's lease. The subquery's step is the scrape interval, because
+ * a longer one could miss the last report.
+ */
+const outboxStalled: Alert = {
+  alert: "OutboxStalled",
+  expr: `${oldestInOutbox} > 60 or (last_over_time((${oldestInOutbox})[1d:15s]) > 15 unless ${oldestInOutbox})`,
+  for: "5m",
+  labels: page,
+  summary: "{{ $labels.service }} has unpublished events",
+  description:
+    "The oldest event in the outbox of {{ $labels.service }} had waited {{ $value | humanizeDuration }} when it was last reported.",
+};
+
 const volumeSeries = (metric: string, namespace: string): string =>
   `kubelet_volume_stats_${metric}_bytes{namespace="${namespace}", persistentvolumeclaim=~"data-.+"}`;
 
@@ -208,5 +229,6 @@ export function eventAlertGroups(args: EventAlertRulesArgs): RuleGroup[] {
   return [
     alertGroup("omega-events-consumers", consumers(groups, sleepingGroups), runbooksUrl),
     alertGroup("omega-events-brokers", [...partitions(args), ...(hasOwnBrokers ? ownBrokers(args) : [])], runbooksUrl),
+    alertGroup("omega-events-outbox", [outboxStalled], runbooksUrl),
   ];
 }

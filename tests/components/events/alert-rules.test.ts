@@ -22,6 +22,7 @@ test("on MSK there is none on what AWS looks after, and all on consumers", () =>
   const managed = names(alerts({ hasOwnBrokers: false }));
   expect(names(alerts())).toEqual(expect.arrayContaining(managed));
   expect(managed).toEqual(expect.arrayContaining(["ConsumerLagGrowing", "ConsumerStalled", "DeadLettersWaiting"]));
+  expect(managed).toContain("OutboxStalled");
   expect(managed.filter((name) => /Volume|Controller|Mirror|Offline/.test(name))).toEqual([]);
 });
 

@@ -40,6 +40,12 @@ const fetches = (task: number) =>
   `client_id="eu-west->us-east|${connector}-${task}|replication-consumer"}`;
 const failedTasks = `kafka_connect_connect_worker_metrics_connector_failed_task_count{${mirror}, connector="${connector}"}`;
 
+/** Not among the healthy series, because a service needn't have an outbox. */
+const outbox = (pod: number, service = "mailer", namespace = "shop") =>
+  `omega_outbox_oldest_event_seconds{job="mesh-proxies", namespace="${namespace}", service="${service}", pod="${service}-${pod}"}`;
+/** A pod whose outbox is empty for ten minutes, and which stops after these further reports. */
+const stopsAfter = (reports: string) => `0x39 ${reports} stale`;
+
 /** What the alerts are made for. */
 export const watched = {
   groups: ["shipping.orders"],
@@ -167,6 +173,65 @@ export const scenarios: Scenario[] = [
     minutes: 30,
     fires: [],
     almost: "DeadLettersWaiting",
+  },
+  {
+    name: "an event stays in the outbox",
+    changes: { [outbox(0)]: "0x39 0+15x80", [outbox(1)]: "0x39 0+15x80" },
+    minutes: 17,
+    fires: ["OutboxStalled"],
+  },
+  {
+    name: "a relay is a minute behind",
+    changes: { [outbox(0)]: always(60) },
+    minutes: 20,
+    fires: [],
+    almost: "OutboxStalled",
+  },
+  {
+    name: "an event has waited in the outbox for five minutes",
+    changes: { [outbox(0)]: "0x39 0+15x80" },
+    minutes: 15,
+    fires: [],
+    almost: "OutboxStalled",
+  },
+  {
+    name: "the last pod left an old event in the outbox, hours ago",
+    changes: { [outbox(0)]: stopsAfter("0+15x19") },
+    minutes: 340,
+    fires: ["OutboxStalled"],
+  },
+  {
+    name: "the last pod left an event that had waited half a minute",
+    changes: { [outbox(0)]: stopsAfter("0 15 30") },
+    minutes: 20,
+    fires: ["OutboxStalled"],
+  },
+  {
+    name: "the last pod left an event, and a service of that name in another namespace has none",
+    changes: { [outbox(0)]: stopsAfter("0+15x19"), [outbox(0, "mailer", "team")]: always(0) },
+    minutes: 30,
+    fires: ["OutboxStalled"],
+  },
+  {
+    name: "the last pod stopped while it was publishing as usual",
+    changes: { [outbox(0)]: stopsAfter("0.2") },
+    minutes: 30,
+    fires: [],
+    almost: "OutboxStalled",
+  },
+  {
+    name: "the last pod emptied the outbox just before it stopped",
+    changes: { [outbox(0)]: stopsAfter("0+15x20 0") },
+    minutes: 30,
+    fires: [],
+    almost: "OutboxStalled",
+  },
+  {
+    name: "a later pod published what the last one left, and stopped too",
+    changes: { [outbox(0)]: stopsAfter("0+15x19"), [outbox(1)]: "_x120 0x19 stale" },
+    minutes: 45,
+    fires: [],
+    almost: "OutboxStalled",
   },
   {
     name: "a broker is lost for good",
