@@ -8,16 +8,7 @@ config:
   # The shop's page takes the traces.
   omega:observability: { backend: { host: telemetry.default.svc.cluster.local }, accessLogs: errors-and-slow }
   # Its image is none of the shop's.
-  omega:events:
-    redrive: null
-    # As many as a service has pods.
-    topics:
-      - { name: products, partitions: 2 }
-      - { name: carts, partitions: 2 }
-      - { name: orders, partitions: 2 }
-      - { name: payments, partitions: 2 }
-      - { name: inventory, partitions: 2 }
-      - { name: shipments, partitions: 2 }
+  omega:events: { redrive: null }
   omega:database:
     keyspaces:
       - { name: shop, shards: 1 }
