@@ -1,13 +1,15 @@
-import type { Kafka } from "kafkajs";
-import { BatchHandler } from "./batch";
+import { Brokers } from "./brokers";
 import type { EventHandler } from "./delivery";
-import { GroupMember } from "./group-member";
-import { kafkaClient, type Log, toStandardOutput } from "./kafka";
+import { Fetcher } from "./fetcher";
+import { Group } from "./group";
+import { type Log, toStandardOutput } from "./kafka";
+import { type Handling, PartitionQueue } from "./partition-queue";
 import { covers } from "./patterns";
 import { RecordStore } from "./record-store";
 import { failureHeaders } from "./retry";
 import { type EventSchemas, EventValidator } from "./schemas";
 import type { EventSettings, Subscription } from "./settings";
+import { Slots } from "./slots";
 
 export interface EventConsumerOptions extends EventSettings {
   /** Name of the service. */
@@ -28,21 +30,13 @@ export interface EventConsumerOptions extends EventSettings {
   log?: Log;
 }
 
-/** A change of the group stops all its members until the last one has heard of it, with a heartbeat. */
-const heartbeatMilliseconds = 1_000;
 /** Time to store a failed event, and to join again. */
 const joinMilliseconds = 60_000;
 
 /**
- * How long a broker may wait for messages. A partition that resumes is fetched only after that. An idle replica sends each broker one
- * request in this time for each subscription, which is most of what it costs.
- */
-const fetchWaitMilliseconds = 1_000;
-
-/**
  * Gives each event of the service's subscriptions to its handler. A failed event goes through the subscription's retry topics,
- * and in the end to its dead-letter topic, while the events behind it go on. An event counts as read once it is handled or stored
- * elsewhere.
+ * and in the end to its dead-letter topic, while the events behind it go on. After an `OutageError` its partition waits instead. An
+ * event counts as read once it is handled or stored elsewhere.
  *
  * @example
  * const consumer = new EventConsumer({
@@ -57,12 +51,10 @@ const fetchWaitMilliseconds = 1_000;
  * await consumer.start();
  */
 export class EventConsumer {
-  private readonly kafka: Kafka;
   private readonly records: RecordStore;
   private readonly validator: EventValidator;
   private readonly log: Log;
-  private readonly members: GroupMember[] = [];
-  private readonly batches: BatchHandler[] = [];
+  private groups: Group[] = [];
 
   /** @throws if a subscription has no handler */
   constructor(private readonly options: EventConsumerOptions) {
@@ -72,59 +64,51 @@ export class EventConsumer {
     const unhandled = types.filter((type) => !handled.some((key) => covers(type, key) || covers(key, type)));
     if (unhandled.length > 0) throw new Error(`${service} subscribes to ${unhandled.join(", ")} and has no handler.`);
     this.log = log;
-    this.kafka = kafkaClient(service, connection, log);
-    this.records = new RecordStore(this.kafka);
+    this.records = new RecordStore(new Brokers(service, connection, log));
     this.validator = new EventValidator(schemas);
   }
 
   /** @throws if the brokers can't be reached, or refuse access */
   async start(): Promise<void> {
-    const members = this.options.routes.subscriptions.map((subscription) => this.member(subscription));
-    this.members.push(...members);
+    // A call after a failed one starts only what isn't running.
+    if (this.groups.length === 0) this.groups = this.options.routes.subscriptions.map((each) => this.groupOf(each));
+    const { groups } = this;
     await this.records.connect();
-    await Promise.all(members.map((member) => member.start()));
+    await Promise.all(groups.map((group) => group.start()));
   }
 
   /** Returns when the running handlers have ended. */
   async stop(): Promise<void> {
-    await Promise.all(this.members.map((member) => member.stop()));
-    for (const batches of this.batches) batches.stop();
+    const { groups } = this;
+    this.groups = [];
+    await Promise.all(groups.map((group) => group.stop()));
     await this.records.disconnect();
   }
 
-  private member(subscription: Subscription): GroupMember {
-    const { concurrency = 10, handlerMilliseconds = 60_000, onFailure } = this.options;
-    const { group, topic, retryTopics } = subscription;
-    const batches = this.batchHandler(subscription);
-    this.batches.push(batches);
-    return new GroupMember(this.kafka, {
-      consumer: {
-        groupId: group,
-        heartbeatInterval: heartbeatMilliseconds,
-        rebalanceTimeout: handlerMilliseconds + joinMilliseconds,
-        maxWaitTimeInMs: fetchWaitMilliseconds,
+  private groupOf(subscription: Subscription): Group {
+    const { service, connection, handlers, concurrency = 10, handlerMilliseconds = 60_000, onFailure } = this.options;
+    const { log } = this;
+    // Of its own, because a fetch occupies its connection while it waits.
+    const brokers = new Brokers(service, connection, log);
+    const handling: Handling = {
+      receiver: { subscription, handlers, validator: this.validator },
+      slots: new Slots(concurrency),
+      isMember: () => group.isMember,
+      log,
+      store: async ({ key, value }, { topic, ...forward }) => {
+        const { [failureHeaders.origin]: origin, [failureHeaders.error]: error } = forward.headers;
+        log({ level: "warning", message: "event failed", origin: String(origin), error, forwardedTo: topic });
+        await this.records.store(topic, { key, value, ...forward });
       },
-      topics: [topic, ...retryTopics.map((retry) => retry.topic)],
-      run: {
-        // Commits resolved records about once a second, and after each batch.
-        autoCommitInterval: 1_000,
-        eachBatchAutoResolve: false,
-        partitionsConsumedConcurrently: concurrency,
-        eachBatch: (payload) => batches.handle(payload),
-      },
-      onCrash: (error, restarts) => {
-        if (!restarts) onFailure(error);
-      },
+    };
+    const group: Group = new Group(brokers, {
+      groupId: subscription.group,
+      topics: [subscription.topic, ...subscription.retryTopics.map((retry) => retry.topic)],
+      rebalanceMilliseconds: handlerMilliseconds + joinMilliseconds,
+      onFailure,
+      read: (positions, fail) =>
+        new Fetcher(brokers, positions, (each, on) => new PartitionQueue(each, handling, on), fail),
     });
-  }
-
-  private batchHandler(subscription: Subscription): BatchHandler {
-    const { handlers } = this.options;
-    const receiver = { subscription, handlers, validator: this.validator };
-    return new BatchHandler(receiver, async ({ key, value }, { topic, ...forward }) => {
-      const { [failureHeaders.origin]: origin, [failureHeaders.error]: error } = forward.headers;
-      this.log({ level: "warning", message: "event failed", origin: String(origin), error, forwardedTo: topic });
-      await this.records.store(topic, { key, value, ...forward });
-    });
+    return group;
   }
 }

@@ -1,5 +1,6 @@
 import type { KafkaMessage } from "kafkajs";
 import type { EventEnvelope } from "./envelope";
+import { InterruptionError, OutageError } from "./outage";
 import { covers, entryFor } from "./patterns";
 import { afterFailure, afterInvalid, type Forward, type ReadRecord } from "./retry";
 import type { EventValidator } from "./schemas";
@@ -15,12 +16,19 @@ export interface Receiver {
   validator: EventValidator;
 }
 
-/** @returns where the record is forwarded to; undefined if it is done */
+/** So many interruptions of one event count as a failed attempt. */
+const maxInterruptions = 3;
+
+/**
+ * @param interruptions of this record so far
+ * @returns where the record is forwarded to; an outage if it must wait; undefined if it is done
+ */
 export async function deliver(
   { subscription, handlers, validator }: Receiver,
   record: ReadRecord,
   value: KafkaMessage["value"],
-): Promise<Forward | undefined> {
+  interruptions: number,
+): Promise<Forward | OutageError | undefined> {
   // In a compacted topic this deletes earlier records with the same key. It is no event.
   if (value === null) return undefined;
   let event: EventEnvelope;
@@ -37,6 +45,8 @@ export async function deliver(
     await handle(event);
     return undefined;
   } catch (error) {
+    const isAtFault = error instanceof InterruptionError && interruptions + 1 >= maxInterruptions;
+    if (error instanceof OutageError && !isAtFault) return error;
     return afterFailure(subscription, record, error, Date.now());
   }
 }

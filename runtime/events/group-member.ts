@@ -12,8 +12,8 @@ export interface Membership {
 }
 
 /**
- * A consumer that can be stopped at any time. kafkajs ignores a stop while it joins its group, and reads on afterwards. It also
- * doesn't say when it joins again after a crash, so restarts are made here.
+ * kafkajs' own consumer, for reading dead letters. kafkajs ignores a stop while it joins its group, and reads on afterwards. It
+ * also doesn't say when it joins again after a crash, so restarts are made here.
  */
 export class GroupMember {
   private readonly consumer: Consumer;

@@ -4,6 +4,7 @@ export type { EventHandler } from "./delivery";
 export type { EventEnvelope, NewEvent } from "./envelope";
 export { EventInbox, type EventInboxOptions } from "./inbox";
 export type { Log, LogLine } from "./kafka";
+export { OutageError } from "./outage";
 export { EventOutbox, type EventOutboxOptions } from "./outbox";
 export { EventPublisher, type EventPublisherOptions } from "./publisher";
 export { failureHeaders } from "./retry";

@@ -1,4 +1,4 @@
-import { Kafka, logLevel } from "kafkajs";
+import { Kafka, type KafkaConfig, logLevel } from "kafkajs";
 import type { KafkaConnection } from "./settings";
 
 export interface LogLine {
@@ -20,9 +20,12 @@ export const toStandardOutput: Log = (line) => console.log(JSON.stringify(line))
 const neverRenewed = -86_400_000;
 
 /** @param clientId name of the service in the brokers' logs and metrics */
-export function kafkaClient(clientId: string, connection: KafkaConnection, log: Log): Kafka {
+export const kafkaClient = (clientId: string, connection: KafkaConnection, log: Log): Kafka =>
+  new Kafka(kafkaConfig(clientId, connection, log));
+
+export function kafkaConfig(clientId: string, connection: KafkaConnection, log: Log): KafkaConfig {
   const { brokers, certificateAuthority, authentication } = connection;
-  return new Kafka({
+  return {
     clientId,
     brokers,
     ssl: certificateAuthority === undefined ? true : { ca: certificateAuthority },
@@ -32,6 +35,7 @@ export function kafkaClient(clientId: string, connection: KafkaConnection, log: 
         : { mechanism: "scram-sha-512", ...authentication },
     // In milliseconds, like Kafka's own client. kafkajs gives up after one second, which a busy broker needs for TLS.
     connectionTimeout: 10_000,
+    requestTimeout: 30_000,
     // A new leader is there within seconds, but the client's own longest wait is half a minute.
     retry: { maxRetryTime: 3_000 },
     reauthenticationThreshold: neverRenewed,
@@ -46,5 +50,5 @@ export function kafkaClient(clientId: string, connection: KafkaConnection, log: 
         ...fields,
       });
     },
-  });
+  };
 }

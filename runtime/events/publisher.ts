@@ -1,13 +1,11 @@
 import { gzipSync } from "node:zlib";
+import { Brokers } from "./brokers";
 import { envelopeOf, type EventEnvelope, type NewEvent } from "./envelope";
-import { kafkaClient, type Log, toStandardOutput } from "./kafka";
+import { type Log, toStandardOutput } from "./kafka";
 import { entryFor } from "./patterns";
-import { RecordStore } from "./record-store";
+import { batchOverheadBytes, RecordStore, type Series } from "./record-store";
 import { type EventSchemas, EventValidator, InvalidEventError } from "./schemas";
 import type { EventSettings } from "./settings";
-
-/** The limit is on a record batch: its header has 61 bytes, and a record's own fields and gzip's frame have fewer than the rest. */
-const batchOverheadBytes = 128;
 
 export interface EventPublisherOptions extends EventSettings {
   /** Name of the service, which becomes the source of its events. */
@@ -32,8 +30,8 @@ export class EventPublisher {
   private readonly validator: EventValidator;
 
   constructor(private readonly options: EventPublisherOptions) {
-    const { service, connection, schemas, log = toStandardOutput } = options;
-    this.records = new RecordStore(kafkaClient(service, connection, log));
+    const { service, connection, schemas, routes, log = toStandardOutput } = options;
+    this.records = new RecordStore(new Brokers(service, connection, log), { maxMessageBytes: routes.maxMessageBytes });
     this.validator = new EventValidator(schemas);
   }
 
@@ -69,9 +67,14 @@ export class EventPublisher {
     return envelope;
   }
 
-  /** Publishes an event that `envelope` made, with the same aggregate's id. Resolves like `publish`. */
-  async send(envelope: EventEnvelope, aggregateId: string): Promise<void> {
-    await this.records.store(this.topicOf(envelope.type), { key: aggregateId, value: JSON.stringify(envelope) });
+  /**
+   * Publishes an event that `envelope` made, with the same aggregate's id. Resolves like `publish`.
+   *
+   * @param series the same object for events of one type and aggregate, if none may be stored after one that is refused
+   */
+  async send(envelope: EventEnvelope, aggregateId: string, series?: Series): Promise<void> {
+    const record = { key: aggregateId, value: JSON.stringify(envelope) };
+    await this.records.store(this.topicOf(envelope.type), record, series);
   }
 
   async stop(): Promise<void> {

@@ -1,81 +1,245 @@
-import {
-  CompressionTypes,
-  type Kafka,
-  type Message,
-  type PartitionMetadata,
-  Partitioners,
-  type Producer,
-} from "kafkajs";
+import { setMaxListeners } from "node:events";
+import { CompressionTypes, type Message, Partitioners } from "kafkajs";
+import { addTo, type Brokers, byTopic, isRefusal, startTries, typeOf } from "./brokers";
+import type { ProducerId } from "./protocol";
 
 /** All in-sync replicas must have a record before it counts as stored. */
 const acknowledgedByAll = -1;
+/** Most bytes of a batch before compression, unless it has only one record. */
+const batchBytes = 131_072;
+/** The limit is on a record batch: its header has 61 bytes, and a record's own fields and gzip's frame have fewer than the rest. */
+export const batchOverheadBytes = 128;
+/** The broker has lost track of the sequence numbers, and has not stored the batch. */
+const sequenceErrors = ["OUT_OF_ORDER_SEQUENCE_NUMBER", "UNKNOWN_PRODUCER_ID"];
+
+/** Records of one key that must not overtake each other: once one is refused, the later ones are too. */
+export interface Series {
+  refusal?: unknown;
+}
+
+interface Waiting {
+  message: Message;
+  series: Series | undefined;
+  /** After its batch was refused, to find the record that is at fault. */
+  goesAlone?: boolean;
+  resolve: () => void;
+  reject: (error: unknown) => void;
+}
+
+interface Queue {
+  topic: string;
+  partition: number;
+  waiting: Waiting[];
+  /** A partition has one batch under way, so a repeated one can't be overtaken. */
+  isSending: boolean;
+}
+
+/** Brokers recognise a repeated batch by the producer's id and the batch's sequence number. */
+interface Producer {
+  id?: ProducerId;
+  sequences: Map<Queue, number>;
+}
+
+interface Batch {
+  topic: string;
+  queue: Queue;
+  records: Waiting[];
+}
+
+export interface RecordStoreOptions {
+  /** By topic. */
+  maxMessageBytes?: Readonly<Record<string, number>> | undefined;
+  /** Tries of a record while brokers are down. Default: no limit. */
+  tries?: number;
+}
 
 /**
  * Stores each record once, even if the broker's answer is lost, and keeps the order of a partition's records. It keeps trying
  * while brokers are down.
  *
- * After a failed request the client gives its sequence number to the next one of that partition. If only the answer was lost, the
- * broker takes that next record for a repetition and drops it. So a partition's next record waits until the one before it is
- * stored.
+ * Each broker gets one request at a time, with all that waits for its partitions. So batches grow with the load, and a single
+ * record doesn't wait for others.
  */
 export class RecordStore {
-  private readonly producer: Producer;
   private readonly partitionOf = Partitioners.DefaultPartitioner();
-  private readonly partitions = new Map<string, PartitionMetadata[]>();
-  /** First record of each topic while it is being stored. It shows which partitions there are. */
-  private readonly first = new Map<string, Promise<void>>();
-  /** By topic and partition, the last record that is being stored. */
-  private readonly last = new Map<string, Promise<void>>();
+  private readonly queues = new Map<string, Queue[]>();
+  /** Queues with records that wait or are under way. */
+  private readonly active = new Set<Queue>();
+  /** Records of topics whose partitions aren't known yet. */
+  private readonly unplaced = new Map<string, Waiting[]>();
+  private readonly busyLeaders = new Set<number>();
+  private producer: Producer = { sequences: new Map() };
+  private stopping = new AbortController();
+  private isScheduled = false;
+  private onIdle: (() => void)[] = [];
 
-  /**
-   * @param retries Default: no limit. Giving up leaves a gap in the sequence numbers, so with a limit nothing can be stored after
-   * a failure. kafkajs warns about it, without knowing why it is set.
-   */
-  constructor(kafka: Kafka, retries = Number.MAX_SAFE_INTEGER) {
-    this.producer = kafka.producer({
-      idempotent: true,
-      maxInFlightRequests: 1,
-      allowAutoTopicCreation: false,
-      createPartitioner: () => (choice) => {
-        this.partitions.set(choice.topic, choice.partitionMetadata);
-        return this.partitionOf(choice);
-      },
-      // kafkajs has this default only if its client has no `retry` option.
-      retry: { maxRetryTime: 3_000, retries },
+  constructor(
+    private readonly brokers: Brokers,
+    private readonly options: RecordStoreOptions = {},
+  ) {
+    setMaxListeners(0, this.stopping.signal);
+  }
+
+  /** @throws if the brokers can't be reached, or refuse access */
+  async connect(): Promise<void> {
+    if (this.stopping.signal.aborted) setMaxListeners(0, (this.stopping = new AbortController()).signal);
+    await this.brokers.retry(() => this.idOf(this.producer), startTries);
+  }
+
+  /** Records that wait get one more try. */
+  async disconnect(): Promise<void> {
+    this.stopping.abort();
+    await new Promise<void>((resolve) => {
+      this.onIdle.push(resolve);
+      this.schedule();
     });
-  }
-
-  connect(): Promise<void> {
-    return this.producer.connect();
-  }
-
-  disconnect(): Promise<void> {
-    return this.producer.disconnect();
+    this.brokers.close();
   }
 
   /** Resolves once all in-sync replicas have it. */
-  async store(topic: string, message: Message): Promise<void> {
-    while (this.first.has(topic)) await this.first.get(topic);
-    const partitionMetadata = this.partitions.get(topic);
-    if (partitionMetadata === undefined) return this.inTurn(this.first, topic, () => this.send(topic, message));
-    const partition = this.partitionOf({ topic, partitionMetadata, message });
-    return this.inTurn(this.last, `${topic}/${partition}`, () => this.send(topic, { ...message, partition }));
+  store(topic: string, message: Message, series?: Series): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (this.stopping.signal.aborted) throw new Error("The producer is disconnected.");
+      const record = { message, series, resolve, reject };
+      if (this.queues.has(topic)) return this.enqueue(topic, record);
+      if (!this.unplaced.has(topic)) void this.find(topic);
+      addTo(this.unplaced, topic, record);
+    });
   }
 
-  private async inTurn(turns: Map<string, Promise<void>>, place: string, task: () => Promise<void>): Promise<void> {
-    const turn = (turns.get(place) ?? Promise.resolve()).then(task);
-    const ended = turn
-      .catch(() => undefined)
-      .then(() => {
-        if (turns.get(place) === ended) turns.delete(place);
+  private async find(topic: string): Promise<void> {
+    let place = (record: Waiting): void => this.enqueue(topic, record);
+    try {
+      await this.retry(() => this.brokers.refresh(topic));
+      this.queues.set(topic, []);
+    } catch (error) {
+      place = (record) => refuse(record, error);
+    }
+    this.unplaced.get(topic)?.forEach(place);
+    this.unplaced.delete(topic);
+    this.schedule();
+  }
+
+  private enqueue(topic: string, record: Waiting): void {
+    const partitionMetadata = this.brokers.partitionsOf(topic);
+    const partition = this.partitionOf({ topic, partitionMetadata, message: record.message });
+    const queues = this.queues.get(topic) ?? [];
+    const queue = (queues[partition] ??= { topic, partition, waiting: [], isSending: false });
+    queue.waiting.push(record);
+    this.active.add(queue);
+    this.schedule();
+  }
+
+  /** After this turn of the event loop, in which other callers may add their records. */
+  private schedule(): void {
+    if (this.isScheduled) return;
+    this.isScheduled = true;
+    setImmediate(() => {
+      this.isScheduled = false;
+      this.flush();
+    });
+  }
+
+  private flush(): void {
+    const requests = new Map<number, Batch[]>();
+    for (const queue of this.active) {
+      const leader = this.brokers.leaderOf(queue);
+      if (queue.isSending || this.busyLeaders.has(leader)) continue;
+      const records = this.take(queue);
+      queue.isSending = records.length > 0;
+      if (queue.isSending) addTo(requests, leader, { topic: queue.topic, queue, records });
+      else this.active.delete(queue);
+    }
+    for (const [leader, batches] of requests) void this.send(leader, batches, this.producer);
+    if (this.active.size === 0 && this.unplaced.size === 0) for (const resolve of this.onIdle.splice(0)) resolve();
+  }
+
+  private take({ topic, waiting }: Queue): Waiting[] {
+    let room = Math.min(batchBytes, this.options.maxMessageBytes?.[topic] ?? Infinity);
+    const records: Waiting[] = [];
+    let taken = 0;
+    for (const record of waiting) {
+      const { message, series, goesAlone } = record;
+      if (series?.refusal === undefined) {
+        room -= goesAlone === true ? Infinity : Buffer.byteLength(message.value ?? "") + batchOverheadBytes;
+        if (room < 0 && records.length > 0) break;
+        records.push(record);
+      } else record.reject(series.refusal);
+      taken += 1;
+    }
+    waiting.splice(0, taken);
+    return records;
+  }
+
+  private async send(leader: number, batches: Batch[], producer: Producer): Promise<void> {
+    this.busyLeaders.add(leader);
+    try {
+      await this.produce(leader, batches, producer);
+    } catch {
+      // The error doesn't say which partition has failed, and one must not hold up the others.
+      for (const batch of batches) void this.repeat(batch, producer);
+    }
+    this.busyLeaders.delete(leader);
+    this.schedule();
+  }
+
+  /** With the same records and sequence number, because the broker may have stored them. */
+  private async repeat(batch: Batch, producer: Producer): Promise<void> {
+    const { topic, queue, records } = batch;
+    try {
+      await this.retry(async () => {
+        await this.brokers.refresh(topic);
+        await this.produce(this.brokers.leaderOf(queue), [batch], producer);
       });
-    turns.set(place, ended);
-    return turn;
+    } catch (error) {
+      const isOutOfSequence = sequenceErrors.includes(typeOf(error));
+      // After an outage it isn't known whether the broker has counted the batch.
+      if ((isOutOfSequence || !isRefusal(error)) && producer === this.producer)
+        this.producer = { sequences: new Map() };
+      if (isOutOfSequence) queue.waiting.unshift(...records);
+      else if (isRefusal(error) && records.length > 1) {
+        queue.waiting.unshift(...records.map((record) => ({ ...record, goesAlone: true })));
+      } else for (const record of records) refuse(record, error);
+      queue.isSending = false;
+    }
+    this.schedule();
   }
 
-  private async send(topic: string, message: Message): Promise<void> {
+  private async produce(leader: number, batches: readonly Batch[], producer: Producer): Promise<void> {
+    const { sequences } = producer;
+    const id = await this.idOf(producer);
+    const topicData = byTopic(batches, ({ queue, records }) => ({
+      partition: queue.partition,
+      firstSequence: sequences.get(queue) ?? 0,
+      messages: records.map(({ message }) => message),
+    }));
     // A record that came compressed may be too large for the next topic without it.
     const compression = CompressionTypes.GZIP;
-    await this.producer.send({ topic, acks: acknowledgedByAll, compression, messages: [message] });
+    await this.brokers.ask(leader, (broker) =>
+      broker.produce({ ...id, topicData, acks: acknowledgedByAll, compression }),
+    );
+    for (const { queue, records } of batches) {
+      sequences.set(queue, ((sequences.get(queue) ?? 0) + records.length) % 2 ** 31);
+      queue.isSending = false;
+      for (const { resolve } of records) resolve();
+    }
   }
+
+  private async idOf(producer: Producer): Promise<ProducerId> {
+    if (producer.id !== undefined) return producer.id;
+    const { producerId, producerEpoch } = await this.brokers.askAny((broker) =>
+      broker.initProducerId({ transactionalId: null, transactionTimeout: 60_000 }),
+    );
+    // Another request may have got one meanwhile.
+    return (producer.id ??= { producerId, producerEpoch });
+  }
+
+  private retry(work: () => Promise<void>): Promise<void> {
+    return this.brokers.retry(work, this.options.tries ?? Infinity, this.stopping.signal);
+  }
+}
+
+function refuse({ series, reject }: Waiting, error: unknown): void {
+  if (series !== undefined) series.refusal = error;
+  reject(error);
 }

@@ -1,4 +1,5 @@
 import type { Admin, Kafka } from "kafkajs";
+import { Brokers } from "./brokers";
 import { type DeadLetter, type Ends, readDeadLetters } from "./dead-letter-reader";
 import { type DeadLetterFilter, DeadLetterTask, isChosen, isFiltering, NewestLetters, summaryOf } from "./dead-letters";
 import { deleteGroup, refuseUnread } from "./groups";
@@ -40,7 +41,7 @@ export interface DeadLetterCounts {
 }
 
 /** Tries to send a letter, for some twenty seconds. Without a limit a job would wait for its deadline. */
-const sendRetries = 10;
+const sendTries = 24;
 
 /**
  * Does one task with the dead letters that are there at the start. Of several letters of one event it sends only the newest. It
@@ -114,7 +115,8 @@ class DeadLetterJob {
     await this.read(ends, async (letter) => {
       if (isChosen(this.filter, letter.value)) newest.add(letter);
     });
-    const records = new RecordStore(this.kafka, sendRetries);
+    const { operator, connection, log } = this.options;
+    const records = new RecordStore(new Brokers(operator, connection, log), { tries: sendTries });
     await records.connect();
     let done = 0;
     const handle = async (letter: DeadLetter) => {

@@ -1,6 +1,13 @@
 /** Library for the platform's services. It doesn't need Pulumi. */
 
-export type { EventEnvelope, EventHandler, EventSchemas, Log, LogLine } from "../events";
+export {
+  type EventEnvelope,
+  type EventHandler,
+  type EventSchemas,
+  type Log,
+  type LogLine,
+  OutageError,
+} from "../events";
 export type { CallOptions } from "./calls";
 export type { Entities, EntityData, EntityHooks, EntityRecord, ListOptions } from "./entities";
 export { AllFallbacksExhaustedError, ServiceError, StorageQuotaError } from "./errors";

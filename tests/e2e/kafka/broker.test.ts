@@ -1,10 +1,13 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { CompressionCodecs, CompressionTypes, KafkaJSConnectionError, KafkaJSError } from "kafkajs";
 import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { type EventRoutes, failureHeaders, type Subscription } from "../../../runtime/events";
 import { GroupMember } from "../../../runtime/events/group-member";
+import type { Broker } from "../../../runtime/events/protocol";
 import { EventValidator } from "../../../runtime/events/schemas";
 import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
+import { gate } from "../../runtime/service/fixture";
 import { declare } from "./declared";
 import { startStrimzi } from "../../../rehearsal/operators/kafka/operators";
 import { orderCreated, recordsOf, schemas, Services } from "./services";
@@ -27,7 +30,14 @@ beforeAll(async () => {
   shipping = services.subscriptionOf("shipping-service");
 });
 
-afterEach(() => services.stop());
+/** Holds handlers up, at the most until the end of a test. */
+let held = gate();
+
+afterEach(async () => {
+  held.open();
+  held = gate();
+  await services.stop();
+});
 
 afterAll(() => cluster.stop());
 
@@ -201,30 +211,119 @@ test("a wrong password lets nobody in", async () => {
   await stranger.stop();
 });
 
-interface Broker {
-  produce(request: unknown): Promise<unknown>;
+/** The client's own class, which has no types. */
+async function clientsBroker(): Promise<Broker> {
+  const file: string = "kafkajs/src/broker";
+  return ((await import(file)) as { default: { prototype: Broker } }).default.prototype;
 }
 
 test("events that are published together are stored once each, though an answer is lost", async () => {
   const orders = await services.publisher("order-service");
   await orders.publish(orderCreated("before"));
-  // The client's own class: no broker loses an answer when it is asked to. It has no types.
-  const file: string = "kafkajs/src/broker";
-  const { default: client } = (await import(file)) as { default: { prototype: Broker } };
-  const { prototype } = client;
+  // No broker loses an answer when it is asked to.
+  const prototype = await clientsBroker();
   const produce = prototype.produce;
   const lost = jest.spyOn(prototype, "produce").mockImplementationOnce(async function (this: Broker, request) {
     await produce.call(this, request);
     throw new KafkaJSConnectionError("the answer is lost");
   });
   const sent = await Promise.all(Array.from({ length: 30 }, () => orders.publish(orderCreated("together"))));
-  expect(lost).toHaveBeenCalledTimes(sent.length + 1);
+  expect(lost).toHaveBeenCalledTimes(2);
   lost.mockRestore();
   const stored = (await recordsOf(cluster, ["orders"])).filter(({ key }) => key === "together");
   expect(stored.map(({ value }) => String(JSON.parse(value).id))).toEqual(sent.map(({ id }) => id));
 });
 
-test("a consumer restarts after a temporary error, and one that is stopped while it joins reads nothing", async () => {
+test("a backlog is fetched once, and an event that takes long holds up only its own partition", async () => {
+  const orders = await services.publisher("order-service");
+  const prototype = await clientsBroker();
+  const requests = jest.spyOn(prototype, "produce");
+  const slow = await orders.publish(orderCreated("backlog-0"));
+  const all = Array.from({ length: 6_000 }, (_, index) => orders.publish(orderCreated(`backlog-${index}`)));
+  const waiting = new Set((await Promise.all(all)).map(({ id }) => id));
+  expect(requests.mock.calls.length).toBeLessThan(60);
+  requests.mockRestore();
+
+  const fetches = jest.spyOn(prototype, "fetch");
+  const { opened, open } = held;
+  await services.consumer({
+    service: "shipping-service",
+    handler: async ({ id }) => (id === slow.id ? opened : void waiting.delete(id)),
+  });
+  // Each of the six partitions has about 1,000.
+  await waitFor("the other partitions", async () => waiting.size < 1_300, 60);
+  expect(waiting.size).toBeGreaterThan(700);
+  open();
+  await waitFor("the rest", async () => waiting.size === 0, 60);
+  await services.stop();
+  const answers = await Promise.allSettled(
+    fetches.mock.results.map(({ value }) => value as ReturnType<Broker["fetch"]>),
+  );
+  fetches.mockRestore();
+  const unpacked = answers
+    .flatMap((answer) => (answer.status === "fulfilled" ? answer.value.responses : []))
+    .flatMap(({ partitions }) => partitions.flatMap(({ messages }) => messages))
+    .filter(({ key }) => String(key).startsWith("backlog-"));
+  expect(unpacked).toHaveLength(6_001);
+});
+
+test("a replica that joins gets its partitions only when their handlers have ended, and repeats no event", async () => {
+  const orders = await services.publisher("order-service");
+  const admin = cluster.client().admin();
+  await admin.connect();
+  const { opened, open } = held;
+  const handled: string[] = [];
+  const replica = () =>
+    services.consumer({
+      service: "shipping-service",
+      handler: async ({ id }) => {
+        handled.push(id);
+        await opened;
+      },
+    });
+  const sent = await Promise.all(
+    Array.from({ length: 60 }, (_, index) => orders.publish(orderCreated(`shared-${index}`))),
+  );
+  await replica();
+  await waitFor("a handler for each partition", async () => handled.length === 6, 60);
+  const second = replica();
+  const state = async () => (await admin.describeGroups([shipping.group])).groups[0]?.state;
+  await waitFor("the rebalance", async () => (await state()) === "PreparingRebalance", 60);
+  await sleep(3_000);
+  expect([await state(), handled.length]).toEqual(["PreparingRebalance", 6]);
+  open();
+  await second;
+  await waitFor("all events", async () => handled.length >= sent.length, 60);
+  await Promise.all([services.stop(), admin.disconnect()]);
+  expect(handled.sort()).toEqual(sent.map(({ id }) => id).sort());
+});
+
+test("a consumer skips aborted transactions, and goes on after records that retention has deleted", async () => {
+  const orders = await services.publisher("order-service");
+  const [gone, aborted, committed] = [1, 2, 3].map(() => orders.envelope(orderCreated("kept-back")));
+  const record = (event: unknown) => ({ topic: "orders", messages: [{ partition: 0, value: JSON.stringify(event) }] });
+  const producer = cluster.client().producer({ transactionalId: "another-language", retry: { retries: 10 } });
+  const admin = cluster.client().admin();
+  await Promise.all([producer.connect(), admin.connect()]);
+  for (const event of [gone, aborted, committed]) {
+    const transaction = await producer.transaction();
+    const [{ baseOffset } = {}] = await transaction.send(record(event));
+    await (event === aborted ? transaction.abort() : transaction.commit());
+    if (event !== gone) continue;
+    await admin.fetchTopicOffsets("orders");
+    await admin.deleteTopicRecords({
+      topic: "orders",
+      partitions: [{ partition: 0, offset: String(Number(baseOffset) + 1) }],
+    });
+  }
+  await Promise.all([producer.disconnect(), admin.disconnect()]);
+  const handled: string[] = [];
+  await services.consumer({ service: "shipping-service", handler: async ({ id }) => void handled.push(id) });
+  await waitFor("the committed event", async () => handled.length > 0, 60);
+  expect(handled).toEqual([committed?.id]);
+});
+
+test("the dead letters' reader restarts after a temporary error, and one that is stopped while it joins reads nothing", async () => {
   const groupId = "restarting";
   const admin = cluster.client().admin();
   await admin.connect();

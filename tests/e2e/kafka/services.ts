@@ -130,11 +130,16 @@ export async function recordsOf(
   const client = cluster.client();
   const admin = client.admin();
   await admin.connect();
-  const offsets = (await Promise.all(topics.map((topic) => admin.fetchTopicOffsets(topic)))).flat();
+  // By offsets, because the markers of transactions have some too.
+  const ends = new Map<string, number>();
+  for (const topic of topics) {
+    for (const { partition, low, high } of await admin.fetchTopicOffsets(topic)) {
+      if (low !== high) ends.set(`${topic}/${partition}`, Number(high));
+    }
+  }
   await admin.disconnect();
-  const expected = offsets.reduce((total, { high, low }) => total + Number(high) - Number(low), 0);
   const records: StoredRecord[] = [];
-  if (expected === 0) return records;
+  if (ends.size === 0) return records;
   const consumer = client.consumer({ groupId: randomUUID(), maxWaitTimeInMs: 100 });
   await consumer.connect();
   await consumer.subscribe({ topics: [...topics], fromBeginning: true });
@@ -142,6 +147,10 @@ export async function recordsOf(
     // A new cluster's coordinator may still be loading: the consumer then begins again by itself.
     consumer.on(consumer.events.CRASH, ({ payload }) => {
       if (!payload.restart) reject(payload.error);
+    });
+    consumer.on(consumer.events.END_BATCH_PROCESS, ({ payload: { topic, partition, lastOffset } }) => {
+      if (Number(lastOffset) + 1 >= (ends.get(`${topic}/${partition}`) ?? 0)) ends.delete(`${topic}/${partition}`);
+      if (ends.size === 0) resolve();
     });
     consumer
       .run({
@@ -154,7 +163,6 @@ export async function recordsOf(
             headers: Object.fromEntries(headers),
             timestamp: Number(message.timestamp),
           });
-          if (records.length === expected) resolve();
         },
       })
       .catch(reject);

@@ -1,85 +1,163 @@
-import type { ICustomPartitioner, Kafka, PartitionMetadata, ProducerRecord } from "kafkajs";
-import { RecordStore } from "../../../runtime/events/record-store";
+import fc from "fast-check";
+import { KafkaJSProtocolError, type PartitionMetadata } from "kafkajs";
+import { Brokers } from "../../../runtime/events/brokers";
+import type { Broker } from "../../../runtime/events/protocol";
+import { RecordStore, type RecordStoreOptions, type Series } from "../../../runtime/events/record-store";
 
-interface Sending {
-  value: string;
-  partition: number;
-  end: (error?: Error) => void;
-}
+type Request = Parameters<Broker["produce"]>[0];
+type Fate = "stored" | "answer lost" | "request lost" | "leaders change";
 
-/** What is under way, as kafkajs' producer would have it; each ends when the test says so. */
-function trial(partitions: number) {
-  const underWay: Sending[] = [];
-  const producer = ({ createPartitioner }: { createPartitioner: ICustomPartitioner }) => {
-    const choose = createPartitioner();
-    const partitionMetadata = Array.from(
-      { length: partitions },
-      (_, partitionId) => ({ partitionId, leader: 1 }) as PartitionMetadata,
+const refusal = (type: string) => new KafkaJSProtocolError(Object.assign(new Error(type), { type, retriable: false }));
+
+/** Brokers that keep sequence numbers as Kafka does, and refuse the value `bad`. tests/e2e/kafka has the real ones. */
+class Cluster extends Brokers {
+  readonly logs: string[][];
+  readonly requests: Request[] = [];
+  readonly sequences = new Map<string, { first: number; next: number }>();
+  /** Requests to these brokers wait. */
+  readonly stalled = new Map<number, Promise<void>>();
+  private shift = 0;
+  private producers = 0;
+
+  constructor(
+    partitions: number,
+    private readonly fates: Fate[] = [],
+  ) {
+    super("test", { brokers: [], authentication: { username: "", password: "" } }, () => undefined);
+    this.logs = Array.from({ length: partitions }, () => []);
+  }
+
+  override partitionsOf() {
+    return this.logs.map(
+      (_, partitionId) => ({ partitionId, leader: (partitionId + this.shift) % 3 }) as PartitionMetadata,
     );
-    const send = ({ topic, messages: [message] }: ProducerRecord) =>
-      new Promise<void>((resolve, reject) => {
-        if (message === undefined) throw new Error("nothing to send");
-        const partition = choose({ topic, partitionMetadata, message });
-        const end = (error?: Error) => {
-          underWay.splice(underWay.indexOf(sending), 1);
-          if (error === undefined) resolve();
-          else reject(error);
-        };
-        const sending = { value: String(message.value), partition, end };
-        underWay.push(sending);
-      });
-    return { send };
-  };
-  const records = new RecordStore({ producer } as unknown as Kafka);
-  const settled = () => new Promise((resolve) => setImmediate(resolve));
-  return {
-    store: (key: string, value: string) => records.store("orders", { key, value }),
-    values: async () => {
-      await settled();
-      return underWay.map(({ value }) => value);
-    },
-    partitions: () => underWay.map(({ partition }) => partition),
-    end: (error?: Error) => underWay[0]?.end(error),
-  };
+  }
+
+  override async refresh(topic: string) {
+    if (topic === "forbidden") throw refusal("TOPIC_AUTHORIZATION_FAILED");
+  }
+
+  override async waitAfter() {}
+
+  override askAny<Answer>(request: (broker: Broker) => Promise<Answer>) {
+    return this.ask(0, request);
+  }
+
+  override ask<Answer>(node: unknown, request: (broker: Broker) => Promise<Answer>) {
+    const initProducerId = async () => ({ producerId: (this.producers += 1), producerEpoch: 0 });
+    return request({
+      initProducerId,
+      produce: (each: Request) => this.produce(Number(node), each),
+    } as unknown as Broker);
+  }
+
+  private async produce(node: number, request: Request) {
+    this.requests.push(request);
+    await this.stalled.get(node);
+    const fate = this.fates.shift();
+    if (fate === "leaders change") this.shift += 1;
+    if (fate === "request lost") throw new Error(fate);
+    const errors = request.topicData.flatMap(({ partitions }) =>
+      partitions.flatMap(({ partition, firstSequence: first = 0, messages }) => {
+        const values = messages.map(({ value }) => String(value));
+        const name = `${request.producerId}/${partition}`;
+        const last = this.sequences.get(name) ?? { first: -1, next: 0 };
+        if (this.leaderOf({ topic: "", partition }) !== node) return new Error("not the leader");
+        if (values.includes("bad")) return refusal("INVALID_RECORD");
+        if (first === last.first && first + values.length === last.next) return [];
+        if (first !== last.next) return refusal("OUT_OF_ORDER_SEQUENCE_NUMBER");
+        this.sequences.set(name, { first, next: first + values.length });
+        this.logs[partition]?.push(...values);
+        return [];
+      }),
+    );
+    if (fate === "answer lost") throw new Error(fate);
+    if (errors[0] !== undefined) throw errors[0];
+  }
 }
 
-test("a partition's next record waits for the one before, whether that is stored or refused", async () => {
-  const { store, values, end } = trial(1);
-  const refusal = new Error("too large");
-  const stored = ["a", "b", "c"].map((value) => store(value, value));
-  expect(await values()).toEqual(["a"]);
-  end();
-  expect(await values()).toEqual(["b"]);
-  const refused = expect(stored[1]).rejects.toBe(refusal);
-  end(refusal);
-  await refused;
-  expect(await values()).toEqual(["c"]);
-  end();
-  await Promise.all([stored[0], stored[2]]);
+function storeOn(cluster: Cluster, options?: RecordStoreOptions) {
+  const records = new RecordStore(cluster, options);
+  return (key: string, value: string, series?: Series, topic = "orders") =>
+    records.store(topic, { key, value }, series);
+}
+
+const turn = () => new Promise((resolve) => setImmediate(resolve));
+const outcomes = async (all: Promise<void>[]) => (await Promise.allSettled(all)).map(({ status }) => status);
+
+test("whatever becomes of the requests, each record is stored once, and those of a key in order", async () => {
+  const record = fc.record({ key: fc.nat(8), isBad: fc.nat(9).map((number) => number === 0), pauses: fc.boolean() });
+  const fates = fc.array(fc.constantFrom<Fate>("stored", "answer lost", "request lost", "leaders change"));
+  await fc.assert(
+    fc.asyncProperty(fc.array(record, { maxLength: 40, size: "max" }), fates, async (records, all) => {
+      const cluster = new Cluster(6, [...all]);
+      const store = storeOn(cluster);
+      const values = records.map(({ key, isBad }, index) => (isBad ? "bad" : `${key}/${index}`));
+      const results: Promise<boolean>[] = [];
+      for (const [index, { key, pauses }] of records.entries()) {
+        results.push(
+          store(String(key), values[index] ?? "").then(
+            () => true,
+            () => false,
+          ),
+        );
+        if (pauses) await turn();
+      }
+      expect(await Promise.all(results)).toEqual(records.map(({ isBad }) => !isBad));
+      const byKey = (list: string[]) => list.sort((one, other) => parseInt(one) - parseInt(other));
+      expect(byKey(cluster.logs.flat())).toEqual(byKey(values.filter((value) => value !== "bad")));
+    }),
+  );
 });
 
-test("partitions don't wait for each other, and a key stays in its partition", async () => {
-  const { store, values, partitions, end } = trial(50);
-  const first = store("order-1", "first");
-  await values();
-  const [partition] = partitions();
-  end();
-  await first;
-  void store("order-1", "a");
-  void store("order-2", "b");
-  void store("order-1", "c");
-  expect(await values()).toEqual(["a", "b"]);
-  expect(partitions()[0]).toBe(partition);
+test("records that come together take one request for each broker", async () => {
+  const cluster = new Cluster(24);
+  const store = storeOn(cluster);
+  await Promise.all(Array.from({ length: 200 }, (_, index) => store(`order-${index}`, "created")));
+  expect(cluster.requests).toHaveLength(3);
 });
 
-test("a topic whose first record is refused takes the next one", async () => {
-  const { store, values, end } = trial(3);
-  const refused = expect(store("a", "a")).rejects.toThrow("not authorized");
-  const next = store("b", "b");
-  await values();
-  end(new Error("not authorized"));
-  await refused;
-  expect(await values()).toEqual(["b"]);
-  end();
-  await next;
+test("a broker that doesn't answer holds up only its own partitions", async () => {
+  const cluster = new Cluster(3);
+  let resume = (): void => undefined;
+  cluster.stalled.set(0, new Promise((resolve) => (resume = resolve)));
+  const store = storeOn(cluster);
+  const all = Array.from({ length: 30 }, (_, index) => store(`order-${index}`, "created"));
+  await Promise.any(all);
+  await turn();
+  expect(cluster.logs.map(({ length }) => length > 0)).toEqual([false, true, true]);
+  resume();
+  await Promise.all(all);
+});
+
+test("no batch is larger than its topic takes", async () => {
+  const cluster = new Cluster(1);
+  const store = storeOn(cluster, { maxMessageBytes: { orders: 1_024 } });
+  await Promise.all([300, 300, 300, 5_000, 300].map((bytes) => store("order-1", "x".repeat(bytes))));
+  expect(cluster.requests.map(({ topicData }) => topicData[0]?.partitions[0]?.messages.length)).toEqual([2, 1, 1, 1]);
+});
+
+test("nothing of a series is stored after one that is refused", async () => {
+  const cluster = new Cluster(1);
+  const store = storeOn(cluster);
+  const series = {};
+  const all = [...["a", "bad", "b"].map((value) => store("order-1", value, series)), store("order-2", "other")];
+  expect(await outcomes(all)).toEqual(["fulfilled", "rejected", "rejected", "fulfilled"]);
+  expect(cluster.logs).toEqual([["a", "other"]]);
+});
+
+test("a topic that is refused holds up no other", async () => {
+  const store = storeOn(new Cluster(1));
+  expect(await outcomes([store("a", "a", undefined, "forbidden"), store("b", "b")])).toEqual(["rejected", "fulfilled"]);
+});
+
+test("it goes on after a broker has forgotten the producer, and after giving up on a record", async () => {
+  const cluster = new Cluster(1, ["stored", "stored", "stored", "stored", "answer lost", "answer lost", "answer lost"]);
+  const store = storeOn(cluster, { tries: 2 });
+  await store("order-1", "a");
+  cluster.sequences.clear();
+  await store("order-1", "b");
+  await expect(store("order-1", "c")).rejects.toThrow("answer lost");
+  await store("order-1", "d");
+  expect(cluster.logs).toEqual([["a", "b", "c", "d"]]);
 });

@@ -1,0 +1,121 @@
+import type { KafkaMessage } from "kafkajs";
+import { deliver, type Receiver } from "./delivery";
+import type { Position } from "./group";
+import type { Log } from "./kafka";
+import { InterruptionError, OutageError } from "./outage";
+import { backoff, pause } from "./pause";
+import { type Forward, waitOf } from "./retry";
+import type { Slots } from "./slots";
+
+/** What all partitions of a subscription share. */
+export interface Handling {
+  receiver: Receiver;
+  /** One for each handler that runs. */
+  slots: Slots;
+  /** False while the partition may belong to another replica. */
+  isMember: () => boolean;
+  /** Returns once a record is stored where it is forwarded to. */
+  store: (message: KafkaMessage, forward: Forward) => Promise<void>;
+  log: Log;
+}
+
+export interface QueueListeners {
+  /** The queue wants more records. */
+  onRoom: () => void;
+  onFailure: (error: unknown) => void;
+}
+
+/** Below this size of its records a queue gets the next ones, so that they are there in time. */
+const refillBytes = 65_536;
+/** What a record counts beside its value. */
+const recordBytes = 256;
+const membershipMilliseconds = 250;
+
+const bytesOf = ({ value }: KafkaMessage): number => recordBytes + (value?.length ?? 0);
+
+/** Fetched records of one partition. They are handled one after the other, whatever other partitions do. */
+export class PartitionQueue implements Position {
+  readonly topic: string;
+  readonly partition: number;
+  /** All records before it are handled, or stored elsewhere. */
+  offset: string | undefined;
+  /** Of the next fetch. Undefined stands for the oldest record. */
+  fetchOffset: string | undefined;
+  private readonly records: KafkaMessage[] = [];
+  private bytes = 0;
+  private working: Promise<void> | undefined;
+  private readonly stopping = new AbortController();
+
+  constructor(
+    { topic, partition, offset }: Position,
+    private readonly handling: Handling,
+    private readonly listeners: QueueListeners,
+  ) {
+    this.topic = topic;
+    this.partition = partition;
+    this.offset = this.fetchOffset = offset;
+  }
+
+  get hasRoom(): boolean {
+    return this.bytes < refillBytes;
+  }
+
+  /** @param next offset after the fetched records, some of which may be left out */
+  add(records: readonly KafkaMessage[], next: string): void {
+    this.fetchOffset = next;
+    for (const record of records) {
+      this.records.push(record);
+      this.bytes += bytesOf(record);
+    }
+    if (this.records.length === 0) this.offset = next;
+    else this.working ??= this.work().catch(this.listeners.onFailure);
+  }
+
+  /** Returns when the running handler has ended. The other records are left to the next owner. */
+  async stop(): Promise<void> {
+    this.stopping.abort();
+    await this.working;
+  }
+
+  private async work(): Promise<void> {
+    for (let record = this.records[0]; record !== undefined; record = this.records[0]) {
+      if (!(await this.handle(record))) return;
+      const { hasRoom } = this;
+      this.records.shift();
+      this.bytes -= bytesOf(record);
+      this.offset = this.records[0]?.offset ?? this.fetchOffset;
+      if (!hasRoom && this.hasRoom) this.listeners.onRoom();
+    }
+    this.working = undefined;
+  }
+
+  /** @returns false if the queue was stopped first */
+  private async handle(message: KafkaMessage): Promise<boolean> {
+    const { receiver, slots, isMember, store, log } = this.handling;
+    const { topic, partition, stopping } = this;
+    const record = { topic, partition, offset: message.offset, headers: message.headers };
+    let outages = 0;
+    let interruptions = 0;
+    while (!stopping.signal.aborted) {
+      if (!slots.take()) await new Promise<void>((resolve) => slots.wait(resolve));
+      const wait = isMember() ? waitOf(receiver.subscription, record, Date.now()) : membershipMilliseconds;
+      if (wait > 0 || stopping.signal.aborted) {
+        slots.release();
+        await pause(wait, stopping.signal);
+        continue;
+      }
+      const outcome = await deliver(receiver, record, message.value, interruptions);
+      slots.release();
+      if (!(outcome instanceof OutageError)) {
+        if (outages > 0) log({ level: "info", message: "partition goes on", topic, partition });
+        if (outcome !== undefined) await store(message, outcome);
+        return true;
+      }
+      if (outages === 0)
+        log({ level: "warning", message: "partition waits", topic, partition, error: outcome.message });
+      if (outcome instanceof InterruptionError) interruptions += 1;
+      await pause(backoff((outages += 1)), stopping.signal);
+    }
+    return false;
+  }
+}

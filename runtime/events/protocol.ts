@@ -1,0 +1,107 @@
+// Kafka's wire protocol, TLS and SASL, from kafkajs. Only this file knows its internals, which is why its version is pinned.
+import { promisify } from "node:util";
+import { gzip, gzipSync, unzip, unzipSync } from "node:zlib";
+import {
+  type Broker as PublicBroker,
+  CompressionCodecs,
+  CompressionTypes,
+  type GroupMember,
+  type GroupMemberAssignment,
+  type GroupState,
+  type KafkaConfig,
+  type KafkaMessage,
+  type Logger,
+} from "kafkajs";
+// @ts-expect-error It has no types.
+import UntypedBroker from "kafkajs/src/broker/index.js";
+// @ts-expect-error It has no types.
+import filterAbortedMessages from "kafkajs/src/consumer/filterAbortedMessages.js";
+// @ts-expect-error It has no types.
+import ConnectionPool from "kafkajs/src/network/connectionPool.js";
+// @ts-expect-error It has no types.
+import socketFactory from "kafkajs/src/network/socketFactory.js";
+
+export interface Address {
+  host: string;
+  port: number;
+}
+
+export interface ProducerId {
+  producerId: number;
+  producerEpoch: number;
+}
+
+interface Member {
+  groupId: string;
+  memberId: string;
+}
+
+export interface FetchedPartition {
+  partition: number;
+  lastStableOffset: string;
+  messages: (KafkaMessage & { isControlRecord?: boolean })[];
+}
+
+/** The requests that one broker takes. */
+export interface Broker extends Pick<PublicBroker, "metadata" | "produce" | "offsetCommit" | "offsetFetch"> {
+  connect(): Promise<void>;
+  isConnected(): boolean;
+  /** Requests that are under way fail. */
+  close(): void;
+  initProducerId(request: { transactionalId: null; transactionTimeout: number }): Promise<ProducerId>;
+  fetch(
+    request: Parameters<PublicBroker["fetch"]>[0],
+  ): Promise<{ responses: { topicName: string; partitions: FetchedPartition[] }[] }>;
+  listOffsets(request: {
+    topics: { topic: string; partitions: { partition: number; timestamp: number }[] }[];
+  }): Promise<{ responses: { topic: string; partitions: { partition: number; offset: string }[] }[] }>;
+  findGroupCoordinator(request: { groupId: string; coordinatorType: 0 }): Promise<{ coordinator: Address }>;
+  joinGroup(
+    request: Member & { sessionTimeout: number; rebalanceTimeout: number; groupProtocols: GroupState[] },
+  ): Promise<{ generationId: number; leaderId: string; memberId: string; members: GroupMember[] }>;
+  syncGroup(
+    request: Member & { generationId: number; groupAssignment: GroupMemberAssignment[] },
+  ): Promise<{ memberAssignment: Buffer }>;
+  heartbeat(request: Member & { groupGenerationId: number }): Promise<unknown>;
+  leaveGroup(request: Member): Promise<unknown>;
+}
+
+interface Connection {
+  socket?: { destroy(): void };
+  requestQueue: { pending: unknown[]; scheduleCheckPendingRequests: () => void };
+  rejectRequests(error: Error): void;
+  disconnect(): Promise<unknown>;
+}
+
+/** It isn't connected yet. */
+export function brokerAt(address: Address, config: KafkaConfig, logger: Logger): Broker {
+  const connectionPool = new ConnectionPool({ ...config, ...address, logger, socketFactory: socketFactory() });
+  const connections = connectionPool.pool as Connection[];
+  for (const { requestQueue: queue } of connections) {
+    // kafkajs runs this timer every millisecond, also if no request waits: https://github.com/tulios/kafkajs/issues/1556
+    const schedule = queue.scheduleCheckPendingRequests.bind(queue);
+    queue.scheduleCheckPendingRequests = () => (queue.pending.length > 0 ? schedule() : undefined);
+  }
+  const close = (): void => {
+    for (const connection of connections) {
+      connection.rejectRequests(new Error("The connection was closed."));
+      connection.socket?.destroy();
+      void connection.disconnect();
+    }
+  };
+  return Object.assign(new UntypedBroker({ connectionPool, logger, allowAutoTopicCreation: false }), { close });
+}
+
+/** Without the markers of transactions, and without the records of aborted ones. */
+export const committedRecords = (fetched: FetchedPartition): KafkaMessage[] =>
+  (filterAbortedMessages(fetched) as FetchedPartition["messages"]).filter((record) => record.isControlRecord !== true);
+
+/** Up to this size, handing a batch to another thread costs more than gzip itself. */
+const inlineBytes = 131_072;
+const [gzipLater, unzipLater] = [promisify(gzip), promisify(unzip)];
+
+CompressionCodecs[CompressionTypes.GZIP] = () => ({
+  compress: async ({ buffer }: { buffer: Buffer }) =>
+    buffer.length <= inlineBytes ? gzipSync(buffer) : gzipLater(buffer),
+  decompress: async (buffer: Buffer) => (buffer.length <= inlineBytes ? unzipSync(buffer) : unzipLater(buffer)),
+});
