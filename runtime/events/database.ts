@@ -57,6 +57,72 @@ const listen = (connection: EventEmitter): void => {
   if (!connection.listeners("error").includes(ignore)) connection.on("error", ignore);
 };
 
+/** `?` stands for a value. */
+export type Statement = readonly [sql: string, values?: readonly unknown[]];
+
+/** The rows found, and the number of changed rows. */
+export interface Result {
+  rows: Row[];
+  changed: number;
+}
+
+/** A query of one table. With `isAggregate` it gives one row for each tenant. */
+export interface Selection {
+  columns: string;
+  table: string;
+  condition: Statement;
+  isAggregate?: boolean;
+}
+
+/**
+ * Most milliseconds from an event's writing to its commit. If a transaction takes longer, later events of its aggregate may be
+ * published first.
+ */
+export const transactionMilliseconds = 660_000;
+/** The database ends a transaction that is silent for so long, so that a frozen process or a lost node keeps no locks. */
+export const silenceMilliseconds = 30_000;
+/** A live process says so much more often, also while its work waits for something else. */
+const keepaliveMilliseconds = 5_000;
+
+/** Lets Vitess read all shards of this keyspace even if tenants share another one. Other databases treat it as a comment. */
+export const allShards = "/*vt+ ALLOW_SCATTER */";
+
+interface OpenTransaction {
+  committed: (() => void)[];
+  /** Whether the work can't reach the connection after its end. */
+  isBorrowed: boolean;
+}
+
+const transactions = new WeakMap<SqlConnection, OpenTransaction>();
+
+/** @returns false, and never calls it, if the connection's transaction wasn't begun by this library */
+export function afterCommit(connection: SqlConnection, callback: () => void): boolean {
+  return transactions.get(connection)?.committed.push(callback) !== undefined;
+}
+
+export const isBorrowed = (connection: SqlConnection): boolean => transactions.get(connection)?.isBorrowed === true;
+
+/** Lends a connection for the time of the work. Calls that weren't awaited must not reach its next user. */
+export async function borrowing<Value>(
+  lent: SqlConnection,
+  work: (connection: SqlConnection) => Promise<Value>,
+): Promise<Value> {
+  let isOver = false;
+  const connection: SqlConnection = {
+    query: async (sql, values) => {
+      if (isOver) throw new Error("The transaction has ended: await everything that belongs to it.");
+      return lent.query(sql, values);
+    },
+  };
+  const open = transactions.get(lent);
+  if (open !== undefined) transactions.set(connection, Object.assign(open, { isBorrowed: true }));
+  try {
+    return await work(connection);
+  } finally {
+    isOver = true;
+  }
+}
+
 /** Runs the same statements on MySQL and on PostgreSQL. `?` stands for a value. */
 export class Database<Pool extends SqlPool> {
   readonly isPostgreSql: boolean;
@@ -79,20 +145,66 @@ export class Database<Pool extends SqlPool> {
     throw new Error(`${type} has no metadata.tenantId, and tenants share the tables.`);
   }
 
-  /** @returns the rows found, and the number of changed rows */
-  async run(connection: SqlConnection, sql: string, values: unknown[] = []): Promise<{ rows: Row[]; changed: number }> {
+  async run(connection: SqlConnection, sql: string, values: readonly unknown[] = []): Promise<Result> {
     if (this.isPostgreSql) {
       let count = 0;
       const numbered = sql.replaceAll("?", () => `$${(count += 1)}`);
-      const { rows, rowCount } = (await connection.query(numbered, values)) as { rows: Row[]; rowCount: number | null };
-      return { rows, changed: rowCount ?? 0 };
+      return resultOf(await connection.query(numbered, [...values]));
     }
-    const [result] = (await connection.query(sql, values)) as [Row[] | { affectedRows: number }];
+    const [result] = (await connection.query(sql, [...values])) as [Row[] | { affectedRows: number }];
     return Array.isArray(result) ? { rows: result, changed: 0 } : { rows: [], changed: result.affectedRows };
   }
 
+  /**
+   * Runs statements in order, each in a transaction of its own. On PostgreSQL all take one round trip.
+   *
+   * @param settings of PostgreSQL, e.g. `jit = off`
+   */
+  runAll(
+    tenant: string | undefined,
+    statements: readonly Statement[],
+    settings: readonly string[] = [],
+  ): Promise<Result[]> {
+    return this.connected(async (connection) => {
+      if (!this.isPostgreSql) return this.inTurn(connection, statements);
+      const begin = beginning(tenant, settings);
+      const all = statements.flatMap((statement): Statement[] => [...begin, statement, ["COMMIT"]]);
+      const results = await this.inTurn(connection, all);
+      return results.filter((_, index) => index % (begin.length + 2) === begin.length);
+    });
+  }
+
+  /**
+   * Reads the rows of many tenants with one statement. Each row has `tenant_id`, unless the table has no tenants.
+   *
+   * @param tenants as `tenants()` gives them
+   */
+  async selectForAll(tenants: readonly (string | undefined)[], selection: Selection): Promise<Row[]> {
+    if (tenants.length === 0) return [];
+    const {
+      columns,
+      table,
+      condition: [condition, values = []],
+      isAggregate = false,
+    } = selection;
+    let statement: Statement;
+    if (tenants[0] === undefined) {
+      statement = [`SELECT ${allShards} ${columns} FROM ${table} WHERE ${condition}`, values];
+    } else if (this.isPostgreSql) {
+      // Row-level security shows one tenant at a time. OFFSET keeps the planner from reading the rows before it is set.
+      const each = `SELECT set_config('omega.tenant_id', id, true) AS tenant_id FROM unnest(ARRAY[${marksFor(tenants)}]) id`;
+      const own = `SELECT ${columns} FROM ${table} WHERE tenant_id = tenant.tenant_id AND ${condition} OFFSET 0`;
+      statement = [`SELECT * FROM (${each}) tenant, LATERAL (${own}) own`, [...tenants, ...values]];
+    } else {
+      const rest = `tenant_id IN (${marksFor(tenants)}) AND ${condition}${isAggregate ? " GROUP BY tenant_id" : ""}`;
+      statement = [`SELECT ${allShards} tenant_id, ${columns} FROM ${table} WHERE ${rest}`, [...tenants, ...values]];
+    }
+    const [result] = await this.runAll(tenants[0], [statement], ["jit = off"]);
+    return result?.rows ?? [];
+  }
+
   /** Lends a connection. After an error it is closed, because its state is unknown. */
-  async connected<Result>(work: (connection: ConnectionOf<Pool>) => Promise<Result>): Promise<Result> {
+  async connected<Value>(work: (connection: ConnectionOf<Pool>) => Promise<Value>): Promise<Value> {
     const { pool } = this.database;
     const connection = await ("getConnection" in pool ? pool.getConnection() : pool.connect());
     let isUsable = false;
@@ -110,26 +222,91 @@ export class Database<Pool extends SqlPool> {
   /**
    * Commits the work's changes, unless it throws or returns false.
    *
+   * @param first statements that run before the work, which gets their results. On PostgreSQL they take no round trip
    * @throws if a statement has failed, even if the work caught the error: PostgreSQL then commits nothing
    */
-  async transaction<Result>(
+  async transaction<Value>(
     connection: SqlConnection,
     tenant: string | undefined,
-    work: () => Promise<Result>,
-  ): Promise<Result> {
-    await connection.query("BEGIN");
-    if (tenant !== undefined && this.isPostgreSql) {
-      await this.run(connection, "SELECT set_config('omega.tenant_id', ?, true)", [tenant]);
+    work: (first: Result[]) => Promise<Value>,
+    first: readonly Statement[] = [],
+  ): Promise<Value> {
+    const begin: Statement[] = this.isPostgreSql
+      ? beginning(tenant, [`idle_in_transaction_session_timeout = ${silenceMilliseconds}`])
+      : [["BEGIN"]];
+    const open: OpenTransaction = { committed: [], isBorrowed: false };
+    const results = await this.inTurn(connection, [...begin, ...first]);
+    transactions.set(connection, open);
+    const keepalive = this.keepAlive(connection);
+    let result: Value;
+    try {
+      result = await work(results.slice(begin.length));
+    } finally {
+      clearInterval(keepalive);
+      transactions.delete(connection);
     }
-    const result = await work();
     const ended = (await connection.query(result === false ? "ROLLBACK" : "COMMIT")) as
       | { command?: string }
       | undefined;
-    if (result !== false && ended?.command === "ROLLBACK") {
+    if (result === false) return result;
+    if (ended?.command === "ROLLBACK") {
       throw new Error("Nothing was committed, because a statement of the transaction had failed.");
     }
+    for (const callback of open.committed) callback();
     return result;
   }
+
+  /** A transaction that has lasted too long is left to the server's own limits. */
+  private keepAlive(connection: SqlConnection): NodeJS.Timeout {
+    const until = performance.now() + transactionMilliseconds;
+    let isAsking = false;
+    const timer = setInterval(() => {
+      if (isAsking) return;
+      isAsking = true;
+      const isLast = performance.now() > until;
+      if (isLast) clearInterval(timer);
+      const sql = isLast && this.isPostgreSql ? "SET LOCAL idle_in_transaction_session_timeout TO DEFAULT" : "SELECT 1";
+      void Promise.allSettled([connection.query(sql)]).then(() => (isAsking = false));
+    }, keepaliveMilliseconds);
+    return timer.unref();
+  }
+
+  private async inTurn(connection: SqlConnection, statements: readonly Statement[]): Promise<Result[]> {
+    if (this.isPostgreSql) {
+      // PostgreSQL takes several statements at once only without parameters.
+      const answer = await connection.query(statements.map(withLiterals).join("; "));
+      return (Array.isArray(answer) ? answer : [answer]).map(resultOf);
+    }
+    const results: Result[] = [];
+    for (const [sql, values] of statements) results.push(await this.run(connection, sql, values));
+    return results;
+  }
+}
+
+const beginning = (tenant: string | undefined, settings: readonly string[]): Statement[] => [
+  ["BEGIN"],
+  ...settings.map((setting): Statement => [`SET LOCAL ${setting}`]),
+  ...(tenant === undefined ? [] : [["SET LOCAL omega.tenant_id = ?", [tenant]] as const]),
+];
+
+function resultOf(answer: unknown): Result {
+  const { rows, rowCount } = answer as { rows: Row[]; rowCount: number | null };
+  return { rows, changed: rowCount ?? 0 };
+}
+
+function withLiterals([sql, values = []]: Statement): string {
+  let index = 0;
+  return sql.replaceAll("?", () => literalOf(values[index++]));
+}
+
+/** An escape string of PostgreSQL, whatever `standard_conforming_strings` says. Like a parameter, it gets its type from its place. */
+function literalOf(value: unknown): string {
+  if (value === null || value === undefined) return "NULL";
+  if (value instanceof Date) return literalOf(value.toISOString());
+  if (Buffer.isBuffer(value)) return literalOf(`\\x${value.toString("hex")}`);
+  const text = typeof value === "string" ? value : JSON.stringify(value);
+  // The server refuses \000 as invalid data, as it does in a parameter.
+  return `E'${text.replace(/['\\]/g, "$&$&").replaceAll("\0", "\\000")}'`;
 }
 
 /** Start of a condition, and of a row, where tenants share the table. */

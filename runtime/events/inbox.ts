@@ -1,6 +1,16 @@
-import { type ConnectionOf, Database, type EventDatabase, ownedBy, type SqlPool } from "./database";
+import {
+  type ConnectionOf,
+  Database,
+  type EventDatabase,
+  isBorrowed,
+  ownedBy,
+  type SqlPool,
+  type Statement,
+} from "./database";
+import { isAlive, isDataError, isUnavailable } from "./database-errors";
 import type { EventHandler } from "./delivery";
 import type { EventEnvelope } from "./envelope";
+import { InterruptionError, OutageError } from "./outage";
 
 export interface EventInboxOptions<Pool extends SqlPool> {
   /** Name of the service, because several can use the same database. */
@@ -38,45 +48,60 @@ export class EventInbox<Pool extends SqlPool = SqlPool> {
 
   /**
    * Makes a handler for a consumer. The changes that it makes with its connection are committed together with the event's id. If
-   * it throws, neither is.
+   * it throws, neither is. While the database is down it throws `OutageError`, so that the event waits.
    */
   once(handle: (event: EventEnvelope, connection: ConnectionOf<Pool>) => Promise<void>): EventHandler {
     return async (event) => {
       const tenant = this.database.tenantOf(event);
-      await this.database.connected((connection) =>
-        this.database.transaction(connection, tenant, async () => {
-          if (!(await this.isNew(event, tenant, connection))) return false;
-          await handle(event, connection);
+      let hasBegun = false;
+      let isReusable = false;
+      const attempt = async (connection: ConnectionOf<Pool>): Promise<{ error: unknown } | undefined> => {
+        const work = async (results: readonly { changed: number }[]): Promise<boolean> => {
+          if (results.at(-1)?.changed === 0) return false;
+          hasBegun = true;
+          try {
+            await handle(event, connection);
+          } finally {
+            isReusable = isBorrowed(connection);
+          }
           return true;
-        }),
-      );
+        };
+        try {
+          await this.database.transaction(connection, tenant, work, this.noting(event, tenant));
+          return undefined;
+        } catch (error) {
+          if (!hasBegun) throw error;
+          if (isUnavailable(error)) throw new OutageError(messageOf(error), { cause: error });
+          // After a rollback, statements that the handler didn't await would commit by themselves.
+          if (!(await isAlive(connection, isReusable ? "ROLLBACK" : "SELECT 1"))) {
+            throw new InterruptionError(messageOf(error), { cause: error });
+          }
+          if (isReusable) return { error };
+          throw error;
+        }
+      };
+      const failed = await this.database.connected(attempt).catch((error: unknown) => {
+        throw hasBegun || isDataError(error) ? error : new OutageError(messageOf(error), { cause: error });
+      });
+      if (failed !== undefined) throw failed.error;
     };
   }
 
-  /** Another replica with the same event waits here until this transaction has ended. */
-  private async isNew(
-    { id }: EventEnvelope,
-    tenant: string | undefined,
-    connection: ConnectionOf<Pool>,
-  ): Promise<boolean> {
+  /** The last one changes a row if the event is new. Another replica with the same event waits there until this transaction ends. */
+  private noting({ id }: EventEnvelope, tenant: string | undefined): Statement[] {
     const { service, keepDays = 30 } = this.options;
     const { condition, column, mark, values } = ownedBy(tenant);
     const now = Date.now();
-    if (now - (this.cleaned.get(tenant) ?? 0) > cleaningMilliseconds) {
-      this.cleaned.set(tenant, now);
-      const old = [...values, service, now - keepDays * dayMilliseconds];
-      await this.database.run(
-        connection,
-        `DELETE FROM omega_inbox WHERE ${condition}service = ? AND handled_at < ?`,
-        old,
-      );
-    }
     const [ignore, otherwise] = this.database.isPostgreSql ? ["", " ON CONFLICT DO NOTHING"] : ["IGNORE ", ""];
-    const { changed } = await this.database.run(
-      connection,
+    const insert: Statement = [
       `INSERT ${ignore}INTO omega_inbox (${column}event_id, service, handled_at) VALUES (${mark}?, ?, ?)${otherwise}`,
       [...values, id, service, now],
-    );
-    return changed > 0;
+    ];
+    if (now - (this.cleaned.get(tenant) ?? 0) <= cleaningMilliseconds) return [insert];
+    this.cleaned.set(tenant, now);
+    const old = [...values, service, now - keepDays * dayMilliseconds];
+    return [[`DELETE FROM omega_inbox WHERE ${condition}service = ? AND handled_at < ?`, old], insert];
   }
 }
+
+const messageOf = (error: unknown): string => `The database is unavailable: ${String(error)}`;

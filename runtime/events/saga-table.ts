@@ -41,22 +41,13 @@ export class SagaTable<Pool extends SqlPool = SqlPool> implements Pick<OpenSagas
   }
 
   async oldest(saga: string): Promise<Date | undefined> {
-    const tenants = await this.database.tenants();
-    return this.database.connected(async (connection) => {
-      const times: number[] = [];
-      for (const tenant of tenants) {
-        const { condition, values } = ownedBy(tenant);
-        const { rows } = await this.database.transaction(connection, tenant, () =>
-          this.database.run(
-            connection,
-            `SELECT MIN(began_at) AS began_at FROM omega_sagas WHERE ${condition}saga = ?`,
-            [...values, saga],
-          ),
-        );
-        const began = rows[0]?.began_at;
-        if (began !== null && began !== undefined) times.push(Number(began));
-      }
-      return times.length === 0 ? undefined : new Date(Math.min(...times));
+    const rows = await this.database.selectForAll(await this.database.tenants(), {
+      columns: "MIN(began_at) AS began_at",
+      table: "omega_sagas",
+      condition: ["saga = ?", [saga]],
+      isAggregate: true,
     });
+    const oldest = rows.reduce((least, row) => Math.min(least, Number(row.began_at ?? Infinity)), Infinity);
+    return oldest === Infinity ? undefined : new Date(oldest);
   }
 }

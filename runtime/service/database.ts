@@ -3,14 +3,19 @@ import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { bulkhead, type IPolicy } from "cockatiel";
 import type { EventDatabase, SqlConnection, SqlPool } from "../events";
-import { Database } from "../events/database";
+import { borrowing, Database, type Row, type Selection } from "../events/database";
+import { isReadOnly } from "../events/database-errors";
 import { awsPassword } from "./aws-password";
 import { type Closable, Connections } from "./connections";
 import { ServiceError } from "./errors";
 import { unlessAborted } from "./escalation";
 import { missing } from "./missing";
+import { lendLimited, type MySqlConnection } from "./mysql-sessions";
 import { currentScope, type InnerScope, withScope } from "./scope";
 import type { DatabaseSettings } from "./settings";
+
+/** Time for a handler's transaction to begin and to commit. */
+const commitMilliseconds = 10_000;
 
 /** The service's database: its connections, the tenant of each row, and the open transaction. */
 export class ServiceDatabase {
@@ -41,12 +46,12 @@ export class ServiceDatabase {
     this.writers = new Connections(this.isPostgreSql, () => this.open(...writer));
     this.readers = isSame ? this.writers : new Connections(this.isPostgreSql, () => this.open(...reader));
     this.events = {
-      pool: this.writers.pool,
+      pool: this.limited(this.writers, 0),
       tenants: this.hasTenants ? async () => tenants() : undefined,
       region: settings.DATABASE_REGION,
     };
     this.database = new Database(this.events);
-    this.replica = new Database({ pool: this.readers.pool });
+    this.replica = new Database({ pool: this.limited(this.readers, 0) });
     const shares = Object.entries(settings.DATABASE_POOL_BY_BULKHEAD);
     this.classes = new Map(shares.map(([name, connections]) => [name, bulkhead(connections, Infinity)]));
   }
@@ -87,18 +92,22 @@ export class ServiceDatabase {
   }
 
   /** Reads in the open transaction, or else from the replicas that the stack allows. */
-  async read<Result>(work: (connection: SqlConnection) => Promise<Result>): Promise<Result> {
+  async read(sql: string, values: unknown[]): Promise<Row[]> {
     const scope = scopeOf("An entity");
-    if (scope.connection !== undefined) return work(scope.connection);
+    if (scope.connection !== undefined) return (await this.run(scope.connection, sql, values)).rows;
     const tenant = this.tenantOf(scope);
-    return this.inClass(scope, () =>
-      this.replica.connected((connection) =>
-        // PostgreSQL gets the tenant with the transaction. Vitess has no transactions on replicas.
-        this.isPostgreSql && tenant !== undefined
-          ? this.replica.transaction(connection, tenant, () => work(connection))
-          : work(connection),
-      ),
-    );
+    const [result] = await this.inClass(scope, () => this.replica.runAll(tenant, [[sql, values]]));
+    return result?.rows ?? [];
+  }
+
+  /** Reads the rows of many tenants from the writer, with one statement. */
+  selectForAll(tenants: readonly string[], selection: Selection): Promise<Row[]> {
+    return this.database.selectForAll(tenants, selection);
+  }
+
+  /** For an inbox whose handlers take at most so many milliseconds. */
+  eventsWithin(milliseconds: number): EventDatabase {
+    return { ...this.events, pool: this.limited(this.writers, milliseconds + commitMilliseconds) };
   }
 
   /** Runs one statement. `?` stands for a value. */
@@ -132,6 +141,11 @@ export class ServiceDatabase {
 
   async stop(): Promise<void> {
     await Promise.all([this.writers.stop(), this.readers.stop()]);
+  }
+
+  private limited({ pool }: Connections, milliseconds: number): SqlPool {
+    if (!("getConnection" in pool)) return pool;
+    return { getConnection: () => lendLimited(() => pool.getConnection() as Promise<MySqlConnection>, milliseconds) };
   }
 
   /** Each class of work has its own share of the connections. */
@@ -170,29 +184,6 @@ const readOnly = {
   postgreSql: "SELECT 1 WHERE current_setting('transaction_read_only') = 'on'",
   mySql: "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('read_only', 'innodb_read_only') AND Value = 'ON'",
 };
-
-/** Errors of a server that accepts no writes: SQLSTATE of PostgreSQL, numbers of MySQL. */
-const isReadOnly = (error: unknown): boolean => {
-  const { code, errno } = (error ?? {}) as { code?: unknown; errno?: unknown };
-  return code === "25006" || errno === 1290 || errno === 1836;
-};
-
-/** Lends a connection for the time of the work. Calls that weren't awaited must not reach its next user. */
-export async function borrowing<Result>(
-  lent: SqlConnection,
-  work: (connection: SqlConnection) => Promise<Result>,
-): Promise<Result> {
-  let isOver = false;
-  const query: SqlConnection["query"] = async (sql, values) => {
-    if (isOver) throw new Error("The transaction has ended: await everything that belongs to it.");
-    return lent.query(sql, values);
-  };
-  try {
-    return await work({ query });
-  } finally {
-    isOver = true;
-  }
-}
 
 export function scopeOf(what: string): InnerScope {
   const scope = currentScope();

@@ -6,7 +6,7 @@ import { EventValidator } from "../events/schemas";
 import { type ServiceDatabase, scopeOf } from "./database";
 import { ServiceError } from "./errors";
 import type { TenantStorage } from "./storage";
-import { fixedBytes } from "./storage-scan";
+import { behind, fixedBytes } from "./storage-scan";
 
 export type EntityData = Record<string, unknown>;
 
@@ -102,7 +102,7 @@ export class Entities {
   async get<Data extends object = EntityData>(type: string, id: string): Promise<EntityRecord<Data> | undefined> {
     const table = this.tableOf(type);
     assertId(id);
-    return this.options.database.read((connection) => this.find(connection, table, id));
+    return this.find(table, id);
   }
 
   /** The records that were changed first come first. */
@@ -126,16 +126,14 @@ export class Entities {
       assertId(after.id);
       const moment = new Date(after.updatedAt);
       if (Number.isNaN(moment.getTime())) throw new ServiceError(400, "after.updatedAt must be a time by RFC 3339.");
-      conditions.push("(updated_at, id) > (?, ?)");
-      values.push(moment, after.id);
+      const [later, key] = behind(["updated_at", "id"], [moment, after.id], database.isPostgreSql);
+      conditions.push(later);
+      values.push(...key);
     }
-    return database.read(async (connection) => {
-      const { condition, values: own } = this.owner();
-      const sql = `SELECT id, type, version, created_at, updated_at, data FROM ${table}
-        WHERE ${condition}${conditions.join(" AND ") || "TRUE"} ORDER BY updated_at, id LIMIT ${limit}`;
-      const { rows } = await database.run(connection, sql, [...own, ...values]);
-      return rows.map((row) => recordOf(row));
-    });
+    const { condition, values: own } = this.owner();
+    const sql = `SELECT id, type, version, created_at, updated_at, data FROM ${table}
+      WHERE ${condition}${conditions.join(" AND ") || "TRUE"} ORDER BY updated_at, id LIMIT ${limit}`;
+    return (await database.read(sql, [...own, ...values])).map((row) => recordOf(row));
   }
 
   /**
@@ -151,7 +149,7 @@ export class Entities {
     const table = this.tableOf(type);
     assertId(id);
     return this.change(async (connection, { condition, values }) => {
-      const old = await this.find(connection, table, id, " FOR UPDATE");
+      const old = await this.find(table, id, " FOR UPDATE");
       if (old === undefined) throw new ServiceError(404, `There is no ${type} with the id ${id}.`);
       const next = await change(structuredClone(old.data) as Data);
       if (next === undefined) return { record: old, old, change: undefined };
@@ -176,7 +174,7 @@ export class Entities {
     const table = this.tableOf(type);
     assertId(id);
     return this.options.database.transaction(async (connection) => {
-      const old = await this.find(connection, table, id, " FOR UPDATE");
+      const old = await this.find(table, id, " FOR UPDATE");
       if (old === undefined) return undefined;
       const { condition, values } = this.owner();
       await this.options.database.run(connection, `DELETE FROM ${table} WHERE ${condition}id = ?`, [...values, id]);
@@ -208,16 +206,11 @@ export class Entities {
     return (await this.options.hooks[type]?.before?.(given, old)) ?? given;
   }
 
-  private async find(
-    connection: SqlConnection,
-    table: string,
-    id: string,
-    lock = "",
-  ): Promise<EntityRecord<never> | undefined> {
+  private async find(table: string, id: string, lock = ""): Promise<EntityRecord<never> | undefined> {
     const { condition, values } = this.owner();
     const sql = `SELECT id, type, version, created_at, updated_at, data FROM ${table} WHERE ${condition}id = ?${lock}`;
-    const { rows } = await this.options.database.run(connection, sql, [...values, id]);
-    return rows[0] === undefined ? undefined : recordOf(rows[0]);
+    const [row] = await this.options.database.read(sql, [...values, id]);
+    return row === undefined ? undefined : recordOf(row);
   }
 
   private owner(): ReturnType<typeof ownedBy> {

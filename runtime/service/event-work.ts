@@ -17,9 +17,12 @@ import {
   SagaTable,
   type SqlConnection,
 } from "../events";
+import { borrowing } from "../events/database";
+import { InterruptionError } from "../events/outage";
 import { entryFor } from "../events/patterns";
-import { borrowing, type ServiceDatabase, scopeOf } from "./database";
+import { type ServiceDatabase, scopeOf } from "./database";
 import { newestVersion } from "./entities";
+import { ServiceError } from "./errors";
 import { within } from "./escalation";
 import { inSpan, type InnerScope, neverAborted, traceparentOf, withScope } from "./scope";
 import type { ServiceSettings } from "./settings";
@@ -50,6 +53,8 @@ export class EventWork {
   private readonly outbox: EventOutbox | undefined;
   private readonly sagas: Saga[];
   private readonly openSagas: SagaTable | undefined;
+  /** By the event that is being handled, what its handler publishes without an outbox. */
+  private readonly publishing = new WeakMap<EventEnvelope, Set<Promise<unknown>>>();
 
   constructor(private readonly options: EventWorkOptions) {
     const { settings, environment, schemas, database, log, onFailure } = options;
@@ -67,7 +72,8 @@ export class EventWork {
     const { subscriptions } = events.routes;
     if (subscriptions.length === 0) return;
     const types = subscriptions.flatMap((subscription) => subscription.types);
-    const inbox = database && new EventInbox({ service: settings.name, database: database.events });
+    const inbox =
+      database && new EventInbox({ service: settings.name, database: database.eventsWithin(this.milliseconds) });
     const handlers = Object.fromEntries(
       types.flatMap((type) => {
         const handle = this.handlerOf(type, events.routes.publishes);
@@ -105,14 +111,20 @@ export class EventWork {
       },
     };
     const { outbox } = this;
-    if (outbox === undefined || database === undefined) return this.publisher.publish(complete);
-    return database.transaction((connection) => outbox.add(connection, complete));
+    if (outbox !== undefined && database !== undefined) {
+      return database.transaction((connection) => outbox.add(connection, complete));
+    }
+    const published = this.publisher.publish(complete);
+    const own = cause && this.publishing.get(cause);
+    own?.add(published);
+    return published.finally(() => own?.delete(published));
   }
 
-  /** Age of the oldest open saga, for Prometheus. */
+  /** Ages of the oldest unpublished event and of the oldest open saga, for Prometheus. */
   async metrics(): Promise<string> {
-    if (this.openSagas === undefined || this.sagas.length === 0) return "";
-    return sagaMetrics(this.sagas, this.openSagas, new Date());
+    const outbox = this.outbox?.metrics ?? "";
+    if (this.openSagas === undefined || this.sagas.length === 0) return outbox;
+    return outbox + (await sagaMetrics(this.sagas, this.openSagas, new Date()));
   }
 
   /** Handlers of a type: the service's own, the saga's answer, and the audit. */
@@ -154,11 +166,24 @@ export class EventWork {
         within(milliseconds, event.type, (signal) => withScope({ ...inner, signal, connection }, () => handle(event)));
       const work = (inner: InnerScope) =>
         inbox === undefined
-          ? bounded(inner)
+          ? this.waitingForBrokers(event, () => bounded(inner))
           : inbox.once((_, lent) => borrowing(lent, (connection) => bounded(inner, connection)))(event);
       await inSpan(`${event.type} ${settings.name}`, SpanKind.CONSUMER, scope, work, traceparent);
       for (const after of committed) await after();
     };
+  }
+
+  /** A handler whose time is over while it waits for the brokers hasn't failed. It runs again when they are back. */
+  private async waitingForBrokers(event: EventEnvelope, handle: () => Promise<void>): Promise<void> {
+    const publishing = new Set<Promise<unknown>>();
+    this.publishing.set(event, publishing);
+    try {
+      await handle();
+    } catch (error) {
+      if (publishing.size === 0 || !(error instanceof ServiceError && error.status === 504)) throw error;
+      await Promise.all(publishing);
+      throw new InterruptionError("The brokers were unavailable.", { cause: error });
+    }
   }
 
   private async answerSaga(event: EventEnvelope): Promise<void> {

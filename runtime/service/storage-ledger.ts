@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { addTo } from "../events/brokers";
 import type { Row } from "../events/database";
 import type { ServiceDatabase } from "./database";
 import { newScan, type Scan, scanNext } from "./storage-scan";
@@ -24,7 +25,7 @@ interface Progress {
   milliseconds: number;
 }
 
-/** By how much one replica's writes have changed a table. */
+/** By how much one replica's writes of about a second have changed a table. */
 export interface Growth {
   bytes: number;
   /** Time of the first of them. */
@@ -41,6 +42,14 @@ export const pause = { factor: 100, least: 5 * 60_000, most: 24 * 3_600_000 };
 const columns = "counted_table, size_bytes, counted_at, due_at, progress";
 const ofTable = "tenant_id = ? AND counted_table = ?";
 
+/** The rows of all these tenants, by tenant, with one statement. */
+export async function ledgerRows(database: ServiceDatabase, tenants: readonly string[]): Promise<Map<string, Row[]>> {
+  const all = new Map<string, Row[]>();
+  const selection = { columns, table: "omega_storage", condition: ["TRUE"] as const };
+  for (const row of await database.selectForAll(tenants, selection)) addTo(all, String(row.tenant_id), row);
+  return all;
+}
+
 /**
  * One tenant's rows of `omega_storage`, which all replicas of all services of a keyspace share. A scan replaces a table's size, and
  * between two scans the library's own writes move it. Its methods need the tenant's scope.
@@ -51,9 +60,8 @@ export class StorageLedger {
     private readonly tenant: string,
   ) {}
 
-  /** The entries of these tables. Missing ones are made, and are due at once. */
-  async entries(tables: readonly string[]): Promise<Entry[]> {
-    const rows = await this.run(`SELECT ${columns} FROM omega_storage WHERE tenant_id = ?`, [this.tenant]);
+  /** The entries of these tables among the tenant's rows. Missing ones are made, and are due at once. */
+  async entries(tables: readonly string[], rows: readonly Row[]): Promise<Entry[]> {
     const known = new Map(rows.map(entryOf).map((entry) => [entry.table, entry]));
     const into = `INTO omega_storage (tenant_id, ${columns}) VALUES (?, ?, 0, ?, 0, NULL)`;
     const insert = this.database.isPostgreSql ? `INSERT ${into} ON CONFLICT DO NOTHING` : `INSERT IGNORE ${into}`;
@@ -66,14 +74,21 @@ export class StorageLedger {
     return entries;
   }
 
-  /** A scan that has ended since may have seen the same rows. In doubt the tenant has less. */
-  async add(table: string, { bytes, since }: Growth): Promise<void> {
-    const sql = `UPDATE omega_storage SET size_bytes = GREATEST(0, size_bytes + ?) WHERE ${ofTable} AND counted_at <= ?`;
-    await this.run(sql, [bytes, this.tenant, table, bytes < 0 ? Number.MAX_SAFE_INTEGER : since]);
+  /** Leaves out growth from before the end of the last scan, which may have seen the same rows. In doubt the tenant has less. */
+  async add(table: string, writes: readonly Growth[]): Promise<void> {
+    // `0 * size_bytes` tells PostgreSQL that the value is a BIGINT.
+    const terms = writes.map(() => "CASE WHEN counted_at <= ? THEN ? ELSE 0 * size_bytes END").join(" + ");
+    const values = writes.flatMap(({ bytes, since }) => [bytes < 0 ? Number.MAX_SAFE_INTEGER : since, bytes]);
+    const sql = `UPDATE omega_storage SET size_bytes = GREATEST(0, size_bytes + ${terms}) WHERE ${ofTable}`;
+    await this.run(sql, [...values, this.tenant, table]);
   }
 
-  /** Scans a table if it is still due: at least one batch, and further ones while `goesOn`. Any replica can continue. */
-  async count(table: CountedTable, goesOn: () => boolean): Promise<void> {
+  /**
+   * Scans a table if it is still due: at least one batch, and further ones while `goesOn`. Any replica can continue.
+   *
+   * @param leastPause milliseconds until the next scan
+   */
+  async count(table: CountedTable, goesOn: () => boolean, leastPause: number): Promise<void> {
     const leased = await this.change(table.name, (entry) =>
       entry.dueAt > Date.now() ? undefined : { ...entry, dueAt: Date.now() + leaseMilliseconds },
     );
@@ -94,7 +109,7 @@ export class StorageLedger {
       if (scan.isDone !== true) return { ...entry, dueAt: now, progress: { scan, bytesBefore, milliseconds } };
       // The scan may have seen rows that were deleted while it ran.
       const bytes = Math.max(0, scan.bytes + Math.min(0, entry.bytes - bytesBefore));
-      const wait = Math.min(pause.most, Math.max(pause.least, Math.round(pause.factor * milliseconds)));
+      const wait = Math.min(pause.most, Math.max(pause.least, leastPause, Math.round(pause.factor * milliseconds)));
       return { ...entry, bytes, countedAt: now, dueAt: now + wait, progress: undefined };
     });
   }

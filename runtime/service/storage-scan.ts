@@ -39,10 +39,10 @@ export async function scanNext(
     return `COALESCE(OCTET_LENGTH(${value}), 0)`;
   });
   const [condition, values] =
-    scan.after === undefined ? ["", []] : behind(keys, scan.after.map(restored), isPostgreSql);
+    scan.after === undefined ? ["TRUE", []] : behind(keys, scan.after.map(restored), isPostgreSql);
   const sql = `SELECT ${keys.join(", ")}, ${sizes.join(" + ")} AS omega_bytes FROM ${quoted(table.name)}
-    WHERE tenant_id = ?${condition} ORDER BY ${keys.join(", ")} LIMIT ${Number(scan.rows)}`;
-  const { rows } = await database.read((connection) => database.run(connection, sql, [tenant, ...values]));
+    WHERE tenant_id = ? AND ${condition} ORDER BY ${keys.join(", ")} LIMIT ${Number(scan.rows)}`;
+  const rows = await database.read(sql, [tenant, ...values]);
   const found = rows.reduce((sum, row) => sum + Number(row.omega_bytes), 0);
   const last = rows[scan.rows - 1];
   if (last === undefined) return { ...scan, bytes: scan.bytes + found, isDone: true };
@@ -54,12 +54,12 @@ export async function scanNext(
 }
 
 /** The condition for rows behind a key, in the form for which the engine seeks in its index. */
-function behind(keys: readonly string[], values: unknown[], isPostgreSql: boolean): [string, unknown[]] {
-  if (isPostgreSql) return [` AND (${keys.join(", ")}) > (${keys.map(() => "?").join(", ")})`, values];
+export function behind(keys: readonly string[], values: unknown[], isPostgreSql: boolean): [string, unknown[]] {
+  if (isPostgreSql) return [`(${keys.join(", ")}) > (${keys.map(() => "?").join(", ")})`, values];
   const ways = keys.map((key, index) =>
     [...keys.slice(0, index).map((before) => `${before} = ?`), `${key} > ?`].join(" AND "),
   );
-  return [` AND (${ways.join(" OR ")})`, keys.flatMap((_, index) => values.slice(0, index + 1))];
+  return [`(${ways.join(" OR ")})`, keys.flatMap((_, index) => values.slice(0, index + 1))];
 }
 
 function stored(value: unknown): StoredValue {

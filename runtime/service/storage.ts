@@ -5,7 +5,7 @@ import { metricText } from "../events/metrics";
 import { scopeOf, type ServiceDatabase } from "./database";
 import { messageOf, StorageQuotaError } from "./errors";
 import { neverAborted, withScope } from "./scope";
-import { type Entry, type Growth, pause, StorageLedger } from "./storage-ledger";
+import { type Entry, type Growth, ledgerRows, pause, StorageLedger } from "./storage-ledger";
 import type { StorageSettings } from "./storage-settings";
 
 export interface TenantStorageOptions {
@@ -19,6 +19,8 @@ export interface TenantStorageOptions {
 
 /** Milliseconds from one round to the next. */
 const roundMilliseconds = 15_000;
+/** Writes within so many milliseconds count as one. */
+const growthMilliseconds = 1_000;
 /** Milliseconds to wait for the totals of other stores. */
 const totalsMilliseconds = 5_000;
 /** Milliseconds after which a replica that stops shares no further tenant's writes. */
@@ -47,7 +49,9 @@ export class TenantStorage {
   /** Bytes by tenant, in all other stores. */
   private elsewhere = new Map<string, number>();
   /** Committed writes that the ledger doesn't have yet, by tenant and table. */
-  private readonly unshared = new Map<string, Map<string, Growth>>();
+  private readonly unshared = new Map<string, Map<string, Growth[]>>();
+  /** Bytes that open transactions have added, by the list of their work after the commit. */
+  private readonly uncommitted = new WeakMap<object, number>();
   private readonly failing = { count: false, totals: false };
   private readonly stopping = new AbortController();
   private running: Promise<void> = Promise.resolve();
@@ -67,7 +71,7 @@ export class TenantStorage {
     await this.running;
     const end = Date.now() + stopMilliseconds;
     for (const tenant of this.unshared.keys()) {
-      if (Date.now() < end) await this.share(tenant, []).catch(() => undefined);
+      if (Date.now() < end) await this.share(tenant).catch(() => undefined);
     }
   }
 
@@ -77,12 +81,12 @@ export class TenantStorage {
    * @throws StorageQuotaError if so many more bytes would take the current tenant past its quota
    */
   assertRoom(bytes: number): void {
-    const { tenant, cause } = scopeOf("A tenant's storage");
+    const { tenant, cause, committed = [] } = scopeOf("A tenant's storage");
     if (this.settings?.isEnforced !== true || tenant === undefined || cause !== undefined || !(bytes > 0)) return;
     const gibibytes = this.options.gibibytes[this.settings.tiers[tenant] ?? ""];
     if (gibibytes === undefined) return;
-    const unshared = [...(this.unshared.get(tenant)?.values() ?? [])];
-    const used = sumOf(unshared) + (this.here.get(tenant) ?? 0) + (this.elsewhere.get(tenant) ?? 0);
+    const own = this.unsharedBytes(tenant) + (this.uncommitted.get(committed) ?? 0);
+    const used = own + (this.here.get(tenant) ?? 0) + (this.elsewhere.get(tenant) ?? 0);
     if (used + bytes > gibibytes * 2 ** 30) throw new StorageQuotaError(tenant, used, gibibytes * 2 ** 30);
   }
 
@@ -94,11 +98,15 @@ export class TenantStorage {
   grow(table: string, bytes: number): void {
     this.assertRoom(bytes);
     const { tenant, committed } = scopeOf("A tenant's storage");
-    if (tenant === undefined || this.settings?.tiers[tenant] === undefined) return;
-    committed?.push(async () => {
-      const tables = this.unshared.get(tenant) ?? new Map<string, Growth>();
-      const before = tables.get(table) ?? { bytes: 0, since: Date.now() };
-      this.unshared.set(tenant, tables.set(table, { ...before, bytes: before.bytes + bytes }));
+    if (tenant === undefined || committed === undefined || this.settings?.tiers[tenant] === undefined) return;
+    this.uncommitted.set(committed, (this.uncommitted.get(committed) ?? 0) + bytes);
+    committed.push(async () => {
+      const tables = this.unshared.get(tenant) ?? new Map<string, Growth[]>();
+      const writes = tables.get(table) ?? [];
+      const last = writes.at(-1);
+      if (last !== undefined && Date.now() - last.since < growthMilliseconds) last.bytes += bytes;
+      else writes.push({ bytes, since: Date.now() });
+      this.unshared.set(tenant, tables.set(table, writes));
     });
   }
 
@@ -134,38 +142,51 @@ export class TenantStorage {
   ): Promise<void> {
     const { signal } = this.stopping;
     const names = tables.map(({ name }) => name);
-    const due: (Entry & { tenant: string })[] = [];
-    for (const tenant of Object.keys(tiers)) {
+    const tenants = Object.keys(tiers);
+    for (const tenant of Array.from(this.unshared.keys())) {
       if (signal.aborted) return;
-      for (const entry of (await this.share(tenant, names).catch(failed)) ?? []) {
+      await this.share(tenant).catch(failed);
+    }
+    const rows = await ledgerRows(this.options.database, tenants).catch(failed);
+    if (rows === undefined) return this.here.clear();
+    const due: (Entry & { tenant: string })[] = [];
+    for (const tenant of tenants) {
+      if (signal.aborted) return;
+      const entries = await this.withLedger(tenant, (ledger) => ledger.entries(names, rows.get(tenant) ?? [])).catch(
+        failed,
+      );
+      if (entries === undefined) this.here.delete(tenant);
+      else this.here.set(tenant, sumOf(entries));
+      for (const entry of entries ?? []) {
         if (entry.dueAt <= Date.now()) due.push({ ...entry, tenant });
         if (entry.countedAt < Date.now() - 2 * pause.most) failed(`no scan of ${entry.table} has ended for two days`);
       }
     }
+    // So that the whole keyspace has about one scan in each round, however many tenants it has.
+    const leastPause = tenants.length * tables.length * roundMilliseconds;
     const end = Date.now() + milliseconds;
     const goesOn = (): boolean => !signal.aborted && Date.now() < end;
     for (const { tenant, table: name } of due.sort((one, other) => one.dueAt - other.dueAt)) {
       const table = tables.find((each) => each.name === name);
-      if (table !== undefined) await this.withLedger(tenant, (ledger) => ledger.count(table, goesOn)).catch(failed);
+      if (table !== undefined)
+        await this.withLedger(tenant, (ledger) => ledger.count(table, goesOn, leastPause)).catch(failed);
       if (!goesOn()) return;
     }
   }
 
-  /** Adds this replica's writes to the ledger, and reads it. If that fails they are lost, until the next scan finds them. */
-  private share(tenant: string, tables: readonly string[]): Promise<Entry[]> {
-    const unshared = this.unshared.get(tenant) ?? new Map<string, Growth>();
+  /** Adds this replica's writes to the ledger. If that fails they are lost, until the next scan finds them. */
+  private share(tenant: string): Promise<void> {
+    const unshared = this.unshared.get(tenant) ?? new Map<string, Growth[]>();
+    const meanwhile = (this.here.get(tenant) ?? 0) + this.unsharedBytes(tenant);
     this.unshared.delete(tenant);
-    const meanwhile = (this.here.get(tenant) ?? 0) + sumOf([...unshared.values()]);
     if (this.here.has(tenant)) this.here.set(tenant, Math.max(0, meanwhile));
     return this.withLedger(tenant, async (ledger) => {
-      for (const [table, growth] of unshared) await ledger.add(table, growth);
-      const entries = await ledger.entries(tables);
-      this.here.set(tenant, sumOf(entries));
-      return entries;
-    }).catch((error: unknown) => {
-      this.here.delete(tenant);
-      throw error;
+      for (const [table, writes] of unshared) await ledger.add(table, writes);
     });
+  }
+
+  private unsharedBytes(tenant: string): number {
+    return sumOf([...(this.unshared.get(tenant)?.values() ?? [])].flat());
   }
 
   private withLedger<Result>(tenant: string, work: (ledger: StorageLedger) => Promise<Result>): Promise<Result> {

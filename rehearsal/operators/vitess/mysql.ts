@@ -55,9 +55,10 @@ export class MySqlServers {
         existsSync(socket),
       );
     let running = await start();
-    return new MySqlServer(socket, async () => {
+    return new MySqlServer(socket, async (whileDown) => {
       await running.stop();
       await rm(socket, { force: true });
+      await whileDown?.();
       running = await start();
     });
   }
@@ -67,7 +68,7 @@ export class MySqlServer {
   constructor(
     readonly socket: string,
     /** Ends all connections, as a crash does. */
-    readonly restart: () => Promise<void>,
+    readonly restart: (whileDown?: () => Promise<unknown>) => Promise<void>,
   ) {}
 
   /** Behind the back of Vitess. */

@@ -24,7 +24,7 @@ export interface PostgresConnection {
 export async function startPostgres(
   place: Workplace,
   further: readonly string[] = [],
-): Promise<PostgresConnection & { restart(): Promise<void> }> {
+): Promise<PostgresConnection & { restart(whileDown?: () => Promise<unknown>): Promise<void> }> {
   const { postgres } = await provideTools(["postgres"]);
   const program = place.installed(postgres);
   const connection = {
@@ -53,10 +53,11 @@ export async function startPostgres(
   const isReady = () => existsSync(status) && readFileSync(status, "utf8").includes("ready");
   const start = () => place.start(name, program, ["-D", data, ...settings.flatMap((each) => ["-c", each])], isReady);
   let running = await start();
-  const restart = async () => {
+  const restart = async (whileDown?: () => Promise<unknown>) => {
     // Ends all connections, and doesn't wait for their transactions.
     process.kill(running.pid ?? 0, "SIGINT");
     await waitFor("PostgreSQL to stop", async () => running.pid === undefined, 60);
+    await whileDown?.();
     running = await start();
   };
   return { ...connection, restart };

@@ -47,6 +47,11 @@ export const serviceTables: TableDefinition[] = [
   },
 ];
 
+export interface Server extends Store {
+  /** Ends all connections, as a crash does. */
+  restart: (whileDown?: () => Promise<unknown>) => Promise<void>;
+}
+
 const database = "shop";
 const user = "order_service";
 
@@ -64,11 +69,11 @@ async function apply(steps: readonly MigrationStep[], run: (step: MigrationStep,
 }
 
 /** MySQL with the tables and rights that the platform's migration makes. @param isShared whether rows have tenants */
-export async function startMySql(place: Workplace, tables: TableDefinition[], isShared = false): Promise<Store> {
+export async function startMySql(place: Workplace, tables: TableDefinition[], isShared = false): Promise<Server> {
   const servers = new MySqlServers(place);
   await servers.prepare(`CREATE DATABASE ${database};\nCREATE USER ${user};\n`);
   const port = await freePort();
-  const { socket } = await servers.start("mysql", port);
+  const { socket, restart } = await servers.start("mysql", port);
   const administrator = createPool({ socketPath: socket, user: "root", database });
   // In a keyspace of Vitess each row begins with its tenant.
   const content = contentOf(isShared ? tables.map(ownedByTenants) : tables, isShared);
@@ -77,12 +82,12 @@ export async function startMySql(place: Workplace, tables: TableDefinition[], is
     return Array.isArray(rows) && rows.length > 0;
   });
   await administrator.end();
-  return { dialect: "mysql", connection: { host: "127.0.0.1", port, user, password: "", database } };
+  return { dialect: "mysql", connection: { host: "127.0.0.1", port, user, password: "", database }, restart };
 }
 
 /** PostgreSQL with the same, and with the policies that keep tenants apart. */
-export async function startPostgreSql(place: Workplace, tables: TableDefinition[], isShared = false): Promise<Store> {
-  const administrator = await startPostgres(place);
+export async function startPostgreSql(place: Workplace, tables: TableDefinition[], isShared = false): Promise<Server> {
+  const { restart, ...administrator } = await startPostgres(place);
   const pools = new Map<string, Pool>();
   const query = async (name: string, sql: string) => {
     const pool = pools.get(name) ?? new Pool({ ...administrator, database: name });
@@ -94,5 +99,5 @@ export async function startPostgreSql(place: Workplace, tables: TableDefinition[
     query(step.database ?? administrator.database, sql),
   );
   await Promise.all([...pools.values()].map((pool) => pool.end()));
-  return { dialect: "postgresql", connection: { ...administrator, user, database } };
+  return { dialect: "postgresql", connection: { ...administrator, user, database }, restart };
 }

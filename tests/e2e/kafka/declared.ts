@@ -7,18 +7,18 @@ import {
   IssuerKind,
   type TopicDeclaration,
 } from "../../../components";
-import { eventPlan, eventsVariable } from "../../../components/events/event-plan";
+import { type EventContract, eventPlan, eventsVariable } from "../../../components/events/event-plan";
 import { operatorName, operatorPlan } from "../../../components/events/operator-rights";
 import { planProgram } from "../../../plan/plan";
 import type { EventRoutes } from "../../../runtime/events";
 import type { DeclaredObject } from "../../../rehearsal/operators/kafka/operators";
 
-const topics: TopicDeclaration[] = [
+const shopTopics: TopicDeclaration[] = [
   { name: "orders", events: ["order.*"] },
   { name: "payments", events: ["payment.*"] },
 ];
 
-const services = [
+const shopServices: EventContract[] = [
   { name: "order-service", publishes: ["order.*"], consumes: [] },
   { name: "payment-service", publishes: ["payment.*"], consumes: ["order.created"] },
   { name: "shipping-service", publishes: [], consumes: ["order.created"] },
@@ -31,8 +31,8 @@ export interface Declared {
   routes: ReadonlyMap<string, EventRoutes>;
 }
 
-/** What the components declare for a part of the shop. */
-export async function declare(): Promise<Declared> {
+/** What the components declare. Default: for a part of the shop. */
+export async function declare(topics = shopTopics, services = shopServices): Promise<Declared> {
   const plan = eventPlan(topics, services);
   const subscriptions = plan.clients.flatMap((client) => client.subscriptions);
   const program = async () => {

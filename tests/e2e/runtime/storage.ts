@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { ColumnType, type TableDefinition } from "../../../components/database/tables";
 import { entitySchemas, entityTable } from "../../../components/entities/expansion";
 import { DataType } from "../../../components/events/data-schema";
@@ -112,9 +113,9 @@ export function testStorage(settingsOf: () => DatabaseSettings): void {
     await insert("old-large", 2_500);
     await insert("old-small", 2);
     await one.write("first", 1_000);
-    const statements = [one, two].map(({ database }) => jest.spyOn(database, "run"));
+    const statements = [one, two].map(({ database }) => jest.spyOn(database, "read"));
     const scans = (table: string) =>
-      statements.flatMap(({ mock }) => mock.calls).filter(([, sql]) => new RegExp(`FROM .${table}.`).test(sql)).length;
+      statements.flatMap(({ mock }) => mock.calls).filter(([sql]) => new RegExp(`FROM .${table}.`).test(sql)).length;
     // Each round reads one batch and leaves the rest to whoever comes next.
     for (let round = 0; round < 8; round += 1) await Promise.all([one.storage.round(0), two.storage.round(0)]);
     const twoReadings = 2 * (8 + 3 + 8) + Buffer.byteLength("größe");
@@ -168,6 +169,37 @@ export function testStorage(settingsOf: () => DatabaseSettings): void {
     for (const { storage } of [two, one]) await storage.round();
     await one.write("d", 100_000);
     expect([...one.log, ...two.log]).toEqual([]);
+  });
+
+  test("one transaction can't pass the quota, and a write counts although the one before it was scanned", async () => {
+    const [one, two] = [await replicaOn(settingsOf(), ["bulk"]), await replicaOn(settingsOf(), ["bulk"])];
+    await one.storage.round();
+    const bulk = async () => {
+      for (const id of ["a", "b", "c"]) await one.entities.create("page", { text: "x".repeat(400_000) }, id);
+    };
+    await expect(one.as(() => one.database.transaction(bulk))).rejects.toThrow(StorageQuotaError);
+
+    await one.write("scanned", 1_000);
+    await sleep(1_100);
+    await two.run("UPDATE omega_storage SET due_at = 0 WHERE tenant_id = ?", ["bulk"]);
+    await two.storage.round();
+    await one.write("later", 900_000);
+    await one.storage.round();
+    expect(Math.round(one.bytesOf() / 1_000)).toBe(901);
+  });
+
+  test("an idle round is one statement for all tenants, and their scans share one budget", async () => {
+    const tenants = Array.from({ length: 40 }, (_, index) => `idle-${index}`);
+    const { storage, database, run, log } = await replicaOn(settingsOf(), tenants);
+    await storage.round(600_000);
+    const asked = (["run", "read", "selectForAll"] as const).map((method) => jest.spyOn(database, method));
+    await storage.round();
+    expect([asked.map(({ mock }) => mock.calls.length), log]).toEqual([[0, 0, 1], []]);
+    const { rows } = await run("SELECT due_at - counted_at AS pause FROM omega_storage WHERE tenant_id = ?", [
+      "idle-0",
+    ]);
+    // One scan of a tenant's table for each round of 15 s.
+    expect(Math.min(...rows.map(({ pause }) => Number(pause)))).toBeGreaterThanOrEqual(40 * 2 * 15_000);
   });
 
   test("writes go on if the quota only warns, or if the count can't be read", async () => {

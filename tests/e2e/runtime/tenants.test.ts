@@ -92,9 +92,7 @@ describe.each(["postgresql", "mysql"])("on %s", (dialect) => {
 
   test("an integer above 2^53 keeps its digits", async () => {
     const { database, as } = serviceOn(dialect);
-    const { rows } = await as("acme", () =>
-      database.read((connection) => database.run(connection, "SELECT 1234567890123456789 AS id", [])),
-    );
+    const rows = await as("acme", () => database.read("SELECT 1234567890123456789 AS id", []));
     expect(rows).toEqual([{ id: "1234567890123456789" }]);
   });
 

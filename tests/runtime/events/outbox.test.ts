@@ -31,7 +31,7 @@ test("an outbox that stops first publishes what was just written, which no other
   let rows: object[] = [];
   const query = async (sql: string) => {
     if (sql.startsWith("DELETE")) rows = [];
-    return [sql.includes("aggregate_id, event FROM") ? rows : sql.includes("GET_LOCK") ? [{ isTaken: 1 }] : []];
+    return [sql.includes("written_at >= ?") ? rows : []];
   };
   const pool = { getConnection: async () => ({ query, release: () => undefined, destroy: () => undefined }) };
   const send = jest.fn();
@@ -39,7 +39,7 @@ test("an outbox that stops first publishes what was just written, which no other
   const outbox = new EventOutbox({ publisher, database: { pool } });
   outbox.start();
   await new Promise((resolve) => setImmediate(resolve));
-  rows = [{ id: "event-1", aggregate_id: "order-1", event: '{"id":"event-1"}' }];
+  rows = [{ id: "event-1", aggregate_id: "order-1", written_at: 1, event: '{"id":"event-1"}' }];
   await outbox.stop();
-  expect(send.mock.calls).toEqual([[{ id: "event-1" }, "order-1"]]);
+  expect(send.mock.calls).toEqual([[{ id: "event-1" }, "order-1", {}]]);
 });

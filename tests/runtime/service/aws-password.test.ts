@@ -36,7 +36,7 @@ test("without a password each connection signs in to Aurora with a token of its 
     },
     () => [],
   );
-  const connect = () => withScope(scopeOf(), () => database.read(async () => undefined));
+  const connect = () => withScope(scopeOf(), () => database.read("SELECT 1", []));
   await expect(connect()).rejects.toThrow();
   await expect(connect()).rejects.toThrow();
   await database.stop();

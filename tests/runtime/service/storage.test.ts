@@ -7,7 +7,7 @@ async function afterDeletion() {
   const run = jest.fn<Promise<object>, unknown[]>(async () => ({ rows: [] }));
   const transaction = (work: () => Promise<unknown>) => work();
   const storage = new TenantStorage({
-    database: { transaction, run } as unknown as ServiceDatabase,
+    database: { transaction, run, selectForAll: async () => [] } as unknown as ServiceDatabase,
     settings: async () => ({ isEnforced: true, tiers: { acme: "free" }, keyspace: "shop", tables: [] }),
     gibibytes: { free: 1 },
     log: () => undefined,
@@ -23,7 +23,7 @@ async function afterDeletion() {
 test("a replica that stops first adds its last writes to the ledger", async () => {
   const { storage, run } = await afterDeletion();
   await storage.stop();
-  const update = [expect.stringMatching(/^UPDATE omega_storage/), [-500, "acme", "notes", expect.any(Number)]];
+  const update = [expect.stringMatching(/^UPDATE omega_storage/), [expect.any(Number), -500, "acme", "notes"]];
   expect(run.mock.calls.map(([, ...statement]) => statement)).toContainEqual(update);
 });
 

@@ -1,0 +1,60 @@
+import type { SqlConnection } from "./database";
+import { orTimeout } from "./pause";
+
+interface SqlError {
+  /** SQLSTATE on PostgreSQL. */
+  code?: unknown;
+  /** Of MySQL. */
+  errno?: unknown;
+  sqlState?: unknown;
+  sqlMessage?: unknown;
+  cause?: unknown;
+}
+
+const fieldsOf = (error: unknown): SqlError => error ?? {};
+
+/** A server that accepts no writes. */
+export function isReadOnly(error: unknown): boolean {
+  const { code, errno } = fieldsOf(error);
+  return code === "25006" || errno === 1290 || errno === 1836;
+}
+
+/** PostgreSQL's disk is full. MySQL shuts down, or somebody else has kept a lock for too long. */
+const unavailableCodes: unknown[] = ["53100", "ER_SERVER_SHUTDOWN", "ER_LOCK_WAIT_TIMEOUT"];
+
+/** Vitess' gateway answers also while a shard has no primary, and most of its errors have the same number. */
+const unavailableShard = new RegExp(
+  [
+    ...["VT15001", "VT1400[1-3]", "code = Unavailable", "no healthy tablet", "primary is not serving"],
+    ...["is being resharded", "FailedPrecondition desc = disallowed due to rule", "operation not allowed in state"],
+    ...["wrong tablet type", "tx engine can", "pool connection limit exceeded"],
+  ].join("|"),
+);
+
+/** The server answers, but can't do the work now, whichever event it is for. */
+export function isUnavailable(error: unknown, depth = 0): boolean {
+  const { code, sqlMessage, cause } = fieldsOf(error);
+  if (isReadOnly(error) || unavailableCodes.includes(code)) return true;
+  // After a quote comes the statement or its data, which may say anything.
+  if (typeof sqlMessage === "string" && unavailableShard.test(sqlMessage.split(/['"`]/)[0] ?? "")) return true;
+  return cause !== undefined && depth < 5 && isUnavailable(cause, depth + 1);
+}
+
+/** A value doesn't fit its column. */
+export function isDataError(error: unknown): boolean {
+  const { code, sqlState = code } = fieldsOf(error);
+  return typeof sqlState === "string" && /^2[23]...$/.test(sqlState);
+}
+
+const answerMilliseconds = 2_000;
+/** PostgreSQL's answer in a transaction in which a statement has failed. */
+const inFailedTransaction = "25P02";
+
+/** Whether the server answers the statement in time. It doesn't while an earlier statement still runs. */
+export async function isAlive(connection: SqlConnection, sql: string): Promise<boolean> {
+  const answered = connection.query(sql).then(
+    () => true,
+    (error: unknown) => fieldsOf(error).code === inFailedTransaction,
+  );
+  return (await orTimeout(answerMilliseconds, answered)) === true;
+}
