@@ -13,6 +13,15 @@ interface Entry {
   expires: number;
   /** Milliseconds that loading it took. */
   took: number;
+  /** Of its key when the load began. Undefined without the store. */
+  generation: string | undefined;
+}
+
+/** The right to load a value. Both are undefined without the store. */
+interface Claim {
+  generation?: string;
+  /** Releases the lock. */
+  holder?: string;
 }
 
 /** One caller's question. */
@@ -25,8 +34,6 @@ interface Wanted {
 interface Copy extends Entry {
   /** When the store was last asked. */
   seen: number;
-  /** Its key in the store. */
-  place: string | undefined;
   counts: CacheCounts;
 }
 
@@ -124,16 +131,16 @@ export class ServiceCache {
   private async ask(wanted: Wanted, copy: Copy | undefined): Promise<Answer> {
     const { key } = wanted;
     const { forgotten } = this;
-    const place = await this.placeOf(key).catch(() => undefined);
     for (let isMiss = false; ; isMiss = true) {
+      const stored = await this.read(key).catch(() => null);
       // Without the store, this replica's copy must do.
-      const known = place === undefined ? copy : await this.read(place).catch(() => copy);
-      if (known !== undefined && this.isFresh(known)) return { ...this.keep(wanted, known, place, forgotten), isMiss };
-      const lock = place && (await this.lock(place));
-      if (place === undefined || lock !== undefined) {
-        // A copy from another place was forgotten, so its lifetime didn't end it.
-        const expiring = known ?? (copy?.place === place ? copy : undefined);
-        const loading = once(this.loading, key, () => this.load(wanted, place, lock, expiring));
+      const known = stored === null ? copy : stored;
+      if (known !== undefined && this.isFresh(known)) return { ...this.keep(wanted, known, forgotten), isMiss };
+      const claim: Claim | undefined = stored === null ? {} : await this.claim(key);
+      if (claim !== undefined) {
+        // A copy of another generation was forgotten, so its lifetime didn't end it.
+        const expiring = known ?? (copy?.generation === claim.generation ? copy : undefined);
+        const loading = once(this.loading, key, () => this.load(wanted, claim, expiring));
         if (known === undefined || Date.now() > known.expires + 1_000 * this.settings.CACHE_STALE_SECONDS)
           return { ...(await loading), isMiss: true };
         loading.catch(() => undefined);
@@ -148,73 +155,69 @@ export class ServiceCache {
     return Date.now() - this.settings.CACHE_EARLY_REFRESH * took * Math.log(Math.random()) < expires;
   }
 
-  private keep({ key, counts }: Wanted, entry: Entry, place: string | undefined, forgotten: number): Entry {
+  private keep({ key, counts }: Wanted, entry: Entry, forgotten: number): Entry {
     if (forgotten !== this.forgotten) return entry;
     this.copies.delete(key);
-    this.copies.set(key, { ...entry, seen: Date.now(), place, counts });
+    this.copies.set(key, { ...entry, seen: Date.now(), counts });
     dropOldest(this.copies);
     return entry;
   }
 
-  private async load(
-    wanted: Wanted,
-    place: string | undefined,
-    lock: string | undefined,
-    expiring: Entry | undefined,
-  ): Promise<Entry> {
+  private async load(wanted: Wanted, { generation, holder }: Claim, expiring: Entry | undefined): Promise<Entry> {
     const { CACHE_TTL_SECONDS: seconds, CACHE_JITTER_PERCENT: jitter, CACHE_STALE_SECONDS: stale } = this.settings;
     const { forgotten } = this;
     const began = Date.now();
+    let toStore: [text: string, milliseconds: number] = ["", 0];
     try {
       const value = await wanted.load();
       // Values that were loaded together expire at different times.
       const lifetime = Math.ceil(1_000 * seconds * (1 - (Math.random() * jitter) / 100));
-      const entry = { value, took: Date.now() - began, expires: Date.now() + lifetime };
-      if (place !== undefined) {
+      const entry = { value, took: Date.now() - began, expires: Date.now() + lifetime, generation };
+      if (generation !== undefined) {
         if (expiring !== undefined) {
           wanted.counts[JSON.stringify(value) === JSON.stringify(expiring.value) ? "unchanged" : "changed"] += 1;
         }
-        await this.store.set(place, JSON.stringify(entry), "PX", lifetime + 1_000 * stale).catch(() => undefined);
+        toStore = [JSON.stringify(entry), Math.ceil(lifetime + 1_000 * stale)];
       }
-      return this.keep(wanted, entry, place, forgotten);
+      return this.keep(wanted, entry, forgotten);
     } finally {
-      if (lock !== undefined) await this.store.eval(releaseLock, 1, `${place}:lock`, lock).catch(() => undefined);
+      if (generation !== undefined && holder !== undefined) {
+        const keys = this.keysOf(wanted.key);
+        await this.store.eval(storeScript, keys.length, ...keys, holder, generation, ...toStore).catch(() => undefined);
+      }
     }
   }
 
-  private async read(place: string): Promise<Entry | undefined> {
-    const stored = await this.store.get(place);
+  private async read(key: string): Promise<Entry | undefined> {
+    if (this.unforgotten.has(key)) await this.forgetInStore(key);
+    const stored = await this.store.get(this.keysOf(key)[0]);
     return stored === null ? undefined : (JSON.parse(stored) as Entry);
   }
 
-  /** @returns the key that releases it; undefined if another replica has the lock */
-  private async lock(place: string): Promise<string | undefined> {
+  /** @returns undefined if another replica has the lock */
+  private async claim(key: string): Promise<Claim | undefined> {
+    const { CACHE_TTL_SECONDS: seconds, CACHE_STALE_SECONDS: stale, CACHE_LOCK_MILLISECONDS: lock } = this.settings;
     const holder = randomUUID();
-    const taken = this.store.set(`${place}:lock`, holder, "PX", this.settings.CACHE_LOCK_MILLISECONDS, "NX");
-    return (await taken.catch(() => "OK")) === "OK" ? holder : undefined;
+    const keys = this.keysOf(key);
+    const lifetime = Math.ceil(2 * (seconds + stale));
+    try {
+      const generation = await this.store.eval(claimScript, keys.length, ...keys, holder, lock, lifetime);
+      return typeof generation === "string" ? { generation, holder } : undefined;
+    } catch {
+      return {};
+    }
   }
 
-  /**
-   * Key of a value in its present generation. A generation begins as the time of the first read, so a lost one never comes back.
-   */
-  private async placeOf(key: string): Promise<string> {
-    if (this.unforgotten.has(key)) await this.forgetInStore(key);
-    const name = await this.generationOf(key);
-    return `${this.prefix}:${key}@${await this.store.get(name)}`;
-  }
-
-  /** @returns the key of a value's generation, which exists */
-  private async generationOf(key: string): Promise<string> {
-    const name = `${this.prefix}:${key}:generation`;
-    const { CACHE_TTL_SECONDS: seconds, CACHE_STALE_SECONDS: stale } = this.settings;
-    await this.store.set(name, Date.now(), "EX", Math.ceil(2 * (seconds + stale)), "NX");
-    return name;
+  /** The braces keep them in one slot of a cluster, so that a script can use all. */
+  private keysOf(key: string): [value: string, generation: string, lock: string] {
+    const name = `${this.prefix}:{:${key}}`;
+    return [`${name}:value`, `${name}:generation`, `${name}:lock`];
   }
 
   private async forgetInStore(key: string): Promise<void> {
     this.unforgotten.delete(key);
     try {
-      await this.store.incr(await this.generationOf(key));
+      await this.store.del(this.keysOf(key));
     } catch (error) {
       this.unforgotten.add(key);
       dropOldest(this.unforgotten);
@@ -240,8 +243,17 @@ function once<Result>(all: Map<string, Promise<Result>>, key: string, start: () 
   return started;
 }
 
-/** Only the owner may release it: the lock may have expired, and belong to another replica. */
-const releaseLock = 'if redis.call("get", KEYS[1]) == ARGV[1] then return redis.call("del", KEYS[1]) end';
+/** Takes the lock, and returns the generation. A new generation is the holder's random id, so a deleted one never comes back. */
+const claimScript = `
+if not redis.call("set", KEYS[3], ARGV[1], "PX", ARGV[2], "NX") then return false end
+local generation = redis.call("get", KEYS[2]) or ARGV[1]
+redis.call("set", KEYS[2], generation, "EX", ARGV[3])
+return generation`;
+
+/** Stores the value unless it was forgotten during the load. Only the holder releases the lock, which may have expired. */
+const storeScript = `
+if ARGV[3] ~= "" and redis.call("get", KEYS[2]) == ARGV[2] then redis.call("set", KEYS[1], ARGV[3], "PX", ARGV[4]) end
+if redis.call("get", KEYS[3]) == ARGV[1] then redis.call("del", KEYS[3]) end`;
 
 export async function connectStore(settings: CacheSettings): Promise<Redis> {
   const { Redis, Cluster } = await import("ioredis").catch(missing("ioredis"));

@@ -2,12 +2,12 @@ import { AsyncResource } from "node:async_hooks";
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { SpanKind } from "@opentelemetry/api";
-import { bulkhead, BulkheadRejectedError, type IPolicy, TaskCancelledError } from "cockatiel";
+import { BulkheadRejectedError, TaskCancelledError } from "cockatiel";
 import type { Log } from "../events";
+import { Slots } from "../events/slots";
 import { bulkheadHeader } from "./calls";
 import { CallerGoneError, ServiceError } from "./errors";
-import { unlessAborted } from "./escalation";
-import { inSpan, type InnerScope } from "./scope";
+import { failSpan, type InnerScope, startSpan, withSpan } from "./scope";
 import type { ServiceSettings } from "./settings";
 
 /** A request listener of Node, or the application of a framework. */
@@ -27,90 +27,153 @@ const correlation = /^[\w.-]{1,128}$/;
  * listener ever returns.
  */
 export function boundedListener(listener: Listener, options: RequestOptions): RequestListener {
-  const { settings, log } = options;
   const classes = new Map(
-    Object.entries(settings.accepts).map(([name, { inFlight, queued }]) => [name, bulkhead(inFlight, queued)] as const),
+    Object.entries(options.settings.accepts).map(([name, limits]) => [
+      name,
+      { ...limits, slots: new Slots(limits.inFlight) },
+    ]),
   );
   return (request, response) => {
-    const leaving = new AbortController();
-    const scope = scopeOf(request, options, leaving.signal);
-    const limits = settings.accepts[scope.bulkhead];
-    const milliseconds = limits?.timeoutMilliseconds ?? 0;
-    const timer = setTimeout(
-      () => leaving.abort(new ServiceError(504, `${settings.name} took longer than ${milliseconds} ms.`)),
-      milliseconds,
-    );
-    response.once("close", () => {
-      clearTimeout(timer);
-      if (!response.writableFinished) leaving.abort(new CallerGoneError());
-    });
-    const serve = () =>
-      inSpan(
-        `${request.method} ${settings.name}`,
-        SpanKind.SERVER,
-        scope,
-        () => answered(listener, request, response, scope, log),
-        headerOf(request, "traceparent"),
-      );
-    answerInTurn(classes.get(scope.bulkhead), serve, leaving.signal)
-      .catch((error: unknown) => refuse(response, error, scope, log))
-      // Once a stream has begun, it may last for hours.
-      .finally(() => clearTimeout(timer));
+    const exchange = new Exchange(request, response, options);
+    exchange.admit(listener, classes.get(exchange.scope.bulkhead) ?? unknownClass);
   };
 }
 
-async function answerInTurn(
-  places: IPolicy | undefined,
-  serve: () => Promise<void>,
-  signal: AbortSignal,
-): Promise<void> {
-  // The time limit includes the time in the queue.
-  await unlessAborted(signal, places === undefined ? serve() : places.execute(AsyncResource.bind(serve), signal));
-}
+type RequestClass = ServiceSettings["accepts"][string] & { slots: Slots };
 
-/** Returns once the answer has begun. The rest, such as a stream, takes no place. */
-async function answered(
-  listener: Listener,
-  request: IncomingMessage,
-  response: ServerResponse,
-  scope: InnerScope,
-  log: Log,
-): Promise<void> {
-  const begun = new Promise<void>((resolve) => {
+const unknownClass: RequestClass = {
+  inFlight: Infinity,
+  queued: 0,
+  timeoutMilliseconds: 0,
+  slots: new Slots(Infinity),
+};
+
+/**
+ * One request until its answer begins. The rest, such as a stream, takes no place and may last for hours. It uses callbacks, and
+ * makes its signal only on demand: promises and an AbortController would cost more than a small request itself.
+ */
+class Exchange {
+  readonly scope: InnerScope;
+  private controller: AbortController | undefined;
+  private abortion: Error | undefined;
+  /** Gives up the timer and the place. Undefined once that is done. */
+  private leave: (() => void) | undefined;
+
+  constructor(
+    private readonly request: IncomingMessage,
+    private readonly response: ServerResponse,
+    private readonly options: RequestOptions,
+  ) {
+    this.scope = scopeOf(request, options, this);
+  }
+
+  get signal(): AbortSignal {
+    this.controller ??= new AbortController();
+    if (this.abortion !== undefined) this.controller.abort(this.abortion);
+    return this.controller.signal;
+  }
+
+  admit(listener: Listener, { slots, queued, timeoutMilliseconds }: RequestClass): void {
+    const { response, options } = this;
+    const hasSlot = slots.take();
+    if (!hasSlot && slots.waiting >= queued) {
+      return refuse(response, new BulkheadRejectedError(0, queued), this.scope, options.log);
+    }
+    let timer: NodeJS.Timeout | undefined;
+    // Otherwise it would run in the context of the request before it.
+    const later = hasSlot ? undefined : AsyncResource.bind(() => this.serve(listener));
+    this.leave = () => {
+      clearTimeout(timer);
+      if (later === undefined || !slots.cancel(later)) slots.release();
+    };
+    if (later === undefined) this.serve(listener);
+    else slots.wait(later);
+    if (response.writableEnded) return;
+    response.on("close", () => {
+      if (!response.writableFinished) this.abort(new CallerGoneError());
+    });
+    if (response.headersSent) return;
+    // The time limit includes the time in the queue.
+    timer = setTimeout(
+      () => this.abort(new ServiceError(504, `${options.settings.name} took longer than ${timeoutMilliseconds} ms.`)),
+      timeoutMilliseconds,
+    );
+  }
+
+  private serve(listener: Listener): void {
+    if (this.leave === undefined) return;
+    const { request, response, scope } = this;
+    const name = `${request.method} ${this.options.settings.name}`;
+    const span = (scope.span = startSpan(name, SpanKind.SERVER, scope, headerOf(request, "traceparent")));
     const { writeHead } = response;
     response.writeHead = ((...given: Parameters<typeof writeHead>) => {
-      resolve();
-      return writeHead.apply(response, given);
+      writeHead.apply(response, given);
+      this.end();
+      return response;
     }) as typeof writeHead;
-  });
-  const served = (async () => {
-    await listener(request, response);
-    await begun;
-  })();
-  served.catch((error: unknown) => {
-    // The caller must not wait for the rest.
-    if (response.headersSent && !response.writableEnded) refuse(response, error, scope, log);
-  });
-  await unlessAborted(scope.signal, Promise.race([begun, served]));
+    try {
+      const served = withSpan(scope, span, () => listener(request, response));
+      if (served !== undefined) Promise.resolve(served).catch((error: unknown) => this.fail(error));
+    } catch (error) {
+      this.fail(error);
+    }
+  }
+
+  private abort(reason: Error): void {
+    this.abortion ??= reason;
+    if (this.leave !== undefined) this.fail(reason);
+    this.controller?.abort(reason);
+  }
+
+  private fail(error: unknown): void {
+    const { response, scope } = this;
+    if (this.leave !== undefined) {
+      if (scope.span !== undefined) failSpan(scope.span, error);
+      this.end();
+    } else if (!response.headersSent || response.writableEnded) return;
+    // If the answer has begun, the caller must not wait for the rest.
+    refuse(response, error, scope, this.options.log);
+  }
+
+  private end(): void {
+    const { leave } = this;
+    if (leave === undefined) return;
+    this.leave = undefined;
+    leave();
+    this.scope.span?.end();
+  }
 }
 
-function scopeOf(request: IncomingMessage, { settings, userOf }: RequestOptions, signal: AbortSignal): InnerScope {
+const source = Symbol("source of the signal");
+/** One for all scopes: a getter of its own would give each a shape of its own, which is slow. */
+const signalOnDemand: PropertyDescriptor = {
+  enumerable: true,
+  get(this: { [source]: Pick<InnerScope, "signal"> }) {
+    return this[source].signal;
+  },
+};
+
+function scopeOf(
+  request: IncomingMessage,
+  { settings, userOf }: RequestOptions,
+  exchange: Pick<InnerScope, "signal">,
+): InnerScope {
   const wanted = headerOf(request, bulkheadHeader) ?? "";
   const given = headerOf(request, "x-correlation-id") ?? "";
-  const [, traceId] = headerOf(request, "traceparent")?.split("-") ?? [];
-  const [tenant, tier, chaos] = ["x-omega-tenant", "x-omega-tier", "x-omega-chaos"].map((name) =>
-    headerOf(request, name),
-  );
-  const user = userOf?.(request);
-  return {
-    tenant,
-    tier,
-    chaos,
-    user,
+  const scope = {
+    tenant: headerOf(request, "x-omega-tenant"),
+    tier: headerOf(request, "x-omega-tier"),
+    chaos: headerOf(request, "x-omega-chaos"),
+    user: userOf?.(request),
     bulkhead: Object.hasOwn(settings.accepts, wanted) ? wanted : settings.bulkhead,
-    correlationId: correlation.test(given) ? given : (traceId ?? randomUUID()),
-    signal,
+    correlationId:
+      given !== "" && correlation.test(given)
+        ? given
+        : (headerOf(request, "traceparent")?.split("-")[1] ?? randomUUID()),
+    span: undefined,
+    [source]: exchange,
   };
+  return Object.defineProperty(scope, "signal", signalOnDemand) as typeof scope & Pick<InnerScope, "signal">;
 }
 
 /** Node joins repeated headers with a comma. So two tenants become an unknown one. */

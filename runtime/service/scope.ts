@@ -1,7 +1,18 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { randomBytes } from "node:crypto";
+import { randomFillSync } from "node:crypto";
 import { setMaxListeners } from "node:events";
-import { context, ROOT_CONTEXT, type Span, SpanKind, SpanStatusCode, trace, TraceFlags } from "@opentelemetry/api";
+import {
+  type Context,
+  context,
+  INVALID_TRACEID,
+  ROOT_CONTEXT,
+  type Span,
+  type SpanContext,
+  SpanKind,
+  SpanStatusCode,
+  trace,
+  TraceFlags,
+} from "@opentelemetry/api";
 import type { EventEnvelope, SqlConnection } from "../events";
 import { messageOf } from "./errors";
 
@@ -53,9 +64,30 @@ export function traceparentOf(span: Span | undefined): string | undefined {
 }
 
 /**
- * Runs work in a new span, below the scope's or below the one in the traceparent. Without an OpenTelemetry SDK no spans are
- * recorded, but the trace continues.
+ * Starts a span below the scope's, or below the one in the traceparent. Without an OpenTelemetry SDK no spans are recorded, but the
+ * trace continues.
  */
+export function startSpan(name: string, kind: SpanKind, scope: InnerScope, traceparent?: string): Span {
+  const parent = scope.span === undefined ? remoteParent(traceparent) : trace.setSpan(ROOT_CONTEXT, scope.span);
+  const started = tracer.startSpan(name, { kind, attributes: { "omega.correlation_id": scope.correlationId } }, parent);
+  return started.spanContext().traceId === INVALID_TRACEID ? trace.wrapSpanContext(newTrace()) : started;
+}
+
+function remoteParent(traceparent: string | undefined): Context {
+  const found = traceparent === undefined ? null : pattern.exec(traceparent);
+  if (found === null) return ROOT_CONTEXT;
+  const [, traceId = "", spanId = "", flags = ""] = found;
+  return trace.setSpanContext(ROOT_CONTEXT, { traceId, spanId, traceFlags: parseInt(flags, 16), isRemote: true });
+}
+
+/** Runs work with the scope, whose span is the active one for OpenTelemetry too. */
+export const withSpan = <Result>(scope: InnerScope, span: Span, work: () => Result): Result =>
+  context.with(trace.setSpan(context.active(), span), () => withScope(scope, work));
+
+export const failSpan = (span: Span, error: unknown): Span =>
+  span.setStatus({ code: SpanStatusCode.ERROR, message: messageOf(error) });
+
+/** Runs work in a new span. */
 export async function inSpan<Result>(
   name: string,
   kind: SpanKind,
@@ -63,29 +95,27 @@ export async function inSpan<Result>(
   work: (scope: InnerScope) => Promise<Result>,
   traceparent?: string,
 ): Promise<Result> {
-  const [, traceId = "", spanId = "", flags = ""] = pattern.exec(traceparent ?? "") ?? [];
-  const remote = { traceId, spanId, traceFlags: parseInt(flags, 16), isRemote: true };
-  const parent =
-    scope.span !== undefined
-      ? trace.setSpan(ROOT_CONTEXT, scope.span)
-      : traceId === ""
-        ? ROOT_CONTEXT
-        : trace.setSpanContext(ROOT_CONTEXT, remote);
-  const started = tracer.startSpan(name, { kind, attributes: { "omega.correlation_id": scope.correlationId } }, parent);
-  const span = trace.isSpanContextValid(started.spanContext()) ? started : trace.wrapSpanContext(newTrace());
+  const span = startSpan(name, kind, scope, traceparent);
   const inner = { ...scope, span };
   try {
-    return await context.with(trace.setSpan(context.active(), span), () => withScope(inner, () => work(inner)));
+    return await withSpan(inner, span, () => work(inner));
   } catch (error) {
-    span.setStatus({ code: SpanStatusCode.ERROR, message: messageOf(error) });
+    failSpan(span, error);
     throw error;
   } finally {
     span.end();
   }
 }
 
-const newTrace = () => ({
-  traceId: randomBytes(16).toString("hex"),
-  spanId: randomBytes(8).toString("hex"),
-  traceFlags: TraceFlags.NONE,
-});
+/** Random bytes for many traces, because each call for some costs as much as a small request. */
+const entropy = Buffer.alloc(24 * 256);
+let used = entropy.length;
+
+function newTrace(): SpanContext {
+  if (used === entropy.length) {
+    randomFillSync(entropy);
+    used = 0;
+  }
+  const hex = entropy.toString("hex", used, (used += 24));
+  return { traceId: hex.slice(0, 32), spanId: hex.slice(32), traceFlags: TraceFlags.NONE };
+}

@@ -240,9 +240,12 @@ export class Service {
   listener(listener: Listener): RequestListener {
     const { settings, log } = this;
     const bounded = boundedListener(listener, { settings, userOf: this.options.userOf, log });
+    const { startupPath, readinessPath, livenessPath } = settings.health;
+    const checks = new Set([startupPath, readinessPath, livenessPath, settings.metricsPath]);
     return (request, response) => {
-      const [path = ""] = (request.url ?? "").split("?");
-      if (!this.answerCheck(path, response)) bounded(request, response);
+      const [path = ""] = (request.url ?? "").split("?", 1);
+      if (checks.has(path)) this.answerCheck(path, response);
+      else bounded(request, response);
     };
   }
 
@@ -308,14 +311,14 @@ export class Service {
     });
   }
 
-  private answerCheck(path: string, response: ServerResponse): boolean {
+  private answerCheck(path: string, response: ServerResponse): void {
     const { startupPath, readinessPath, livenessPath } = this.settings.health;
     if (path === this.settings.metricsPath) {
       void this.metrics().then(
         (text) => response.setHeader("content-type", "text/plain; version=0.0.4").end(text),
         (error: unknown) => response.writeHead(503).end(messageOf(error)),
       );
-      return true;
+      return;
     }
     const isGood = new Map([
       [livenessPath, true],
@@ -323,9 +326,9 @@ export class Service {
       // A failing dependency degrades the service, which goes on without it.
       [readinessPath, this.state === "ready"],
     ]).get(path);
-    if (isGood === undefined) return false;
-    response.writeHead(isGood ? 200 : 503, { "content-type": "application/json" }).end(JSON.stringify(this.health()));
-    return true;
+    response
+      .writeHead(isGood === true ? 200 : 503, { "content-type": "application/json" })
+      .end(JSON.stringify(this.health()));
   }
 
   private async metrics(): Promise<string> {

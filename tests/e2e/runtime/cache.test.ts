@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { Redis } from "ioredis";
 import { connectStore, ServiceCache } from "../../../runtime/service/cache";
 import type { CacheSettings } from "../../../runtime/service/settings";
 import { freePort } from "../../../rehearsal/shared/ports";
@@ -90,6 +91,19 @@ test("1,000 callers in four replicas cause one load, of what is missing and of w
   // The next ones get what was loaded meanwhile.
   while ((await caches[0]?.get("expiring", load)) !== "value 2") await sleep(20);
   expect(counted.loads).toBe(2);
+});
+
+test("a hit takes one round trip, and a miss three", async () => {
+  const cache = await replica({ CACHE_GENERATION_SECONDS: 0 });
+  const commands = jest.spyOn(Redis.prototype, "sendCommand");
+  const trips: number[] = [];
+  for (let turn = 0; turn < 2; turn += 1) {
+    await cache.get("counted", async () => "value");
+    trips.push(commands.mock.calls.length);
+    commands.mockClear();
+  }
+  commands.mockRestore();
+  expect(trips).toEqual([3, 1]);
 });
 
 test("hits, misses and whether an expired value had changed are counted by name, without keys", async () => {
