@@ -19,7 +19,7 @@ export OMEGA_CHARTS := $(CHARTS)
 endif
 OMEGA := node bin/omega-platform.js
 
-.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-slow test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-teams bench-failures
+.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-slow test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-runtime bench-teams bench-failures
 
 # MANIFESTS=<folder> also writes the Kubernetes objects there.
 plan doctor: node_modules
@@ -93,6 +93,10 @@ bench-plan: node_modules
 
 bench-bulkhead: node_modules
 	@node --require tsx/cjs tests/bench/bulkhead.ts
+
+# Needs Linux. ONLY=<sections of tests/bench/runtime/main.ts, with commas between them>. Default: all.
+bench-runtime: node_modules
+	@node --require tsx/cjs tests/bench/runtime/main.ts $(ONLY)
 
 bench-teams: node_modules
 	@node --require tsx/cjs tests/bench/teams.ts

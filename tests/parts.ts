@@ -90,6 +90,7 @@ export const longParts: Record<string, Part> = {
     tools: [...kafka, ...vitess, "postgres", "apicurio-registry", "prometheus", "envoy"],
     isSerial: true,
   },
+  events: { files: ["long/event-faults"], tools: [...kafka, "postgres", "mysqld"] },
   vitess: {
     files: ["long/resharding", "long/vitess-backups"],
     tools: [...kafka, ...vitess, "weed", "awscli", "python"],

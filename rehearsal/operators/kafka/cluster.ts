@@ -6,7 +6,7 @@ import { Kafka, logLevel } from "kafkajs";
 import { provideTools } from "../../toolchain";
 import { run } from "../../toolchain/command";
 import { type Certificate, CertificateAuthority } from "../../shared/certificates";
-import { freePort } from "../../shared/ports";
+import { freePort, isPortFree } from "../../shared/ports";
 import { RunningProgram } from "../../shared/processes";
 import { type Broker, brokerName, brokerProperties, certificatesIn, javaOptions, propertiesOf } from "./properties";
 
@@ -32,7 +32,7 @@ interface Connection {
 }
 
 /**
- * Real Kafka: KRaft nodes, each broker and controller at once and in a rack of its own, on loopback. As Strimzi makes them,
+ * Real Kafka: KRaft nodes, each in a rack of its own, on loopback. As Strimzi makes them,
  * clients come by TLS and SCRAM-SHA-512, brokers and the administrator by certificates, and nobody may do what no ACL allows.
  */
 export class KafkaCluster {
@@ -49,12 +49,15 @@ export class KafkaCluster {
   /**
    * @param configuration of all brokers, beside what this test bed needs.
    * @param passwords by user: known from the start, for Kafka's own tool would take a process of Java for each.
-   * @param size number of nodes
+   * @param size number of brokers
+   * @param hasOwnController whether a further node is the controller, so that a killed broker causes no election, as in a stack.
+   * Otherwise each broker is a controller too
    */
   static async start(
     configuration: Record<string, unknown>,
     passwords: ReadonlyMap<string, string>,
     size = 3,
+    hasOwnController = false,
   ): Promise<KafkaCluster> {
     const { kafka, "java-runtime": runtime } = await provideTools(["kafka", "java-runtime"]);
     const folder = mkdtempSync(join(tmpdir(), "omega-kafka-"));
@@ -64,10 +67,11 @@ export class KafkaCluster {
     const connection = { "security.protocol": "SSL", ...certificatesIn(folder) };
     writeFileSync(join(folder, "administrator.properties"), propertiesOf(connection));
     const nodes: Node[] = [];
-    for (let id = 1; id <= size; id += 1) {
+    for (let id = 1; id <= size + Number(hasOwnController); id += 1) {
       const ports = { client: await freePort(), replication: await freePort(), controller: await freePort() };
       const loopback = "127.0.0.1";
-      nodes.push({ id, address: loopback, host: loopback, folder: join(folder, `node-${id}`), ports });
+      const role = hasOwnController ? (id > size ? "controller" : "broker") : undefined;
+      nodes.push({ id, role, address: loopback, host: loopback, folder: join(folder, `node-${id}`), ports });
     }
     const tools = { java: join(runtime, "bin/java"), jars: join(kafka, "*") };
     const cluster = new KafkaCluster(folder, tools, authority, certificate, nodes);
@@ -83,7 +87,7 @@ export class KafkaCluster {
 
   /** How a service reaches it. */
   connection(authentication: Credentials): Connection {
-    const brokers = this.nodes.map(({ ports }) => `127.0.0.1:${ports.client}`);
+    const brokers = this.brokers.map(({ ports }) => `127.0.0.1:${ports.client}`);
     return { brokers, certificateAuthority: this.authority.certificate, authentication };
   }
 
@@ -91,7 +95,7 @@ export class KafkaCluster {
   client(): Kafka {
     const { ca, cert, key } = this.administrator;
     return administratorClient(
-      this.nodes.map(({ ports }) => `127.0.0.1:${ports.replication}`),
+      this.brokers.map(({ ports }) => `127.0.0.1:${ports.replication}`),
       { ca, cert, key },
     );
   }
@@ -105,14 +109,14 @@ export class KafkaCluster {
 
   /** Output of one of Kafka's own tools, as its administrator. */
   tool(main: string, ...parameters: string[]): Promise<string> {
-    const replication = this.nodes.map(({ ports }) => `127.0.0.1:${ports.replication}`).join();
+    const replication = this.brokers.map(({ ports }) => `127.0.0.1:${ports.replication}`).join();
     const connection = ["--bootstrap-server", replication, "--command-config", "administrator.properties"];
     const argv = [...javaOptions, "-cp", this.tools.jars, main, ...connection, ...parameters];
     return run(this.tools.java, argv, { folder: this.folder });
   }
 
   async startNode(id: number): Promise<void> {
-    const { folder } = this.node(id);
+    const { folder, role, ports } = this.node(id);
     const { java, jars } = this.tools;
     const program = new RunningProgram({
       command: java,
@@ -121,7 +125,9 @@ export class KafkaCluster {
       logFile: join(folder, "log"),
     });
     this.running.set(id, program);
-    await program.until(() => this.isServing(id));
+    await program.until(async () =>
+      role === "controller" ? !(await isPortFree(ports.controller)) : this.isServing(id),
+    );
   }
 
   async kill(id: number): Promise<void> {
@@ -131,6 +137,10 @@ export class KafkaCluster {
   async stop(): Promise<void> {
     await Promise.all([...this.running.values()].map((program) => program.stop()));
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  private get brokers(): Node[] {
+    return this.nodes.filter(({ role }) => role !== "controller");
   }
 
   private node(id: number): Node {

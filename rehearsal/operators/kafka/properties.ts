@@ -6,9 +6,11 @@ export const javaOptions = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLev
 /** In the certificates of brokers and of the administrator, who may do anything. */
 export const brokerName = "CN=kafka";
 
-/** A node of KRaft, which is broker and controller at once. */
+/** A node of KRaft. */
 export interface Broker {
   id: number;
+  /** Default: both. */
+  role?: "broker" | "controller";
   /** Of its own, where it listens. */
   address: string;
   /** Where others reach it. */
@@ -24,19 +26,21 @@ export interface Broker {
  * @param folder with the certificates, see `certificatesIn`
  */
 export function brokerProperties(
-  { id, address, host, ports }: Broker,
+  { id, role, address, host, ports }: Broker,
   brokers: readonly Broker[],
   folder: string,
 ): Record<string, unknown> {
   const { client, replication, controller } = ports;
   const listeners = (at: string) => `REPLICATION://${at}:${replication},CLIENTS://${at}:${client}`;
+  const controlling = role === "broker" ? [] : [`CONTROLLER://${address}:${controller}`];
+  const voters = brokers.filter((each) => each.role !== "broker");
   return {
     "node.id": id,
     "broker.rack": `zone-${id}`,
-    "process.roles": "broker,controller",
-    "controller.quorum.voters": brokers.map((each) => `${each.id}@${each.host}:${each.ports.controller}`).join(),
-    listeners: `CONTROLLER://${address}:${controller},${listeners(address)}`,
-    "advertised.listeners": listeners(host),
+    "process.roles": role ?? "broker,controller",
+    "controller.quorum.voters": voters.map((each) => `${each.id}@${each.host}:${each.ports.controller}`).join(),
+    listeners: [...controlling, ...(role === "controller" ? [] : [listeners(address)])].join(),
+    "advertised.listeners": role === "controller" ? `CONTROLLER://${host}:${controller}` : listeners(host),
     "listener.security.protocol.map": "CONTROLLER:SSL,REPLICATION:SSL,CLIENTS:SASL_SSL",
     "controller.listener.names": "CONTROLLER",
     "inter.broker.listener.name": "REPLICATION",

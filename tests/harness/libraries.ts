@@ -1,0 +1,38 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync } from "node:fs";
+import { join, relative } from "node:path";
+import { buildSync } from "esbuild";
+import { projectRoot } from "../../plan/shared/paths";
+
+/** The working tree's library for services, or that of release 0.2.0. */
+export type Library = "current" | "0.2.0";
+
+const release = "d5e7cdf";
+/** Inside the project, so that the bundles find its packages. */
+const folder = join(projectRoot, ".rehearsal/libraries");
+
+function sourceOf(library: Library): string {
+  if (library === "current") return join(projectRoot, "runtime");
+  const unpacked = join(folder, release);
+  if (!existsSync(join(unpacked, "runtime"))) {
+    mkdirSync(unpacked, { recursive: true });
+    const input = execFileSync("git", ["archive", release, "runtime"], { cwd: projectRoot, maxBuffer: Infinity });
+    execFileSync("tar", ["-x"], { cwd: unpacked, input });
+  }
+  return join(unpacked, "runtime");
+}
+
+/** Compiles a program that imports `omega-platform/runtime`. @returns its file */
+export function bundleWith(library: Library, program: string): string {
+  const source = sourceOf(library);
+  const outfile = join(folder, library, `${relative(projectRoot, program)}.js`);
+  buildSync({
+    ...{ entryPoints: [program], outfile, bundle: true, platform: "node", packages: "external", tsconfigRaw: "{}" },
+    supported: { "dynamic-import": false },
+    alias: {
+      "omega-platform/runtime": join(source, "service/index.ts"),
+      "omega-platform/runtime/events": join(source, "events/index.ts"),
+    },
+  });
+  return outfile;
+}
