@@ -66,12 +66,11 @@ export interface Result {
   changed: number;
 }
 
-/** A query of one table. With `isAggregate` it gives one row for each tenant. */
+/** A query of one table. */
 export interface Selection {
   columns: string;
   table: string;
   condition: Statement;
-  isAggregate?: boolean;
 }
 
 /**
@@ -175,32 +174,29 @@ export class Database<Pool extends SqlPool> {
   }
 
   /**
-   * Reads the rows of many tenants with one statement. Each row has `tenant_id`, unless the table has no tenants.
+   * Runs a query for each of the tenants. Each row has `tenant_id`, unless the table has no tenants. PostgreSQL takes one statement
+   * for all. Vitess' tablets refuse a statement that names more than one, so MySQL takes one for each.
    *
    * @param tenants as `tenants()` gives them
    */
   async selectForAll(tenants: readonly (string | undefined)[], selection: Selection): Promise<Row[]> {
-    if (tenants.length === 0) return [];
-    const {
-      columns,
-      table,
-      condition: [condition, values = []],
-      isAggregate = false,
-    } = selection;
-    let statement: Statement;
-    if (tenants[0] === undefined) {
-      statement = [`SELECT ${allShards} ${columns} FROM ${table} WHERE ${condition}`, values];
-    } else if (this.isPostgreSql) {
+    const { columns, table } = selection;
+    const [condition, values = []] = selection.condition;
+    if (this.isPostgreSql && tenants[0] !== undefined) {
       // Row-level security shows one tenant at a time. OFFSET keeps the planner from reading the rows before it is set.
       const each = `SELECT set_config('omega.tenant_id', id, true) AS tenant_id FROM unnest(ARRAY[${marksFor(tenants)}]) id`;
       const own = `SELECT ${columns} FROM ${table} WHERE tenant_id = tenant.tenant_id AND ${condition} OFFSET 0`;
-      statement = [`SELECT * FROM (${each}) tenant, LATERAL (${own}) own`, [...tenants, ...values]];
-    } else {
-      const rest = `tenant_id IN (${marksFor(tenants)}) AND ${condition}${isAggregate ? " GROUP BY tenant_id" : ""}`;
-      statement = [`SELECT ${allShards} tenant_id, ${columns} FROM ${table} WHERE ${rest}`, [...tenants, ...values]];
+      const all: Statement = [`SELECT * FROM (${each}) tenant, LATERAL (${own}) own`, [...tenants, ...values]];
+      return (await this.runAll(tenants[0], [all], ["jit = off"])).flatMap(({ rows }) => rows);
     }
-    const [result] = await this.runAll(tenants[0], [statement], ["jit = off"]);
-    return result?.rows ?? [];
+    const found: Row[][] = [];
+    for (const tenant of tenants) {
+      const owner = ownedBy(tenant);
+      const sql = `SELECT ${allShards} ${columns} FROM ${table} WHERE ${owner.condition}${condition}`;
+      const [result] = await this.runAll(tenant, [[sql, [...owner.values, ...values]]]);
+      found.push((result?.rows ?? []).map((row) => ({ ...row, tenant_id: tenant })));
+    }
+    return found.flat();
   }
 
   /** Lends a connection. After an error it is closed, because its state is unknown. */

@@ -11,6 +11,7 @@ import {
   transactionMilliseconds,
 } from "./database";
 import type { EventEnvelope } from "./envelope";
+import { Rotation } from "./rotation";
 
 /** Undefined where tenants don't share the table. */
 export type Tenant = string | undefined;
@@ -40,6 +41,8 @@ export interface Unpublished extends Waiting {
 export const leaseMilliseconds = 10_000;
 /** Milliseconds between two searches for events from before `transactionMilliseconds`, and for expired leases. */
 const searchMilliseconds = 60_000;
+/** Idle tenants of one sweep on MySQL. */
+const sweptTenants = 8;
 
 /**
  * For PostgreSQL. A crash may lose the last deletions, which only repeats events.
@@ -65,6 +68,7 @@ export class OutboxTable {
   private first = 0;
   private nextSearch = 0;
   private oldest = Infinity;
+  private readonly rotation: Rotation<Tenant>;
 
   constructor(
     private readonly database: Database<SqlPool>,
@@ -76,6 +80,7 @@ export class OutboxTable {
     this.leaseOwner = ownerOf("(lease)", service);
     this.fromWriter = database.isPostgreSql && region !== undefined ? " FOR UPDATE" : "";
     this.aggregate = database.isPostgreSql ? "aggregate_id || ''" : "aggregate_id";
+    this.rotation = new Rotation(database.isPostgreSql ? Infinity : sweptTenants);
   }
 
   /** As of the last sweep that succeeded. */
@@ -88,11 +93,26 @@ export class OutboxTable {
     await this.database.run(connection, ...this.insertion(tenant, this.clock("clock_timestamp()"), row));
   }
 
-  /** Finds the tenants that have events, with one statement for all. @returns those, and the number of all tenants */
+  /** The next sweep reads this tenant in any case. */
+  watch(tenant: Tenant): void {
+    this.rotation.include(tenant);
+  }
+
+  /** Finds tenants that have events. @returns those, and the number of tenants that it has read */
   async sweep(): Promise<{ found: Tenant[]; tenants: number }> {
+    const all = await this.database.tenants();
+    const tenants = this.rotation.choose(all);
+    try {
+      return { found: await this.search(tenants, tenants.length === all.length), tenants: tenants.length };
+    } catch (error) {
+      for (const tenant of tenants) this.watch(tenant);
+      throw error;
+    }
+  }
+
+  private async search(tenants: readonly Tenant[], areAll: boolean): Promise<Tenant[]> {
     const began = Date.now();
     const isSearch = began >= this.nextSearch;
-    const tenants = await this.database.tenants();
     const found = new Set<Tenant>();
     let oldest = Infinity;
     for (const owner of this.owners) {
@@ -100,7 +120,6 @@ export class OutboxTable {
         columns: "MIN(written_at) AS written_at",
         table: "omega_outbox",
         condition: ["service = ? AND written_at >= ?", [owner, isSearch ? 0 : this.first]],
-        isAggregate: true,
       });
       for (const row of rows.filter(({ written_at: time }) => time !== null)) {
         found.add(row.tenant_id as Tenant);
@@ -109,12 +128,12 @@ export class OutboxTable {
     }
     this.oldest = oldest;
     // A slower transaction may still add one before the present ones.
-    this.first = Math.min(oldest, 1_000 * (began - transactionMilliseconds));
+    this.first = Math.min(oldest, areAll ? 1_000 * (began - transactionMilliseconds) : this.first);
     if (isSearch) {
       this.nextSearch = began + searchMilliseconds;
       await this.removeExpired(tenants);
     }
-    return { found: [...found], tenants: tenants.length };
+    return [...found];
   }
 
   /** The aggregates of the oldest events, and those that are leased. */

@@ -120,6 +120,7 @@ export class Relay {
 
   private add(tenant: Tenant, aggregates: readonly string[] | undefined, patience: number): void {
     if (this.state === "stopped") return;
+    this.table.watch(tenant);
     const work = this.due.get(tenant) ?? { aggregates: new Set(), patience };
     for (const aggregate of aggregates ?? []) work.aggregates?.add(aggregate);
     if (aggregates === undefined || (work.aggregates?.size ?? 0) > batchSize) work.aggregates = undefined;

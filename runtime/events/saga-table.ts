@@ -45,7 +45,6 @@ export class SagaTable<Pool extends SqlPool = SqlPool> implements Pick<OpenSagas
       columns: "MIN(began_at) AS began_at",
       table: "omega_sagas",
       condition: ["saga = ?", [saga]],
-      isAggregate: true,
     });
     const oldest = rows.reduce((least, row) => Math.min(least, Number(row.began_at ?? Infinity)), Infinity);
     return oldest === Infinity ? undefined : new Date(oldest);

@@ -100,7 +100,7 @@ export class ServiceDatabase {
     return result?.rows ?? [];
   }
 
-  /** Reads the rows of many tenants from the writer, with one statement. */
+  /** Reads the rows of many tenants from the writer. */
   selectForAll(tenants: readonly string[], selection: Selection): Promise<Row[]> {
     return this.database.selectForAll(tenants, selection);
   }

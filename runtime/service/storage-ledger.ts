@@ -42,7 +42,7 @@ export const pause = { factor: 100, least: 5 * 60_000, most: 24 * 3_600_000 };
 const columns = "counted_table, size_bytes, counted_at, due_at, progress";
 const ofTable = "tenant_id = ? AND counted_table = ?";
 
-/** The rows of all these tenants, by tenant, with one statement. */
+/** The rows of all these tenants, by tenant. */
 export async function ledgerRows(database: ServiceDatabase, tenants: readonly string[]): Promise<Map<string, Row[]>> {
   const all = new Map<string, Row[]>();
   const selection = { columns, table: "omega_storage", condition: ["TRUE"] as const };

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
 import type { Log } from "../events";
 import { metricText } from "../events/metrics";
+import { Rotation } from "../events/rotation";
 import { scopeOf, type ServiceDatabase } from "./database";
 import { messageOf, StorageQuotaError } from "./errors";
 import { neverAborted, withScope } from "./scope";
@@ -19,6 +20,8 @@ export interface TenantStorageOptions {
 
 /** Milliseconds from one round to the next. */
 const roundMilliseconds = 15_000;
+/** Idle tenants of one round on MySQL. */
+const roundTenants = 15;
 /** Writes within so many milliseconds count as one. */
 const growthMilliseconds = 1_000;
 /** Milliseconds to wait for the totals of other stores. */
@@ -56,7 +59,11 @@ export class TenantStorage {
   private readonly stopping = new AbortController();
   private running: Promise<void> = Promise.resolve();
 
-  constructor(private readonly options: TenantStorageOptions) {}
+  private readonly rotation: Rotation<string>;
+
+  constructor(private readonly options: TenantStorageOptions) {
+    this.rotation = new Rotation(options.database.isPostgreSql ? Infinity : roundTenants);
+  }
 
   start(): void {
     const { signal } = this.stopping;
@@ -82,6 +89,7 @@ export class TenantStorage {
    */
   assertRoom(bytes: number): void {
     const { tenant, cause, committed = [] } = scopeOf("A tenant's storage");
+    if (tenant !== undefined && this.settings?.tiers[tenant] !== undefined) this.rotation.include(tenant);
     if (this.settings?.isEnforced !== true || tenant === undefined || cause !== undefined || !(bytes > 0)) return;
     const gibibytes = this.options.gibibytes[this.settings.tiers[tenant] ?? ""];
     if (gibibytes === undefined) return;
@@ -142,7 +150,9 @@ export class TenantStorage {
   ): Promise<void> {
     const { signal } = this.stopping;
     const names = tables.map(({ name }) => name);
-    const tenants = Object.keys(tiers);
+    const all = Object.keys(tiers);
+    for (const tenant of all) if (!this.here.has(tenant)) this.rotation.include(tenant);
+    const tenants = this.rotation.choose(all);
     for (const tenant of Array.from(this.unshared.keys())) {
       if (signal.aborted) return;
       await this.share(tenant).catch(failed);
@@ -163,7 +173,9 @@ export class TenantStorage {
       }
     }
     // So that the whole keyspace has about one scan in each round, however many tenants it has.
-    const leastPause = tenants.length * tables.length * roundMilliseconds;
+    const leastPause = all.length * tables.length * roundMilliseconds;
+    // To continue their scans, or to read the results.
+    for (const { tenant } of due) this.rotation.include(tenant);
     const end = Date.now() + milliseconds;
     const goesOn = (): boolean => !signal.aborted && Date.now() < end;
     for (const { tenant, table: name } of due.sort((one, other) => one.dueAt - other.dueAt)) {

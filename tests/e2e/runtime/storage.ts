@@ -7,6 +7,7 @@ import { entitySchemas, entityTable } from "../../../components/entities/expansi
 import { DataType } from "../../../components/events/data-schema";
 import { storageTable } from "../../../components/tenancy/storage";
 import type { EventEnvelope } from "../../../runtime/events";
+import { Database } from "../../../runtime/events/database";
 import { ServiceDatabase } from "../../../runtime/service/database";
 import { Entities } from "../../../runtime/service/entities";
 import { StorageQuotaError } from "../../../runtime/service/errors";
@@ -188,13 +189,14 @@ export function testStorage(settingsOf: () => DatabaseSettings): void {
     expect(Math.round(one.bytesOf() / 1_000)).toBe(901);
   });
 
-  test("an idle round is one statement for all tenants, and their scans share one budget", async () => {
+  test("an idle round takes no statement for each tenant, and their scans share one budget", async () => {
     const tenants = Array.from({ length: 40 }, (_, index) => `idle-${index}`);
     const { storage, database, run, log } = await replicaOn(settingsOf(), tenants);
-    await storage.round(600_000);
-    const asked = (["run", "read", "selectForAll"] as const).map((method) => jest.spyOn(database, method));
+    for (let round = 0; round < 2; round += 1) await storage.round(600_000);
+    const asked = [jest.spyOn(database, "run"), jest.spyOn(Database.prototype, "runAll")];
     await storage.round();
-    expect([asked.map(({ mock }) => mock.calls.length), log]).toEqual([[0, 0, 1], []]);
+    expect([asked.map(({ mock }) => mock.calls.length), log]).toEqual([[0, database.isPostgreSql ? 1 : 15], []]);
+    for (const spy of asked) spy.mockRestore();
     const { rows } = await run("SELECT due_at - counted_at AS pause FROM omega_storage WHERE tenant_id = ?", [
       "idle-0",
     ]);
