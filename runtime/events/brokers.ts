@@ -40,6 +40,7 @@ export class Brokers {
   private readonly connections = new Map<string, Promise<Broker>>();
   private readonly topics = new Map<string, { partitions: PartitionMetadata[]; until: number }>();
   private readonly refreshing = new Map<string, Promise<void>>();
+  private isClosed = false;
 
   /** @param clientId name of the service in the brokers' logs and metrics */
   constructor(
@@ -88,6 +89,7 @@ export class Brokers {
 
   /** Sends requests once. A connection that fails isn't used again: it may hold half an answer. */
   async ask<Answer>(node: number | Address, request: (broker: Broker) => Promise<Answer>): Promise<Answer> {
+    if (this.isClosed) throw new Error("The client is closed.");
     const address = typeof node === "number" ? this.nodes.get(node) : node;
     if (address === undefined) throw new Error("A partition has no leader.");
     const name = nameOf(address);
@@ -144,8 +146,14 @@ export class Brokers {
     await pause(backoff(failures), signal);
   }
 
-  /** Requests that are under way fail. */
+  /** Allows requests again after `close`. */
+  open(): void {
+    this.isClosed = false;
+  }
+
+  /** Requests that are under way fail, and so do later ones. */
   close(): void {
+    this.isClosed = true;
     for (const connection of this.connections.values()) {
       connection.then((broker) => broker.close()).catch(() => undefined);
     }

@@ -55,6 +55,7 @@ export class EventConsumer {
   private readonly validator: EventValidator;
   private readonly log: Log;
   private groups: Group[] = [];
+  private stopped: Promise<void> | undefined;
 
   /** @throws if a subscription has no handler */
   constructor(private readonly options: EventConsumerOptions) {
@@ -70,6 +71,7 @@ export class EventConsumer {
 
   /** @throws if the brokers can't be reached, or refuse access */
   async start(): Promise<void> {
+    this.stopped = undefined;
     // A call after a failed one starts only what isn't running.
     if (this.groups.length === 0) this.groups = this.options.routes.subscriptions.map((each) => this.groupOf(each));
     const { groups } = this;
@@ -78,11 +80,11 @@ export class EventConsumer {
   }
 
   /** Returns when the running handlers have ended. */
-  async stop(): Promise<void> {
+  stop(): Promise<void> {
     const { groups } = this;
     this.groups = [];
-    await Promise.all(groups.map((group) => group.stop()));
-    await this.records.disconnect();
+    this.stopped ??= Promise.all(groups.map((group) => group.stop())).then(() => this.records.disconnect());
+    return this.stopped;
   }
 
   private groupOf(subscription: Subscription): Group {

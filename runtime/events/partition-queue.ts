@@ -3,7 +3,7 @@ import { deliver, type Receiver } from "./delivery";
 import type { Position } from "./group";
 import type { Log } from "./kafka";
 import { InterruptionError, OutageError } from "./outage";
-import { backoff, pause } from "./pause";
+import { backoff, orTimeout, pause } from "./pause";
 import { type Forward, waitOf } from "./retry";
 import type { Slots } from "./slots";
 
@@ -30,6 +30,8 @@ const refillBytes = 65_536;
 /** What a record counts beside its value. */
 const recordBytes = 256;
 const membershipMilliseconds = 250;
+/** How long a queue that stops waits for the brokers to store a failed record. Otherwise the next owner gets the record again. */
+const storeMilliseconds = 5_000;
 
 const bytesOf = ({ value }: KafkaMessage): number => recordBytes + (value?.length ?? 0);
 
@@ -91,7 +93,7 @@ export class PartitionQueue implements Position {
 
   /** @returns false if the queue was stopped first */
   private async handle(message: KafkaMessage): Promise<boolean> {
-    const { receiver, slots, isMember, store, log } = this.handling;
+    const { receiver, slots, isMember, log } = this.handling;
     const { topic, partition, stopping } = this;
     const record = { topic, partition, offset: message.offset, headers: message.headers };
     let outages = 0;
@@ -108,14 +110,22 @@ export class PartitionQueue implements Position {
       slots.release();
       if (!(outcome instanceof OutageError)) {
         if (outages > 0) log({ level: "info", message: "partition goes on", topic, partition });
-        if (outcome !== undefined) await store(message, outcome);
-        return true;
+        return outcome === undefined || this.forward(message, outcome);
       }
       if (outages === 0)
         log({ level: "warning", message: "partition waits", topic, partition, error: outcome.message });
       if (outcome instanceof InterruptionError) interruptions += 1;
       await pause(backoff((outages += 1)), stopping.signal);
     }
+    return false;
+  }
+
+  /** @returns false if the queue was stopped first */
+  private async forward(message: KafkaMessage, forward: Forward): Promise<boolean> {
+    const stored = this.handling.store(message, forward).then(() => true);
+    do {
+      if ((await orTimeout(storeMilliseconds, stored)) === true) return true;
+    } while (!this.stopping.signal.aborted);
     return false;
   }
 }

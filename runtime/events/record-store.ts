@@ -83,7 +83,8 @@ export class RecordStore {
   /** @throws if the brokers can't be reached, or refuse access */
   async connect(): Promise<void> {
     if (this.stopping.signal.aborted) setMaxListeners(0, (this.stopping = new AbortController()).signal);
-    await this.brokers.retry(() => this.idOf(this.producer), startTries);
+    this.brokers.open();
+    await this.brokers.retry(() => this.idOf(this.producer), startTries, this.stopping.signal);
   }
 
   /** Records that wait get one more try. */
@@ -188,15 +189,14 @@ export class RecordStore {
     const { topic, queue, records } = batch;
     try {
       await this.retry(async () => {
-        await this.brokers.refresh(topic);
+        // It also fails if another partition of the topic has no leader.
+        await this.brokers.refresh(topic).catch(() => undefined);
         await this.produce(this.brokers.leaderOf(queue), [batch], producer);
       });
     } catch (error) {
-      const isOutOfSequence = sequenceErrors.includes(typeOf(error));
-      // After an outage it isn't known whether the broker has counted the batch.
-      if ((isOutOfSequence || !isRefusal(error)) && producer === this.producer)
-        this.producer = { sequences: new Map() };
-      if (isOutOfSequence) queue.waiting.unshift(...records);
+      // An earlier try may have been stored. The broker would then take the next batch for a repetition, and drop it.
+      if (producer === this.producer) this.producer = { sequences: new Map() };
+      if (sequenceErrors.includes(typeOf(error))) queue.waiting.unshift(...records);
       else if (isRefusal(error) && records.length > 1) {
         queue.waiting.unshift(...records.map((record) => ({ ...record, goesAlone: true })));
       } else for (const record of records) refuse(record, error);

@@ -17,8 +17,8 @@ const sweepMilliseconds = { least: 1_000, perTenant: 3, most: 3_000 };
 const polling = { everyMilliseconds: 100, forMilliseconds: 5_000 };
 /** Before it asks again for aggregates that another replica has. It doubles each time. After the longest, sweeps take over. */
 const leasedMilliseconds = { first: 10, longest: 640 };
-/** Before an event that brokers have refused is tried again. */
-const refusedMilliseconds = 1_000;
+/** Before an event that brokers have refused is tried again. It doubles each time, so that many of them don't starve the others. */
+const refusedMilliseconds = { first: 1_000, longest: 60_000 };
 /** For which stopping waits for the brokers. Unpublished events wait for the next start. */
 const stopMilliseconds = 5_000;
 
@@ -39,10 +39,11 @@ export class Relay {
   private readonly rounds = new Map<Tenant, Promise<void>>();
   /** Until when each tenant is polled. */
   private readonly expected = new Map<Tenant, number>();
-  /** Aggregates whose next event was refused, and the time of the next try. */
-  private readonly held = new Map<string, number>();
+  /** Aggregates whose next event was refused, with the time of the next try and the wait before it. */
+  private readonly refusals = new Map<string, { until: number; wait: number }>();
   private state: "stopped" | "running" | "draining" = "stopped";
   private stopping = new AbortController();
+  private stopped: Promise<void> = Promise.resolve();
   private published = 0;
   /** Until when other replicas are taken to work on the same backlog. */
   private sharedUntil = 0;
@@ -60,13 +61,15 @@ export class Relay {
     void this.sweepRegularly(this.stopping.signal);
   }
 
-  async stop(): Promise<void> {
-    if (this.state !== "running") return;
+  stop(): Promise<void> {
+    if (this.state !== "running") return this.stopped;
     this.state = "draining";
     this.stopping.abort();
-    await orTimeout(stopMilliseconds, this.drain());
-    this.state = "stopped";
-    this.due.clear();
+    this.stopped = orTimeout(stopMilliseconds, this.drain()).then(() => {
+      this.state = "stopped";
+      this.due.clear();
+    });
+    return this.stopped;
   }
 
   /** After the commit of an aggregate's event. */
@@ -151,12 +154,12 @@ export class Relay {
   }
 
   private async round(tenant: Tenant, { aggregates, patience }: Work): Promise<void> {
-    for (const [aggregate, until] of this.held) if (until <= performance.now()) this.held.delete(aggregate);
+    const held = this.held();
     const { wanted, last, hasMore } =
       aggregates === undefined
-        ? await this.choose(tenant, patience)
+        ? await this.choose(tenant, patience, [...held])
         : {
-            wanted: [...aggregates].filter((each) => !this.held.has(each)),
+            wanted: [...aggregates].filter((each) => !held.has(each)),
             last: Number.MAX_SAFE_INTEGER,
             hasMore: false,
           };
@@ -193,16 +196,18 @@ export class Relay {
   private async choose(
     tenant: Tenant,
     patience: number,
+    without: readonly string[],
   ): Promise<{ wanted: string[]; last: number; hasMore: boolean }> {
-    const isShared = performance.now() < this.sharedUntil;
-    const limit = isShared ? windowSize : batchSize;
-    const [waiting, leased] = await this.table.peek(tenant, limit, [...this.held.keys()]);
+    const limit = performance.now() < this.sharedUntil ? windowSize : batchSize;
+    const [waiting, leased] = await this.table.peek(tenant, limit, without);
     const free = waiting.filter(({ aggregate }) => !leased.has(aggregate));
     if (free.length < waiting.length) {
       this.sharedUntil = performance.now() + leaseMilliseconds;
-      if (!isShared && waiting.length === limit) return this.choose(tenant, patience);
-      this.addLater(tenant, undefined, patience);
+      // Others wait behind the leased ones.
+      if (free.length === 0 && waiting.length === limit) return this.choose(tenant, patience, [...without, ...leased]);
     }
+    if (leased.size > 0 && (free.length < waiting.length || without.length > 0))
+      this.addLater(tenant, undefined, patience);
     const first = batchSize * Math.floor(Math.random() * Math.floor(free.length / batchSize));
     const batch = free.slice(first, first + batchSize);
     return {
@@ -231,7 +236,7 @@ export class Relay {
           aggregate: aggregateId,
         } = row;
         this.log({ level: "error", message: "event is not published", id, type, aggregateId, error: String(error) });
-        this.held.set(aggregateId, performance.now() + refusedMilliseconds);
+        this.hold(aggregateId);
       }
     };
     let sending: Promise<void>[] = [];
@@ -245,6 +250,23 @@ export class Relay {
       sending.push(send(row));
     }
     await Promise.all(sending);
+  }
+
+  private hold(aggregate: string): void {
+    const { first, longest } = refusedMilliseconds;
+    const wait = Math.min(longest, 2 * (this.refusals.get(aggregate)?.wait ?? first / 2));
+    this.refusals.set(aggregate, { until: performance.now() + wait, wait });
+  }
+
+  /** Aggregates that wait after a refusal. */
+  private held(): Set<string> {
+    const now = performance.now();
+    const held = new Set<string>();
+    for (const [aggregate, { until }] of this.refusals) {
+      if (until > now) held.add(aggregate);
+      else if (until + refusedMilliseconds.longest < now) this.refusals.delete(aggregate);
+    }
+    return held;
   }
 
   private report(error: unknown): void {

@@ -20,6 +20,7 @@ import {
 import { borrowing } from "../events/database";
 import { InterruptionError } from "../events/outage";
 import { entryFor } from "../events/patterns";
+import { orTimeout } from "../events/pause";
 import { type ServiceDatabase, scopeOf } from "./database";
 import { newestVersion } from "./entities";
 import { ServiceError } from "./errors";
@@ -55,6 +56,7 @@ export class EventWork {
   private readonly openSagas: SagaTable | undefined;
   /** By the event that is being handled, what its handler publishes without an outbox. */
   private readonly publishing = new WeakMap<EventEnvelope, Set<Promise<unknown>>>();
+  private isStopping = false;
 
   constructor(private readonly options: EventWorkOptions) {
     const { settings, environment, schemas, database, log, onFailure } = options;
@@ -90,6 +92,7 @@ export class EventWork {
   }
 
   async stop(): Promise<void> {
+    this.isStopping = true;
     await this.consumer?.stop();
     await this.outbox?.stop();
     await this.publisher.stop();
@@ -181,7 +184,8 @@ export class EventWork {
       await handle();
     } catch (error) {
       if (publishing.size === 0 || !(error instanceof ServiceError && error.status === 504)) throw error;
-      await Promise.all(publishing);
+      const published = Promise.all(publishing);
+      while ((await orTimeout(1_000, published)) === undefined) if (this.isStopping) break;
       throw new InterruptionError("The brokers were unavailable.", { cause: error });
     }
   }

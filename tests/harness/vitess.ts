@@ -35,7 +35,7 @@ export class Vitess {
   private readonly place = new Workplace();
   private readonly authority = new CertificateAuthority(this.place.folder("certificates"));
   private readonly stores = new MySqlServers(this.place);
-  private readonly tablets = new Map<string, RunningProgram>();
+  readonly tablets = new Map<string, RunningProgram>();
   private readonly replicas: { shard: string; mysql: ManagedMySql; server: MySqlServer }[] = [];
   private controlServer?: { program: RunningProgram; start: () => Promise<RunningProgram>; address: string };
   private topologyAddress = "";

@@ -264,6 +264,28 @@ test("an event that brokers refuse holds up only its aggregate", async () => {
   expect(seen).toEqual([free, first]);
 });
 
+test("an event isn't starved by a backlog that brokers refuse, or that another replica has leased", async () => {
+  const fill = (aggregate: string, rows: number) =>
+    run(`INSERT INTO omega_outbox SELECT gen_random_uuid(), ${aggregate}, 'order',
+      CAST(extract(epoch FROM now()) * 1000000 AS BIGINT) - 10000 + n, '{}' FROM generate_series(1, ${rows}) n`);
+  await fill("'leased'", 1_000);
+  await fill("'refused-' || n", 2_000);
+  await run(`INSERT INTO omega_outbox VALUES ('lease', '', '(lease)@order', ${Number.MAX_SAFE_INTEGER}, '["leased"]')`);
+  const seen: string[] = [];
+  const send = async (_: EventEnvelope, aggregate: string) => {
+    await sleep(100);
+    if (aggregate.startsWith("refused")) throw new Error("not authorized");
+    seen.push(aggregate);
+  };
+  const outbox = new EventOutbox({ publisher: publisherThat(send), database: { pool }, log: () => undefined });
+  await add(outbox, "good");
+  outbox.start();
+  await waitFor("the good event", async () => seen.length > 0, 60);
+  await run("DELETE FROM omega_outbox");
+  await outbox.stop();
+  expect(seen).toEqual(["good"]);
+});
+
 test("text stays text in statements that share a round trip", async () => {
   const database = new Database({ pool });
   const awkward = fc.string({ unit: fc.constantFrom("'", "\\", "?", "$1", ";", "--", "é", "😀", "\n", "x", "$&") });

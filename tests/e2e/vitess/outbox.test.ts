@@ -4,12 +4,13 @@ import { DatabaseEngine } from "../../../components/database/capabilities";
 import { ShardedDatabase } from "../../../components/database/sharded-database";
 import { TenantIsolation } from "../../../components/database/tenancy";
 import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { EventInbox, EventOutbox, EventPublisher, SagaTable } from "../../../runtime/events";
+import { type EventEnvelope, EventInbox, EventOutbox, EventPublisher, SagaTable } from "../../../runtime/events";
+import { gate } from "../../runtime/service/fixture";
 import { documentedTables, serviceTables } from "../kafka/databases";
 import { orderCreated, schemas } from "../kafka/services";
 import { declaredDatabase } from "../../../rehearsal/operators/vitess/declared";
 import { databaseSettings } from "../runtime/database-settings";
-import { endReplicas, storageTables, testStorage } from "../runtime/storage";
+import { endReplicas, replicaOn, storageTables, testStorage } from "../runtime/storage";
 import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
 import { Vitess } from "../../harness/vitess";
 
@@ -55,15 +56,43 @@ afterAll(async () => {
   await Promise.all([vitess.remove(), place.remove()]);
 });
 
-describe("storage", () =>
-  testStorage(() => {
-    const { host, port, certificateAuthority } = vitess.address;
-    const connection = { host, port, user: "shared", password, database: "shared" };
-    return {
-      ...databaseSettings({ dialect: "mysql", connection }),
-      ...{ DATABASE_TLS: true, DATABASE_CA_FILE: place.file("ca.crt", certificateAuthority) },
-    };
-  }));
+function sharedSettings() {
+  const { host, port, certificateAuthority } = vitess.address;
+  const connection = { host, port, user: "shared", password, database: "shared" };
+  return {
+    ...databaseSettings({ dialect: "mysql", connection }),
+    ...{ DATABASE_TLS: true, DATABASE_CA_FILE: place.file("ca.crt", certificateAuthority) },
+  };
+}
+
+describe("storage", () => testStorage(sharedSettings));
+
+test("entities are listed page by page", async () => {
+  const { write, as, entities } = await replicaOn(sharedSettings(), ["pager"]);
+  for (const id of ["a", "b", "c"]) await write(id, 1);
+  const [after] = await as(() => entities.list("page", { limit: 1 }));
+  expect((await as(() => entities.list("page", { after }))).map(({ id }) => id)).toEqual(["b", "c"]);
+});
+
+test("a handler that stands still loses its locks, and the next owner handles its event", async () => {
+  const event = {
+    ...orderCreated("order-1"),
+    id: "frozen",
+    metadata: { tenantId: "acme" },
+  } as unknown as EventEnvelope;
+  const inbox = async (milliseconds: number) => {
+    const { database } = await replicaOn(sharedSettings(), ["acme"]);
+    return new EventInbox({ service: "shared", database: database.eventsWithin(milliseconds) });
+  };
+  const [begun, thawed] = [gate(), gate()];
+  const frozen = (await inbox(0)).once(() => (begun.open(), thawed.opened))(event);
+  await begun.opened;
+  const handle = jest.fn();
+  await (await inbox(120_000)).once(handle)(event);
+  thawed.open();
+  await expect(frozen).rejects.toThrow();
+  expect(handle).toHaveBeenCalledTimes(1);
+});
 
 function serviceIn(keyspace: string, tenants: string[] | undefined) {
   const pool = {
@@ -143,3 +172,12 @@ test.each(tenancies)(
     expect(published).toHaveLength(102);
   },
 );
+
+test("a shard that loses its primary during a handler is an outage, although the gateway answers", async () => {
+  const { database, publisher } = serviceIn("sharded", undefined);
+  const handler = new EventInbox({ service: "sharded", database }).once(async (_, connection) => {
+    for (const [path, tablet] of vitess.tablets) if (path.startsWith("sharded/")) await tablet.stop();
+    await connection.query("INSERT INTO aggregates (id, changes) VALUES ('order-1', 0)");
+  });
+  await expect(handler(publisher.envelope(orderCreated("order-1")))).rejects.toMatchObject({ name: "OutageError" });
+});

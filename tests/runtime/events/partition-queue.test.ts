@@ -129,6 +129,13 @@ test("stopping waits for the running handler, and leaves the rest", async () => 
   expect([stopped.mock.calls.length, queue.offset]).toEqual([1, "2"]);
 });
 
+test("a queue stops also if a failed record can't be stored, and leaves that to the next owner", async () => {
+  const { queue } = queueOf(["{"], jest.fn(), { store: () => gate().opened });
+  await pass(60_000);
+  await Promise.all([queue.stop(), pass(5_000)]);
+  expect(queue.offset).toBe("1");
+});
+
 test("nothing is handled while the partition may belong to another replica", async () => {
   const { queue } = queueOf([text], jest.fn(), { isMember: () => Date.now() >= 1_005_000 });
   await pass(4_000);

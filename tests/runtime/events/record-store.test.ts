@@ -5,7 +5,7 @@ import type { Broker } from "../../../runtime/events/protocol";
 import { RecordStore, type RecordStoreOptions, type Series } from "../../../runtime/events/record-store";
 
 type Request = Parameters<Broker["produce"]>[0];
-type Fate = "stored" | "answer lost" | "request lost" | "leaders change";
+type Fate = "stored" | "answer lost" | "request lost" | "leaders change" | "refused";
 
 const refusal = (type: string) => new KafkaJSProtocolError(Object.assign(new Error(type), { type, retriable: false }));
 
@@ -56,6 +56,7 @@ class Cluster extends Brokers {
     await this.stalled.get(node);
     const fate = this.fates.shift();
     if (fate === "leaders change") this.shift += 1;
+    if (fate === "refused") throw refusal("TOPIC_AUTHORIZATION_FAILED");
     if (fate === "request lost") throw new Error(fate);
     const errors = request.topicData.flatMap(({ partitions }) =>
       partitions.flatMap(({ partition, firstSequence: first = 0, messages }) => {
@@ -149,6 +150,24 @@ test("nothing of a series is stored after one that is refused", async () => {
 test("a topic that is refused holds up no other", async () => {
   const store = storeOn(new Cluster(1));
   expect(await outcomes([store("a", "a", undefined, "forbidden"), store("b", "b")])).toEqual(["rejected", "fulfilled"]);
+});
+
+test("a record isn't taken for a repetition of one that was stored and then refused", async () => {
+  const cluster = new Cluster(1, ["answer lost", "refused"]);
+  const store = storeOn(cluster);
+  await expect(store("order-1", "a")).rejects.toThrow("TOPIC_AUTHORIZATION_FAILED");
+  await store("order-1", "b");
+  expect(cluster.logs).toEqual([["a", "b"]]);
+});
+
+test("closed brokers open no connection", async () => {
+  const brokers = new Brokers(
+    "test",
+    { brokers: ["127.0.0.1:1"], authentication: { username: "", password: "" } },
+    jest.fn(),
+  );
+  brokers.close();
+  await expect(brokers.refresh("orders")).rejects.toThrow("The client is closed.");
 });
 
 test("it goes on after a broker has forgotten the producer, and after giving up on a record", async () => {
