@@ -56,6 +56,7 @@ class Exchange {
   readonly scope: InnerScope;
   private controller: AbortController | undefined;
   private abortion: Error | undefined;
+  private timer: NodeJS.Timeout | undefined;
   /** Gives up the timer and the place. Undefined once that is done. */
   private leave: (() => void) | undefined;
 
@@ -79,11 +80,10 @@ class Exchange {
     if (!hasSlot && slots.waiting >= queued) {
       return refuse(response, new BulkheadRejectedError(0, queued), this.scope, options.log);
     }
-    let timer: NodeJS.Timeout | undefined;
     // Otherwise it would run in the context of the request before it.
     const later = hasSlot ? undefined : AsyncResource.bind(() => this.serve(listener));
     this.leave = () => {
-      clearTimeout(timer);
+      clearTimeout(this.timer);
       if (later === undefined || !slots.cancel(later)) slots.release();
     };
     if (later === undefined) this.serve(listener);
@@ -94,7 +94,7 @@ class Exchange {
     });
     if (response.headersSent) return;
     // The time limit includes the time in the queue.
-    timer = setTimeout(
+    this.timer = setTimeout(
       () => this.abort(new ServiceError(504, `${options.settings.name} took longer than ${timeoutMilliseconds} ms.`)),
       timeoutMilliseconds,
     );

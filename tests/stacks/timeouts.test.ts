@@ -1,8 +1,10 @@
-import { Kafka } from "kafkajs";
+import { KafkaJSNotImplemented } from "kafkajs";
 import type { EdgeSettings } from "../../components/edge/worker/bindings";
 import type { KubernetesHttpRouteArgs } from "../../components/gateway/gateway-api";
 import type { VirtualServiceArgs } from "../../components/mesh/istio";
 import { EventConsumer } from "../../runtime/events";
+import { Brokers } from "../../runtime/events/brokers";
+import { RecordStore } from "../../runtime/events/record-store";
 import { ServiceCalls } from "../../runtime/service/calls";
 import { type CallSettings, type ServiceSettings, serviceSettings } from "../../runtime/service/settings";
 import { schemas, subscription } from "../runtime/events/fixture";
@@ -138,18 +140,19 @@ test("a pod has more time to end than the library takes for requests in hand", a
 });
 
 test("a group waits for a handler of its events longer than that may take", async () => {
-  const create = jest.spyOn(Kafka.prototype, "consumer").mockImplementation(() => {
-    throw new Error("no brokers");
-  });
   const connect = async () => undefined;
-  jest.spyOn(Kafka.prototype, "producer").mockReturnValue({ connect } as never);
+  jest.spyOn(RecordStore.prototype, "connect").mockImplementation(connect);
+  jest.spyOn(Brokers.prototype, "refresh").mockImplementation(connect);
+  jest.spyOn(Brokers.prototype, "askAny").mockResolvedValue({ coordinator: {} });
+  const joinGroup = jest.fn().mockRejectedValue(new KafkaJSNotImplemented("no group"));
+  jest.spyOn(Brokers.prototype, "ask").mockImplementation((_, request) => request({ joinGroup } as never));
   const consumer = new EventConsumer({
     ...{ service: "payment", schemas, log: () => undefined, onFailure: () => undefined },
     connection: { brokers: ["127.0.0.1:1"], authentication: { username: "payment", password: "" } },
     ...{ routes: { publishes: {}, subscriptions: [subscription] }, handlers: { "order.*": connect } },
     handlerMilliseconds: 600_000,
   });
-  await expect(consumer.start()).rejects.toThrow("no brokers");
-  expect(create.mock.calls[0]?.[0].rebalanceTimeout).toBeGreaterThan(600_000);
+  await consumer.start();
+  expect(joinGroup.mock.calls[0]?.[0].rebalanceTimeout).toBeGreaterThan(600_000);
   jest.restoreAllMocks();
 });
