@@ -72,6 +72,15 @@ async function inNewGroup(bed: Bed, service: string): Promise<object> {
   };
 }
 
+/** So that a new group has nothing to catch up on. */
+async function empty(bed: Bed, topic: string): Promise<void> {
+  const admin = bed.cluster.client().admin();
+  await admin.connect();
+  const partitions = await admin.fetchTopicOffsets(topic);
+  await admin.deleteTopicRecords({ topic, partitions });
+  await admin.disconnect();
+}
+
 async function drain(
   bed: Bed,
   contender: Contender,
@@ -166,6 +175,7 @@ const sections: Record<string, (bed: Bed) => Promise<void>> = {
           },
           ...(count === 0 ? plain : shared()),
         };
+        await empty(bed, "echoes");
         const service = await bed.start("latency", library, [environment]);
         // Until each tenant's storage has been counted once.
         const isBusy = async () => ((await service.during(() => sleep(16_000))).sqlTrips ?? 0) > 1_000;
