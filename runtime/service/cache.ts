@@ -40,6 +40,7 @@ interface Copy extends Entry {
 /** A miss had to wait until the value was loaded. */
 type Answer = Entry & { isMiss?: boolean };
 
+const headLength = 32;
 /** Milliseconds between two reads while another replica loads the value. */
 const pollMilliseconds = 50;
 /** Milliseconds after which the store counts as unreachable, so that it can't delay answers. */
@@ -132,11 +133,11 @@ export class ServiceCache {
     const { key } = wanted;
     const { forgotten } = this;
     for (let isMiss = false; ; isMiss = true) {
-      const stored = await this.read(key).catch(() => null);
+      const stored = await this.read(key).catch(() => undefined);
       // Without the store, this replica's copy must do.
-      const known = stored === null ? copy : stored;
+      const known = stored === undefined ? copy : stored.entry;
       if (known !== undefined && this.isFresh(known)) return { ...this.keep(wanted, known, forgotten), isMiss };
-      const claim: Claim | undefined = stored === null ? {} : await this.claim(key);
+      const claim: Claim | undefined = stored === undefined ? {} : await this.claim(key, stored.head);
       if (claim !== undefined) {
         // A copy of another generation was forgotten, so its lifetime didn't end it.
         const expiring = known ?? (copy?.generation === claim.generation ? copy : undefined);
@@ -172,7 +173,7 @@ export class ServiceCache {
       const value = await wanted.load();
       // Values that were loaded together expire at different times.
       const lifetime = Math.ceil(1_000 * seconds * (1 - (Math.random() * jitter) / 100));
-      const entry = { value, took: Date.now() - began, expires: Date.now() + lifetime, generation };
+      const entry = { expires: Date.now() + lifetime, generation, took: Date.now() - began, value };
       if (generation !== undefined) {
         if (expiring !== undefined) {
           wanted.counts[JSON.stringify(value) === JSON.stringify(expiring.value) ? "unchanged" : "changed"] += 1;
@@ -188,20 +189,22 @@ export class ServiceCache {
     }
   }
 
-  private async read(key: string): Promise<Entry | undefined> {
+  /** @returns also the first characters of the stored text, which has its expiry first. They tell one load from another */
+  private async read(key: string): Promise<{ entry: Entry | undefined; head: string }> {
     if (this.unforgotten.has(key)) await this.forgetInStore(key);
     const stored = await this.store.get(this.keysOf(key)[0]);
-    return stored === null ? undefined : (JSON.parse(stored) as Entry);
+    if (stored === null) return { entry: undefined, head: "" };
+    return { entry: JSON.parse(stored) as Entry, head: stored.slice(0, headLength) };
   }
 
-  /** @returns undefined if another replica has the lock */
-  private async claim(key: string): Promise<Claim | undefined> {
+  /** @returns undefined if another replica has the lock, or has stored a value since the read */
+  private async claim(key: string, head: string): Promise<Claim | undefined> {
     const { CACHE_TTL_SECONDS: seconds, CACHE_STALE_SECONDS: stale, CACHE_LOCK_MILLISECONDS: lock } = this.settings;
     const holder = randomUUID();
     const keys = this.keysOf(key);
     const lifetime = Math.ceil(2 * (seconds + stale));
     try {
-      const generation = await this.store.eval(claimScript, keys.length, ...keys, holder, lock, lifetime);
+      const generation = await this.store.eval(claimScript, keys.length, ...keys, holder, lock, lifetime, head);
       return typeof generation === "string" ? { generation, holder } : undefined;
     } catch {
       return {};
@@ -243,8 +246,12 @@ function once<Result>(all: Map<string, Promise<Result>>, key: string, start: () 
   return started;
 }
 
-/** Takes the lock, and returns the generation. A new generation is the holder's random id, so a deleted one never comes back. */
+/**
+ * Takes the lock if the value is still the one that was read, and returns the generation. A new generation is the holder's random id,
+ * so a deleted one never comes back.
+ */
 const claimScript = `
+if redis.call("getrange", KEYS[1], 0, ${headLength - 1}) ~= ARGV[4] then return false end
 if not redis.call("set", KEYS[3], ARGV[1], "PX", ARGV[2], "NX") then return false end
 local generation = redis.call("get", KEYS[2]) or ARGV[1]
 redis.call("set", KEYS[2], generation, "EX", ARGV[3])

@@ -93,6 +93,19 @@ test("1,000 callers in four replicas cause one load, of what is missing and of w
   expect(counted.loads).toBe(2);
 });
 
+test("a replica doesn't load what another has stored between its read and its lock", async () => {
+  const [slow, quick] = await Promise.all([replica(), replica()]);
+  const { counted, load } = source();
+  const { get } = Redis.prototype;
+  const read = jest.spyOn(Redis.prototype, "get").mockImplementationOnce(async function (this: Redis, key) {
+    const found = await get.call(this, key);
+    await quick.get("overtaken", load);
+    return found;
+  });
+  expect([await slow.get("overtaken", load), counted.loads]).toEqual(["value 1", 1]);
+  read.mockRestore();
+});
+
 test("a hit takes one round trip, and a miss three", async () => {
   const cache = await replica({ CACHE_GENERATION_SECONDS: 0 });
   const commands = jest.spyOn(Redis.prototype, "sendCommand");
