@@ -251,7 +251,7 @@ function once<Result>(all: Map<string, Promise<Result>>, key: string, start: () 
  * so a deleted one never comes back.
  */
 const claimScript = `
-if redis.call("getrange", KEYS[1], 0, ${headLength - 1}) ~= ARGV[4] then return false end
+if (redis.call("getrange", KEYS[1], 0, ${headLength - 1}) or "") ~= ARGV[4] then return false end
 if not redis.call("set", KEYS[3], ARGV[1], "PX", ARGV[2], "NX") then return false end
 local generation = redis.call("get", KEYS[2]) or ARGV[1]
 redis.call("set", KEYS[2], generation, "EX", ARGV[3])
