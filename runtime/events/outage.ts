@@ -3,7 +3,9 @@
  * is tried again without counting an attempt. The inbox throws it for its database.
  *
  * @example
- * const charge = async (event: EventEnvelope) => {
+ * import { type EventEnvelope, OutageError } from "omega-platform-runtime";
+ *
+ * export const charge = async (event: EventEnvelope) => {
  *   const answer = await fetch("https://bank.example/charges", { method: "POST", body: JSON.stringify(event.data) });
  *   if (answer.status === 503) throw new OutageError("The bank is down.");
  * };

@@ -144,7 +144,7 @@ test("a group waits for a handler of its events longer than that may take", asyn
   jest.spyOn(RecordStore.prototype, "connect").mockImplementation(connect);
   jest.spyOn(Brokers.prototype, "refresh").mockImplementation(connect);
   jest.spyOn(Brokers.prototype, "askAny").mockResolvedValue({ coordinator: {} });
-  const joinGroup = jest.fn().mockRejectedValue(new KafkaJSNotImplemented("no group"));
+  const joinGroup = jest.fn().mockRejectedValue(new KafkaJSNotImplemented());
   jest.spyOn(Brokers.prototype, "ask").mockImplementation((_, request) => request({ joinGroup } as never));
   const consumer = new EventConsumer({
     ...{ service: "payment", schemas, log: () => undefined, onFailure: () => undefined },
