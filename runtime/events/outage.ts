@@ -3,9 +3,7 @@
  * is tried again without counting an attempt. The inbox throws it for its database.
  *
  * @example
- * import { type EventEnvelope, OutageError } from "omega-platform-runtime";
- *
- * export const charge = async (event: EventEnvelope) => {
+ * const charge = async (event: { data: object }) => {
  *   const answer = await fetch("https://bank.example/charges", { method: "POST", body: JSON.stringify(event.data) });
  *   if (answer.status === 503) throw new OutageError("The bank is down.");
  * };

@@ -67,6 +67,8 @@ export class OutboxTable {
    */
   private first = 0;
   private nextSearch = 0;
+  /** Besides each search. The replica before this one may have left a lease. */
+  private nextCleaning = Date.now() + leaseMilliseconds;
   private oldest = Infinity;
   private readonly rotation: Rotation<Tenant>;
 
@@ -129,8 +131,9 @@ export class OutboxTable {
     this.oldest = oldest;
     // A slower transaction may still add one before the present ones.
     this.first = Math.min(oldest, areAll ? 1_000 * (began - transactionMilliseconds) : this.first);
-    if (isSearch) {
-      this.nextSearch = began + searchMilliseconds;
+    if (isSearch) this.nextSearch = began + searchMilliseconds;
+    if (isSearch || began >= this.nextCleaning) {
+      if (began >= this.nextCleaning) this.nextCleaning = Infinity;
       await this.removeExpired(tenants);
     }
     return [...found];
@@ -145,6 +148,8 @@ export class OutboxTable {
       ...this.events(tenant, "aggregate_id, written_at", rest, without),
     ]);
     const waiting = (events.find((rows) => rows.length > 0) ?? []).map(waitingOf);
+    // Their holder may be dead.
+    if (leases.length > 0) this.nextCleaning = Math.min(this.nextCleaning, Date.now() + leaseMilliseconds);
     return [waiting, leasedBy(leases)];
   }
 

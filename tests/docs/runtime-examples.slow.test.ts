@@ -12,7 +12,7 @@ const sources = files.map((name) => readFileSync(join(runtime, name), "utf8"));
 /** What an example without imports may take for granted. */
 const known = `
 import type { PoolConnection, Pool } from "mysql2/promise";
-import { AllFallbacksExhaustedError, createService, escalate, type Service, ServiceError, StorageQuotaError } from "omega-platform-runtime";
+import { AllFallbacksExhaustedError, createService, escalate, OutageError, type Service, ServiceError, StorageQuotaError } from "omega-platform-runtime";
 import {
   EventConsumer, EventInbox, EventOutbox, EventPublisher, eventSettings, failureHeaders, InvalidEventError, type NewEvent,
   readEventSchemas, sagaHandlers, sagaMetrics, sagaSettings, SagaTable,

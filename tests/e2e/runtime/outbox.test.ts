@@ -101,7 +101,8 @@ const watched = (inner: SqlPool, trips: string[]): SqlPool => ({
   },
 });
 
-const isSweep = (sql: string) => sql.includes("MIN(written_at)");
+/** For events, or for expired leases. */
+const isSweep = (sql: string) => sql.includes("unnest(");
 
 test("a read doesn't pass all events that were published while another transaction was open", async () => {
   const seen: string[] = [];
@@ -190,11 +191,12 @@ test("with 1,000 tenants a sweep is one round trip, and a commit is published in
   await waitFor("a sweep", async () => trips.length > 0, 60);
   const { opened, open } = gate();
   sweeps.allowed = opened;
+  expect(trips.length).toBeLessThanOrEqual(2);
   expect(trips.splice(0).filter((sql) => !isSweep(sql))).toEqual([]);
 
   const id = await add(outbox, "o-1", "tenant-500");
   await waitFor("the deletion", async () => trips.some((sql) => sql.includes("DELETE")), 60);
-  expect([seen, trips.length]).toEqual([[id], 3]);
+  expect([seen, trips.filter((sql) => !isSweep(sql)).length]).toEqual([[id], 3]);
   open();
   await outbox.stop();
 });
