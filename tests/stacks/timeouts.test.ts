@@ -1,4 +1,4 @@
-import { KafkaJSNotImplemented } from "kafkajs";
+import { KafkaJSProtocolError } from "kafkajs";
 import type { EdgeSettings } from "../../components/edge/worker/bindings";
 import type { KubernetesHttpRouteArgs } from "../../components/gateway/gateway-api";
 import type { VirtualServiceArgs } from "../../components/mesh/istio";
@@ -144,7 +144,9 @@ test("a group waits for a handler of its events longer than that may take", asyn
   jest.spyOn(RecordStore.prototype, "connect").mockImplementation(connect);
   jest.spyOn(Brokers.prototype, "refresh").mockImplementation(connect);
   jest.spyOn(Brokers.prototype, "askAny").mockResolvedValue({ coordinator: {} });
-  const joinGroup = jest.fn().mockRejectedValue(new KafkaJSNotImplemented());
+  const joinGroup = jest
+    .fn()
+    .mockRejectedValue(new KafkaJSProtocolError(Object.assign(new Error("no group"), { retriable: false })));
   jest.spyOn(Brokers.prototype, "ask").mockImplementation((_, request) => request({ joinGroup } as never));
   const consumer = new EventConsumer({
     ...{ service: "payment", schemas, log: () => undefined, onFailure: () => undefined },
