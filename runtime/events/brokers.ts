@@ -9,6 +9,7 @@ import {
   type PartitionMetadata,
 } from "kafkajs";
 import { kafkaConfig, type Log } from "./kafka";
+import { addTo } from "./lists";
 import { backoff, pause } from "./pause";
 import { type Address, type Broker, brokerAt } from "./protocol";
 import type { KafkaConnection } from "./settings";
@@ -180,10 +181,4 @@ export function byTopic<Item extends { topic: string }, Entry>(
   const topics = new Map<string, Entry[]>();
   for (const item of items) addTo(topics, item.topic, entryOf(item));
   return [...topics].map(([topic, partitions]) => ({ topic, partitions }));
-}
-
-export function addTo<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [item]);
-  else list.push(item);
 }

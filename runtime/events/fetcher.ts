@@ -1,6 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { KafkaJSOffsetOutOfRange } from "kafkajs";
-import { addTo, type Brokers, byTopic, isRefusal } from "./brokers";
+import { addTo } from "./lists";
+import { type Brokers, byTopic, isRefusal } from "./brokers";
 import type { Position, Reading } from "./group";
 import type { PartitionQueue, QueueListeners } from "./partition-queue";
 import { pause } from "./pause";

@@ -1,6 +1,7 @@
 import { setMaxListeners } from "node:events";
 import { CompressionTypes, type Message, Partitioners } from "kafkajs";
-import { addTo, type Brokers, byTopic, isRefusal, startTries, typeOf } from "./brokers";
+import { addTo } from "./lists";
+import { type Brokers, byTopic, isRefusal, startTries, typeOf } from "./brokers";
 import type { ProducerId } from "./protocol";
 
 /** All in-sync replicas must have a record before it counts as stored. */

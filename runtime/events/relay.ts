@@ -1,4 +1,4 @@
-import { addTo } from "./brokers";
+import { addTo } from "./lists";
 import type { Log } from "./kafka";
 import { type Lease, leaseMilliseconds, type OutboxTable, type Tenant, type Unpublished } from "./outbox-table";
 import { orTimeout, pause } from "./pause";

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { addTo } from "../events/brokers";
+import { addTo } from "../events/lists";
 import type { Row } from "../events/database";
 import type { ServiceDatabase } from "./database";
 import { newScan, type Scan, scanNext } from "./storage-scan";
