@@ -39,7 +39,8 @@ async function inTurns(title: string, all: Contender[], run: (contender: Contend
 async function steady(bed: Bed, work: string, contender: Contender, environment: object): Promise<Counts> {
   const processes = await bed.start(work, contender, [environment]);
   await processes.ask("go");
-  await sleep(2_500);
+  // Until V8 has optimized the work.
+  await processes.until(20_000, 6);
   return processes.during(() => sleep(3_000)).finally(() => processes.stop());
 }
 
@@ -121,6 +122,10 @@ const sections: Record<string, (bed: Bed) => Promise<void>> = {
   async publish(bed) {
     const run = (delay: number) => (contender: Contender) =>
       steady(bed, "publish", contender, environmentOf(bed, "writer", delay));
+    // Until the JVM has optimized the brokers.
+    const warming = await bed.start("publish", "0.2.0", [environmentOf(bed, "writer")]);
+    await warming.ask("go").then(() => sleep(60_000));
+    await warming.stop();
     await inTurns("publish", [...libraries, "kafkajs", "platformatic"], run(0));
     for (const library of libraries) print(`publish at 5 ms, ${library}`, await run(5)(library));
   },
