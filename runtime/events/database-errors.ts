@@ -1,4 +1,3 @@
-import type { SqlConnection } from "./database";
 import { orTimeout } from "./pause";
 
 interface SqlError {
@@ -13,10 +12,27 @@ interface SqlError {
 
 const fieldsOf = (error: unknown): SqlError => error ?? {};
 
+/** MySQL's message up to its first quote. After that comes the statement or its data, which may say anything. */
+function reasonOf(error: unknown): string {
+  const { sqlMessage } = fieldsOf(error);
+  return typeof sqlMessage === "string" ? (sqlMessage.split(/['"`]/)[0] ?? "") : "";
+}
+
 /** A server that accepts no writes. */
 export function isReadOnly(error: unknown): boolean {
   const { code, errno } = fieldsOf(error);
   return code === "25006" || errno === 1290 || errno === 1836;
+}
+
+/** A deadlock or a serialization failure. The other transaction goes on, so this one can succeed the next time. */
+export function isConflict(error: unknown): boolean {
+  const { code, sqlState = code } = fieldsOf(error);
+  return sqlState === "40001" || sqlState === "40P01";
+}
+
+/** MySQL or Vitess has ended the whole transaction. Each further statement would commit by itself. */
+export function isRolledBack(error: unknown): boolean {
+  return fieldsOf(error).code === "ER_LOCK_DEADLOCK" || /code = Aborted/.test(reasonOf(error));
 }
 
 /** PostgreSQL's disk is full. MySQL shuts down, or somebody else has kept a lock for too long. */
@@ -33,10 +49,9 @@ const unavailableShard = new RegExp(
 
 /** The server answers, but can't do the work now, whichever event it is for. */
 export function isUnavailable(error: unknown, depth = 0): boolean {
-  const { code, sqlMessage, cause } = fieldsOf(error);
-  if (isReadOnly(error) || unavailableCodes.includes(code)) return true;
-  // After a quote comes the statement or its data, which may say anything.
-  if (typeof sqlMessage === "string" && unavailableShard.test(sqlMessage.split(/['"`]/)[0] ?? "")) return true;
+  const { code, cause } = fieldsOf(error);
+  if (isReadOnly(error) || isConflict(error) || unavailableCodes.includes(code)) return true;
+  if (unavailableShard.test(reasonOf(error))) return true;
   return cause !== undefined && depth < 5 && isUnavailable(cause, depth + 1);
 }
 
@@ -50,9 +65,9 @@ const answerMilliseconds = 2_000;
 /** PostgreSQL's answer in a transaction in which a statement has failed. */
 const inFailedTransaction = "25P02";
 
-/** Whether the server answers the statement in time. It doesn't while an earlier statement still runs. */
-export async function isAlive(connection: SqlConnection, sql: string): Promise<boolean> {
-  const answered = connection.query(sql).then(
+/** Whether the server answers a statement in time. It doesn't while an earlier statement still runs. */
+export async function isAlive(answer: Promise<unknown>): Promise<boolean> {
+  const answered = answer.then(
     () => true,
     (error: unknown) => fieldsOf(error).code === inFailedTransaction,
   );

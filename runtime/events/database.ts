@@ -1,4 +1,5 @@
 import type { EventEmitter } from "node:events";
+import { isConflict, isRolledBack } from "./database-errors";
 
 /** Common methods of connections from `mysql2/promise` and `pg`. */
 export interface SqlConnection {
@@ -101,24 +102,51 @@ export function afterCommit(connection: SqlConnection, callback: () => void): bo
 
 export const isBorrowed = (connection: SqlConnection): boolean => transactions.get(connection)?.isBorrowed === true;
 
-/** Lends a connection for the time of the work. Calls that weren't awaited must not reach its next user. */
+/**
+ * Lends a connection for the time of the work. Calls that weren't awaited must not reach its next user. Statements are sent one at
+ * a time, so that none runs after the server has rolled the transaction back.
+ *
+ * @throws the server's reason for a rollback, even if the work caught it
+ */
 export async function borrowing<Value>(
   lent: SqlConnection,
   work: (connection: SqlConnection) => Promise<Value>,
 ): Promise<Value> {
-  let isOver = false;
+  let state: "working" | "finishing" | "over" = "working";
+  let aborted: unknown;
+  let last: Promise<unknown> = Promise.resolve();
+  const ended = (): Error => new Error("The transaction has ended: await everything that belongs to it.");
+  const send: SqlConnection["query"] = async (sql, values) => {
+    if (isRolledBack(aborted)) throw aborted;
+    if (state === "over") throw ended();
+    try {
+      const result = await lent.query(sql, values);
+      // PostgreSQL has gone back to a savepoint.
+      aborted = undefined;
+      return result;
+    } catch (error) {
+      if (isConflict(error) || isRolledBack(error)) aborted = error;
+      throw aborted ?? error;
+    }
+  };
   const connection: SqlConnection = {
     query: async (sql, values) => {
-      if (isOver) throw new Error("The transaction has ended: await everything that belongs to it.");
-      return lent.query(sql, values);
+      if (state !== "working") throw ended();
+      const result = last.then(() => send(sql, values));
+      last = result.catch(ignore);
+      return result;
     },
   };
   const open = transactions.get(lent);
   if (open !== undefined) transactions.set(connection, Object.assign(open, { isBorrowed: true }));
   try {
-    return await work(connection);
+    const result = await work(connection);
+    state = "finishing";
+    await last;
+    if (aborted !== undefined) throw aborted;
+    return result;
   } finally {
-    isOver = true;
+    state = "over";
   }
 }
 

@@ -1,13 +1,15 @@
 import {
+  allShards,
   type ConnectionOf,
   Database,
   type EventDatabase,
   isBorrowed,
+  marksFor,
   ownedBy,
   type SqlPool,
   type Statement,
 } from "./database";
-import { isAlive, isDataError, isUnavailable } from "./database-errors";
+import { isAlive, isDataError, isRolledBack, isUnavailable } from "./database-errors";
 import type { EventHandler } from "./delivery";
 import type { EventEnvelope } from "./envelope";
 import { InterruptionError, OutageError } from "./outage";
@@ -25,6 +27,8 @@ export interface EventInboxOptions<Pool extends SqlPool> {
 
 const dayMilliseconds = 86_400_000;
 const cleaningMilliseconds = 3_600_000;
+/** Expired ids that are deleted before one event. Vitess refuses statements that change more than 10,000 rows. */
+const cleaningBatch = 1_000;
 
 /**
  * Ids of handled events, so that an event that comes twice has no second effect.
@@ -48,7 +52,7 @@ export class EventInbox<Pool extends SqlPool = SqlPool> {
 
   /**
    * Makes a handler for a consumer. The changes that it makes with its connection are committed together with the event's id. If
-   * it throws, neither is. While the database is down it throws `OutageError`, so that the event waits.
+   * it throws, neither is. After a deadlock, and while the database is down, it throws `OutageError`, so that the event waits.
    */
   once(handle: (event: EventEnvelope, connection: ConnectionOf<Pool>) => Promise<void>): EventHandler {
     return async (event) => {
@@ -67,41 +71,55 @@ export class EventInbox<Pool extends SqlPool = SqlPool> {
           return true;
         };
         try {
-          await this.database.transaction(connection, tenant, work, this.noting(event, tenant));
+          await this.database.transaction(connection, tenant, work, [this.noting(event, tenant)]);
           return undefined;
         } catch (error) {
           if (!hasBegun) throw error;
           if (isUnavailable(error)) throw new OutageError(messageOf(error), { cause: error });
           // After a rollback, statements that the handler didn't await would commit by themselves.
-          if (!(await isAlive(connection, isReusable ? "ROLLBACK" : "SELECT 1"))) {
+          if (isRolledBack(error) || !(await isAlive(connection.query(isReusable ? "ROLLBACK" : "SELECT 1")))) {
             throw new InterruptionError(messageOf(error), { cause: error });
           }
           if (isReusable) return { error };
           throw error;
         }
       };
-      const failed = await this.database.connected(attempt).catch((error: unknown) => {
-        throw hasBegun || isDataError(error) ? error : new OutageError(messageOf(error), { cause: error });
-      });
+      const failed = await this.clean(tenant)
+        .then(() => this.database.connected(attempt))
+        .catch((error: unknown) => {
+          throw hasBegun || isDataError(error) ? error : new OutageError(messageOf(error), { cause: error });
+        });
       if (failed !== undefined) throw failed.error;
     };
   }
 
-  /** The last one changes a row if the event is new. Another replica with the same event waits there until this transaction ends. */
-  private noting({ id }: EventEnvelope, tenant: string | undefined): Statement[] {
-    const { service, keepDays = 30 } = this.options;
-    const { condition, column, mark, values } = ownedBy(tenant);
-    const now = Date.now();
+  /** Changes a row if the event is new. Another replica with the same event waits there until this transaction ends. */
+  private noting({ id }: EventEnvelope, tenant: string | undefined): Statement {
+    const { column, mark, values } = ownedBy(tenant);
     const [ignore, otherwise] = this.database.isPostgreSql ? ["", " ON CONFLICT DO NOTHING"] : ["IGNORE ", ""];
-    const insert: Statement = [
+    return [
       `INSERT ${ignore}INTO omega_inbox (${column}event_id, service, handled_at) VALUES (${mark}?, ?, ?)${otherwise}`,
-      [...values, id, service, now],
+      [...values, id, this.options.service, Date.now()],
     ];
-    if (now - (this.cleaned.get(tenant) ?? 0) <= cleaningMilliseconds) return [insert];
+  }
+
+  /** Deletes by primary key, outside of handlers' transactions. For a range MySQL locks gaps, and deadlocks with new ids. */
+  private async clean(tenant: string | undefined): Promise<void> {
+    const now = Date.now();
+    if (now - (this.cleaned.get(tenant) ?? 0) <= cleaningMilliseconds) return;
     this.cleaned.set(tenant, now);
-    const old = [...values, service, now - keepDays * dayMilliseconds];
-    return [[`DELETE FROM omega_inbox WHERE ${condition}service = ? AND handled_at < ?`, old], insert];
+    const { service, keepDays = 30 } = this.options;
+    const { condition, values } = ownedBy(tenant);
+    const expired = `FROM omega_inbox WHERE ${condition}service = ? AND handled_at < ?`;
+    const bounds = [...values, service, now - keepDays * dayMilliseconds];
+    const search = `SELECT ${allShards} event_id ${expired} ORDER BY handled_at LIMIT ${cleaningBatch}`;
+    const [found] = await this.database.runAll(tenant, [[search, bounds]]);
+    const ids = found?.rows.map((row) => row.event_id) ?? [];
+    if (ids.length === 0) return;
+    const deletion = `DELETE /*+ INDEX(omega_inbox PRIMARY) */ ${expired} AND event_id IN (${marksFor(ids)})`;
+    await this.database.runAll(tenant, [[deletion, [...bounds, ...ids]]]);
+    if (ids.length === cleaningBatch) this.cleaned.delete(tenant);
   }
 }
 
-const messageOf = (error: unknown): string => `The database is unavailable: ${String(error)}`;
+const messageOf = (error: unknown): string => `The database can't take the event now: ${String(error)}`;

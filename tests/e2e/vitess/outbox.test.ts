@@ -5,6 +5,7 @@ import { ShardedDatabase } from "../../../components/database/sharded-database";
 import { TenantIsolation } from "../../../components/database/tenancy";
 import { waitFor } from "../../../rehearsal/cluster/api/wait";
 import { type EventEnvelope, EventInbox, EventOutbox, EventPublisher, SagaTable } from "../../../runtime/events";
+import { borrowing, Database } from "../../../runtime/events/database";
 import { gate } from "../../runtime/service/fixture";
 import { documentedTables, serviceTables } from "../kafka/databases";
 import { orderCreated, schemas } from "../kafka/services";
@@ -85,13 +86,22 @@ test("a handler that stands still loses its locks, and the next owner handles it
     return new EventInbox({ service: "shared", database: database.eventsWithin(milliseconds) });
   };
   const [begun, thawed] = [gate(), gate()];
-  const frozen = (await inbox(0)).once(() => (begun.open(), thawed.opened))(event);
+  const frozen = (await inbox(0)).once((_, lent) =>
+    borrowing(lent, async (connection) => {
+      begun.open();
+      await thawed.opened;
+      const insert = "INSERT INTO effects (tenant_id, id, event_id) VALUES ('acme', ?, 'frozen')";
+      await Promise.allSettled(["first", "second"].map((id) => connection.query(insert, [id])));
+    }),
+  )(event);
   await begun.opened;
   const handle = jest.fn();
   await (await inbox(120_000)).once(handle)(event);
   thawed.open();
-  await expect(frozen).rejects.toThrow();
+  await expect(frozen).rejects.toMatchObject({ name: "InterruptionError" });
   expect(handle).toHaveBeenCalledTimes(1);
+  const effects = { columns: "id", table: "effects", condition: ["event_id = 'frozen'"] as const };
+  expect(await new Database(serviceIn("shared", ["acme"]).database).selectForAll(["acme"], effects)).toEqual([]);
 });
 
 function serviceIn(keyspace: string, tenants: string[] | undefined) {
@@ -172,6 +182,17 @@ test.each(tenancies)(
     expect(published).toHaveLength(102);
   },
 );
+
+test.each(tenancies)("in the keyspace %s the inbox forgets expired ids", async (keyspace, tenants) => {
+  const { database, publisher } = serviceIn(keyspace, tenants);
+  const events = [1, 2, 3, 4].map(() => publisher.envelope({ ...orderCreated("o-1"), metadata: { tenantId: "acme" } }));
+  const handle = jest.fn();
+  for (const keepDays of [30, 30, 0]) {
+    const handler = new EventInbox({ service: "forgetful", database, keepDays }).once(handle);
+    for (const event of events) await handler(event);
+  }
+  expect(handle).toHaveBeenCalledTimes(2 * events.length);
+});
 
 test("a shard that loses its primary during a handler is an outage, although the gateway answers", async () => {
   const { database, publisher } = serviceIn("sharded", undefined);

@@ -122,6 +122,11 @@ export class Pipeline {
     const start = this.dialect === "mysql" ? startMySql : startPostgreSql;
     this.server = await start(this.place, [...documentedTables(), ...entities.map(entityTable)], true);
     this.pool = poolOf(this.server);
+    // Consumers of 0.2.0 deadlock on MySQL when they start together on an empty inbox.
+    for (const tenant of tenants) {
+      const sql = "INSERT INTO omega_inbox (tenant_id, event_id, service, handled_at) VALUES (?, '0', ?, ?)";
+      await new Database({ pool: this.pool }).runAll(tenant, [[sql, [tenant, this.nameOf("reader"), Date.now()]]]);
+    }
     const service = this.nameOf("writer");
     this.publisher = new EventPublisher({
       ...eventSettings(services.environmentOf(service, this.folder)),

@@ -1,0 +1,92 @@
+import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
+import { EventInbox, type SqlConnection } from "../../../runtime/events";
+import { borrowing, Database } from "../../../runtime/events/database";
+import { envelopeOf } from "../../../runtime/events/envelope";
+import { gate } from "../../runtime/service/fixture";
+import { documentedTables, serviceTables, startMySql, startPostgreSql } from "../kafka/databases";
+import { orderCreated } from "../kafka/services";
+import { poolOf } from "../kafka/store";
+
+jest.setTimeout(300_000);
+
+const tenants = ["acme", "globex", "initech"];
+const event = (tenantId = "acme") => envelopeOf({ ...orderCreated("o-1"), metadata: { tenantId } }, "order");
+
+describe.each([
+  ["PostgreSQL", startPostgreSql],
+  ["MySQL", startMySql],
+])("the inbox on %s", (_, start) => {
+  const place = new Workplace();
+  let pool: ReturnType<typeof poolOf>;
+  const inboxOf = (service: string) => new EventInbox({ service, database: { pool, tenants: async () => tenants } });
+  const run = async (sql: string, tenant = "acme") => (await new Database({ pool }).runAll(tenant, [[sql]]))[0]?.rows;
+
+  beforeAll(async () => {
+    pool = poolOf(await start(place, [...documentedTables(), ...serviceTables], true));
+    await run("INSERT INTO aggregates (tenant_id, id, changes) VALUES ('acme', 'a', 0), ('acme', 'b', 0)");
+  });
+  afterAll(async () => {
+    await pool.end();
+    await place.remove();
+  });
+
+  test("replicas that start together don't lock each other out", async () => {
+    const handle = jest.fn();
+    for (let round = 0; round < 10; round += 1) {
+      await Promise.all([...tenants, ...tenants].map((each) => inboxOf(`new-${round}`).once(handle)(event(each))));
+    }
+    expect(handle).toHaveBeenCalledTimes(60);
+  });
+
+  test("deletes its own expired ids in batches, also if the handler fails", async () => {
+    const fill = (tenant: string, service: string, count: number, days: number) => {
+      const row = (index: number) => `('${tenant}', '${days}-${index}', '${service}', ${Date.now() - days * 864e5})`;
+      const rows = [...Array(count).keys()].map(row).join();
+      return run(`INSERT INTO omega_inbox (tenant_id, event_id, service, handled_at) VALUES ${rows}`, tenant);
+    };
+    const count = async (tenant: string, service: string) =>
+      (await run(`SELECT 1 FROM omega_inbox WHERE tenant_id = '${tenant}' AND service = '${service}'`, tenant))?.length;
+    await fill("acme", "old", 2_500, 31);
+    await fill("acme", "old", 1, 29);
+    await fill("acme", "other", 1, 31);
+    await fill("globex", "old", 1, 31);
+    const handler = inboxOf("old").once(() => Promise.reject(new Error("the bank is closed")));
+    for (const left of [1_501, 501, 1]) {
+      await expect(handler(event())).rejects.toThrow("the bank is closed");
+      expect(await count("acme", "old")).toBe(left);
+    }
+    expect([await count("acme", "other"), await count("globex", "old")]).toEqual([1, 1]);
+  });
+
+  type Change = () => Promise<unknown>;
+
+  test.each<[string, (change: Change) => Promise<unknown>]>([
+    ["awaits each statement", (change) => change().then(change)],
+    ["has sent its next statement already", (change) => Promise.all([change(), change()])],
+    ["catches the error", (change) => change().then(change, change).catch(jest.fn())],
+  ])("a deadlock is no attempt and leaves no effect, if the handler %s", async (title, twice) => {
+    await run("UPDATE aggregates SET changes = 0");
+    const locked = { a: gate(), b: gate() };
+    const change = (connection: SqlConnection, id: string) =>
+      connection.query(`UPDATE aggregates SET changes = changes + 1 WHERE tenant_id = 'acme' AND id = '${id}'`);
+    const inbox = inboxOf(title);
+    await inbox.once(jest.fn())(event());
+    const errors: string[] = [];
+    const deliver = async (own: "a" | "b", other: "a" | "b") => {
+      const handler = inbox.once((_event, lent) =>
+        borrowing(lent, async (connection) => {
+          await change(connection, own);
+          locked[own].open();
+          await locked[other].opened;
+          await twice(() => change(connection, other));
+        }),
+      );
+      const one = event();
+      await handler(one).catch((error: Error) => errors.push(error.name));
+      return () => handler(one);
+    };
+    for (const again of await Promise.all([deliver("a", "b"), deliver("b", "a")])) await again();
+    const changes = (await run("SELECT changes FROM aggregates"))?.map((row) => Number(row.changes));
+    expect({ errors, changes }).toEqual({ errors: ["OutageError"], changes: [3, 3] });
+  });
+});
