@@ -3,6 +3,8 @@ import { orTimeout } from "./pause";
 interface SqlError {
   /** SQLSTATE on PostgreSQL. */
   code?: unknown;
+  /** The function of PostgreSQL that reports it. */
+  routine?: unknown;
   /** Of MySQL. */
   errno?: unknown;
   sqlState?: unknown;
@@ -26,8 +28,9 @@ export function isReadOnly(error: unknown): boolean {
 
 /** A deadlock or a serialization failure. The other transaction goes on, so this one can succeed the next time. */
 export function isConflict(error: unknown): boolean {
-  const { code, sqlState = code } = fieldsOf(error);
-  return sqlState === "40001" || sqlState === "40P01";
+  const { code, routine } = fieldsOf(error);
+  // A user's own RAISE may fail each time.
+  return code === "ER_LOCK_DEADLOCK" || ((code === "40001" || code === "40P01") && routine !== "exec_stmt_raise");
 }
 
 /** MySQL or Vitess has ended the whole transaction. Each further statement would commit by itself. */

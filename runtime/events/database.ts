@@ -91,6 +91,8 @@ interface OpenTransaction {
   committed: (() => void)[];
   /** Whether the work can't reach the connection after its end. */
   isBorrowed: boolean;
+  /** The borrower's statements that have no answer yet. */
+  pending: number;
 }
 
 const transactions = new WeakMap<SqlConnection, OpenTransaction>();
@@ -102,23 +104,28 @@ export function afterCommit(connection: SqlConnection, callback: () => void): bo
 
 export const isBorrowed = (connection: SqlConnection): boolean => transactions.get(connection)?.isBorrowed === true;
 
+export const isBusy = (connection: SqlConnection): boolean => (transactions.get(connection)?.pending ?? 0) > 0;
+
 /**
  * Lends a connection for the time of the work. Calls that weren't awaited must not reach its next user. Statements are sent one at
  * a time, so that none runs after the server has rolled the transaction back.
  *
+ * @param signal after which no statement is sent
  * @throws the server's reason for a rollback, even if the work caught it
  */
 export async function borrowing<Value>(
   lent: SqlConnection,
   work: (connection: SqlConnection) => Promise<Value>,
+  signal?: AbortSignal,
 ): Promise<Value> {
-  let state: "working" | "finishing" | "over" = "working";
+  const open = transactions.get(lent) ?? { committed: [], pending: 0 };
+  let isOver = false;
   let aborted: unknown;
   let last: Promise<unknown> = Promise.resolve();
   const ended = (): Error => new Error("The transaction has ended: await everything that belongs to it.");
   const send: SqlConnection["query"] = async (sql, values) => {
     if (isRolledBack(aborted)) throw aborted;
-    if (state === "over") throw ended();
+    if (signal?.aborted === true) throw ended();
     try {
       const result = await lent.query(sql, values);
       // PostgreSQL has gone back to a savepoint.
@@ -131,23 +138,23 @@ export async function borrowing<Value>(
   };
   const connection: SqlConnection = {
     query: async (sql, values) => {
-      if (state !== "working") throw ended();
-      const result = last.then(() => send(sql, values));
+      if (isOver) throw ended();
+      open.pending += 1;
+      const result = last.then(() => send(sql, values)).finally(() => (open.pending -= 1));
       last = result.catch(ignore);
       return result;
     },
   };
-  const open = transactions.get(lent);
-  if (open !== undefined) transactions.set(connection, Object.assign(open, { isBorrowed: true }));
+  if (transactions.has(lent)) transactions.set(connection, Object.assign(open, { isBorrowed: true }));
+  let result: Value;
   try {
-    const result = await work(connection);
-    state = "finishing";
-    await last;
-    if (aborted !== undefined) throw aborted;
-    return result;
+    result = await work(connection);
   } finally {
-    state = "over";
+    isOver = true;
+    await last;
   }
+  if (aborted !== undefined) throw aborted;
+  return result;
 }
 
 /** Runs the same statements on MySQL and on PostgreSQL. `?` stands for a value. */
@@ -258,7 +265,7 @@ export class Database<Pool extends SqlPool> {
     const begin: Statement[] = this.isPostgreSql
       ? beginning(tenant, [`idle_in_transaction_session_timeout = ${silenceMilliseconds}`])
       : [["BEGIN"]];
-    const open: OpenTransaction = { committed: [], isBorrowed: false };
+    const open: OpenTransaction = { committed: [], isBorrowed: false, pending: 0 };
     const results = await this.inTurn(connection, [...begin, ...first]);
     transactions.set(connection, open);
     const keepalive = this.keepAlive(connection);

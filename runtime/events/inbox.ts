@@ -4,6 +4,7 @@ import {
   Database,
   type EventDatabase,
   isBorrowed,
+  isBusy,
   marksFor,
   ownedBy,
   type SqlPool,
@@ -59,6 +60,7 @@ export class EventInbox<Pool extends SqlPool = SqlPool> {
       const tenant = this.database.tenantOf(event);
       let hasBegun = false;
       let isReusable = false;
+      let isStalled = false;
       const attempt = async (connection: ConnectionOf<Pool>): Promise<{ error: unknown } | undefined> => {
         const work = async (results: readonly { changed: number }[]): Promise<boolean> => {
           if (results.at(-1)?.changed === 0) return false;
@@ -67,6 +69,7 @@ export class EventInbox<Pool extends SqlPool = SqlPool> {
             await handle(event, connection);
           } finally {
             isReusable = isBorrowed(connection);
+            isStalled = isBusy(connection);
           }
           return true;
         };
@@ -77,7 +80,8 @@ export class EventInbox<Pool extends SqlPool = SqlPool> {
           if (!hasBegun) throw error;
           if (isUnavailable(error)) throw new OutageError(messageOf(error), { cause: error });
           // After a rollback, statements that the handler didn't await would commit by themselves.
-          if (isRolledBack(error) || !(await isAlive(connection.query(isReusable ? "ROLLBACK" : "SELECT 1")))) {
+          const probe = isReusable ? "ROLLBACK" : "SELECT 1";
+          if (isStalled || isRolledBack(error) || !(await isAlive(connection.query(probe)))) {
             throw new InterruptionError(messageOf(error), { cause: error });
           }
           if (isReusable) return { error };

@@ -67,14 +67,9 @@ export class ServiceDatabase {
         let ended: { result: Result } | { error: unknown } | undefined;
         await this.database.transaction(lent, tenant, async () => {
           try {
-            ended = {
-              result: await borrowing(lent, (connection) =>
-                unlessAborted(
-                  scope.signal,
-                  withScope({ ...scope, connection, committed }, () => work(connection)),
-                ),
-              ),
-            };
+            const inScope = (connection: SqlConnection) =>
+              withScope({ ...scope, connection, committed }, () => work(connection));
+            ended = { result: await unlessAborted(scope.signal, borrowing(lent, inScope, scope.signal)) };
             return true;
           } catch (error) {
             // The connection is closed: work may still be running on it, or it leads to a server that isn't the writer any more.

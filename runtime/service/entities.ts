@@ -5,6 +5,7 @@ import { ownedBy } from "../events/database";
 import { EventValidator } from "../events/schemas";
 import { type ServiceDatabase, scopeOf } from "./database";
 import { ServiceError } from "./errors";
+import { withRowLock } from "./row-lock";
 import type { TenantStorage } from "./storage";
 import { behind, fixedBytes } from "./storage-scan";
 
@@ -83,7 +84,7 @@ export class Entities {
   ): Promise<EntityRecord<Data>> {
     const table = this.tableOf(type);
     assertId(id);
-    return this.change(async (connection, { column, mark, values }) => {
+    return this.change(table, id, async (connection, { column, mark, values }) => {
       const now = new Date();
       const moment = now.toISOString();
       const stored = await this.before(type, data, undefined);
@@ -148,7 +149,7 @@ export class Entities {
   ): Promise<EntityRecord<Data>> {
     const table = this.tableOf(type);
     assertId(id);
-    return this.change(async (connection, { condition, values }) => {
+    return this.change(table, id, async (connection, { condition, values }) => {
       const old = await this.find(table, id, " FOR UPDATE");
       if (old === undefined) throw new ServiceError(404, `There is no ${type} with the id ${id}.`);
       const next = await change(structuredClone(old.data) as Data);
@@ -173,30 +174,33 @@ export class Entities {
   async delete<Data extends object = EntityData>(type: string, id: string): Promise<EntityRecord<Data> | undefined> {
     const table = this.tableOf(type);
     assertId(id);
-    return this.options.database.transaction(async (connection) => {
-      const old = await this.find(table, id, " FOR UPDATE");
-      if (old === undefined) return undefined;
-      const { condition, values } = this.owner();
-      await this.options.database.run(connection, `DELETE FROM ${table} WHERE ${condition}id = ?`, [...values, id]);
-      this.options.storage?.grow(table, -bytesOf(old));
-      return old;
-    });
+    return this.options.database.transaction((connection) =>
+      withRowLock(connection, table, id, async () => {
+        const old = await this.find(table, id, " FOR UPDATE");
+        if (old === undefined) return undefined;
+        const { condition, values } = this.owner();
+        await this.options.database.run(connection, `DELETE FROM ${table} WHERE ${condition}id = ?`, [...values, id]);
+        this.options.storage?.grow(table, -bytesOf(old));
+        return old;
+      }),
+    );
   }
 
   private async change(
+    table: string,
+    id: string,
     work: (connection: SqlConnection, owner: ReturnType<typeof ownedBy>) => Promise<Change>,
   ): Promise<EntityRecord<never>> {
     return this.options.database.transaction(async (connection) => {
-      const { record, old, change } = await work(connection, this.owner());
-      if (change !== undefined) {
-        const { type, id } = record;
-        await this.options.publish({
-          type: `${type}.${change}`,
-          aggregateId: id,
-          data: this.eventData(record, change),
-        });
-        await this.options.hooks[type]?.after?.(record, old);
-      }
+      const { record, old, change } = await withRowLock(connection, table, id, async () => {
+        const made = await work(connection, this.owner());
+        if (made.change !== undefined) {
+          const data = this.eventData(made.record, made.change);
+          await this.options.publish({ type: `${made.record.type}.${made.change}`, aggregateId: made.record.id, data });
+        }
+        return made;
+      });
+      if (change !== undefined) await this.options.hooks[record.type]?.after?.(record, old);
       return record as EntityRecord<never>;
     });
   }

@@ -165,12 +165,15 @@ export class EventWork {
       };
       // Fails before anything is written that could never be published.
       database?.tenantOf(scope);
-      const bounded = (inner: InnerScope, connection?: SqlConnection) =>
-        within(milliseconds, event.type, (signal) => withScope({ ...inner, signal, connection }, () => handle(event)));
+      const bounded = (inner: InnerScope, lent?: SqlConnection) =>
+        within(milliseconds, event.type, (signal) => {
+          const run = (connection?: SqlConnection) => withScope({ ...inner, signal, connection }, () => handle(event));
+          return lent === undefined ? run() : borrowing(lent, run, signal);
+        });
       const work = (inner: InnerScope) =>
         inbox === undefined
           ? this.waitingForBrokers(event, () => bounded(inner))
-          : inbox.once((_, lent) => borrowing(lent, (connection) => bounded(inner, connection)))(event);
+          : inbox.once((_, lent) => bounded(inner, lent))(event);
       await inSpan(`${event.type} ${settings.name}`, SpanKind.CONSUMER, scope, work, traceparent);
       for (const after of committed) await after();
     };

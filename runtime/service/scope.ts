@@ -41,6 +41,8 @@ export interface InnerScope extends Scope {
   connection?: SqlConnection;
   /** Work that starts after that transaction. */
   committed?: (() => Promise<void>)[];
+  /** Rows that this work is changing. */
+  lockedRows?: readonly string[];
 }
 
 /** For work without a caller that waits. */

@@ -320,6 +320,7 @@ describe("the inbox", () => {
   test("tells an outage from a fault of the event", async () => {
     const running = (sql: string) => inboxOn(pool).once(async (_, connection) => void (await connection.query(sql)));
     expect(await errorOf(running("SELECT 1 / 0")(event()))).toBe("error");
+    expect(await errorOf(running("DO $$ BEGIN RAISE serialization_failure; END $$")(event()))).toBe("error");
     expect(await errorOf(running("SET TRANSACTION READ ONLY; DELETE FROM omega_sagas")(event()))).toBe("OutageError");
     expect(await errorOf(running("SELECT pg_terminate_backend(pg_backend_pid())")(event()))).toBe("InterruptionError");
     const tooLong = new EventInbox({ service: "payment", database: { pool: shared, tenants: async () => [] } });

@@ -2,10 +2,13 @@ import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
 import { EventInbox, type SqlConnection } from "../../../runtime/events";
 import { borrowing, Database } from "../../../runtime/events/database";
 import { envelopeOf } from "../../../runtime/events/envelope";
+import { unlessAborted } from "../../../runtime/service/escalation";
 import { gate } from "../../runtime/service/fixture";
-import { documentedTables, serviceTables, startMySql, startPostgreSql } from "../kafka/databases";
+import { documentedTables, type Server, serviceTables, startMySql, startPostgreSql } from "../kafka/databases";
 import { orderCreated } from "../kafka/services";
 import { poolOf } from "../kafka/store";
+import { databaseSettings } from "./database-settings";
+import { endReplicas, replicaOn, storageTables } from "./storage";
 
 jest.setTimeout(300_000);
 
@@ -15,18 +18,20 @@ const event = (tenantId = "acme") => envelopeOf({ ...orderCreated("o-1"), metada
 describe.each([
   ["PostgreSQL", startPostgreSql],
   ["MySQL", startMySql],
-])("the inbox on %s", (_, start) => {
+])("on %s", (_, start) => {
   const place = new Workplace();
+  let server: Server;
   let pool: ReturnType<typeof poolOf>;
   const inboxOf = (service: string) => new EventInbox({ service, database: { pool, tenants: async () => tenants } });
   const run = async (sql: string, tenant = "acme") => (await new Database({ pool }).runAll(tenant, [[sql]]))[0]?.rows;
 
   beforeAll(async () => {
-    pool = poolOf(await start(place, [...documentedTables(), ...serviceTables], true));
+    server = await start(place, [...documentedTables(), ...serviceTables, ...storageTables], true);
+    pool = poolOf(server);
     await run("INSERT INTO aggregates (tenant_id, id, changes) VALUES ('acme', 'a', 0), ('acme', 'b', 0)");
   });
   afterAll(async () => {
-    await pool.end();
+    await Promise.all([pool.end(), endReplicas()]);
     await place.remove();
   });
 
@@ -38,7 +43,7 @@ describe.each([
     expect(handle).toHaveBeenCalledTimes(60);
   });
 
-  test("deletes its own expired ids in batches, also if the handler fails", async () => {
+  test("the inbox deletes its own expired ids in batches, also if the handler fails", async () => {
     const fill = (tenant: string, service: string, count: number, days: number) => {
       const row = (index: number) => `('${tenant}', '${days}-${index}', '${service}', ${Date.now() - days * 864e5})`;
       const rows = [...Array(count).keys()].map(row).join();
@@ -56,6 +61,47 @@ describe.each([
       expect(await count("acme", "old")).toBe(left);
     }
     expect([await count("acme", "other"), await count("globex", "old")]).toEqual([1, 1]);
+  });
+
+  test("changes of one entity in one transaction build on each other, also if they start together", async () => {
+    const { as, write, entities, database } = await replicaOn(databaseSettings(server), tenants);
+    await write("p", 0);
+    const append = (letter: string) =>
+      entities.update<{ text: string }>("page", "p", ({ text }) => ({ text: text + letter }));
+    const nested = () => entities.update("page", "p", async () => void (await append("c")));
+    const all = () => Promise.all([append("a"), append("b"), nested(), entities.delete("page", "p")]);
+    expect((await as(() => database.transaction(all)))[3]).toMatchObject({ version: 4, data: { text: "abc" } });
+  });
+
+  const effect = (connection: SqlConnection, id: string) =>
+    connection.query(`INSERT INTO effects (tenant_id, id, event_id) VALUES ('acme', '${id}', '')`);
+
+  test("statements that nobody awaits are rolled back with the others, without an unhandled rejection", async () => {
+    const { as, database } = await replicaOn(databaseSettings(server), tenants);
+    let sent: Promise<unknown> | undefined;
+    const work = async (connection: SqlConnection) => {
+      sent = Promise.all([effect(connection, "1"), effect(connection, "2")]);
+      throw new Error("no");
+    };
+    await expect(as(() => database.transaction(work))).rejects.toThrow("no");
+    await expect(sent).resolves.toHaveLength(2);
+    expect(await run("SELECT id FROM effects")).toEqual([]);
+  });
+
+  test("a timeout during a statement is an interruption, and leaves no effect", async () => {
+    const timeout = new AbortController();
+    const sleep = server.dialect === "mysql" ? "SELECT SLEEP(0.5)" : "SELECT pg_sleep(0.5)";
+    const work = async (connection: SqlConnection) => {
+      const both = Promise.allSettled([connection.query(sleep), effect(connection, "late")]);
+      await Promise.resolve();
+      timeout.abort();
+      await both;
+    };
+    const handler = inboxOf("slow").once((_event, lent) =>
+      unlessAborted(timeout.signal, borrowing(lent, work, timeout.signal)),
+    );
+    await expect(handler(event())).rejects.toMatchObject({ name: "InterruptionError" });
+    expect(await run("SELECT id FROM effects")).toEqual([]);
   });
 
   type Change = () => Promise<unknown>;
