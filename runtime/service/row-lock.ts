@@ -2,14 +2,36 @@ import type { SqlConnection } from "../events";
 import { scopeOf } from "./database";
 import { withScope } from "./scope";
 
-/** By transaction and row: the end of the last change that was asked for. */
-const lastChanges = new WeakMap<SqlConnection, Map<string, Promise<unknown>>>();
+interface RowLock {
+  /** The end of the last change that was asked for. */
+  released?: Promise<void>;
+  /** Changes that the running change has started, and that haven't ended. */
+  awaited: Set<{ lock: RowLock }>;
+}
+
+/** By transaction and row. */
+const locks = new WeakMap<SqlConnection, Map<string, RowLock>>();
+
+function lockOf(connection: SqlConnection, row: string): RowLock {
+  const rows = locks.get(connection) ?? new Map<string, RowLock>();
+  const lock = rows.get(row) ?? { awaited: new Set() };
+  locks.set(connection, rows.set(row, lock));
+  return lock;
+}
+
+function waitsFor(first: RowLock, held: RowLock): boolean {
+  const reached = new Set([first]);
+  for (const { awaited } of reached) for (const { lock } of awaited) reached.add(lock);
+  return reached.has(held);
+}
 
 /**
  * Runs one transaction's changes of a row one after the other, e.g. those of a `Promise.all`. The database's lock keeps out only
  * other transactions. A change within a change of the same row doesn't wait.
+ *
+ * @throws if changes would wait for each other
  */
-export function withRowLock<Result>(
+export async function withRowLock<Result>(
   connection: SqlConnection,
   table: string,
   id: string,
@@ -19,16 +41,22 @@ export function withRowLock<Result>(
   const { lockedRows = [] } = scope;
   const row = `${table}/${id}`;
   if (lockedRows.includes(row)) return change();
-  const rows = lastChanges.get(connection) ?? new Map<string, Promise<unknown>>();
+  const lock = lockOf(connection, row);
+  const outerRow = lockedRows.at(-1);
+  const outer = outerRow === undefined ? undefined : lockOf(connection, outerRow);
+  if (outer !== undefined && waitsFor(lock, outer)) {
+    throw new Error(
+      `Deadlock within one transaction: the changes of ${outerRow} and ${row} wait for each other. Await one before you start the other.`,
+    );
+  }
+  const request = { lock };
+  outer?.awaited.add(request);
   const run = (): Promise<Result> => withScope({ ...scope, lockedRows: [...lockedRows, row] }, change);
-  const result = rows.get(row)?.then(run) ?? run();
-  // Without the result, which a large transaction would keep in memory.
-  lastChanges.set(
-    connection,
-    rows.set(
-      row,
-      Promise.allSettled([result]).then(() => undefined),
-    ),
-  );
+  const result = lock.released?.then(run) ?? run();
+  const release = (): void => {
+    outer?.awaited.delete(request);
+    lock.awaited.clear();
+  };
+  lock.released = result.then(release, release);
   return result;
 }

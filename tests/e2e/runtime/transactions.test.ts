@@ -73,6 +73,39 @@ describe.each([
     expect((await as(() => database.transaction(all)))[3]).toMatchObject({ version: 4, data: { text: "abc" } });
   });
 
+  describe("updates that start together, and each update another entity", () => {
+    /** For each pair, updates the first entity, and the second one from its callback. */
+    async function updated(pairs: string[]) {
+      const { as, write, entities, database } = await replicaOn(databaseSettings(server), tenants);
+      const ids = [...new Set(pairs.join(""))];
+      for (const id of ids) await write(id, 0);
+      const append = (id: string, other?: string): Promise<unknown> =>
+        entities.update<{ text: string }>("page", id, async ({ text }) => {
+          if (other !== undefined) await append(other);
+          return { text: `${text}+` };
+        });
+      const all = () => Promise.all(pairs.map(([id = "", other]) => append(id, other)));
+      const outcome = await as(() => database.transaction(all)).then(() => "committed", String);
+      const records = await as(() => Promise.all(ids.map((id) => entities.get<{ text: string }>("page", id))));
+      return { outcome, texts: records.map((record) => record?.data.text) };
+    }
+
+    test("all count", async () => {
+      expect(await updated(["ab", "bc", "ac"])).toEqual({ outcome: "committed", texts: ["++", "++", "++"] });
+    }, 30_000);
+
+    test.each([[["de", "ed"]], [["fg", "gh", "hf"]]])(
+      "are refused if they would wait in a circle: %j",
+      async (pairs) => {
+        expect(await updated(pairs)).toEqual({
+          outcome: expect.stringContaining("Deadlock"),
+          texts: pairs.map(() => ""),
+        });
+      },
+      30_000,
+    );
+  });
+
   const effect = (connection: SqlConnection, id: string) =>
     connection.query(`INSERT INTO effects (tenant_id, id, event_id) VALUES ('acme', '${id}', '')`);
 
