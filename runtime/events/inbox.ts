@@ -3,13 +3,12 @@ import {
   type ConnectionOf,
   Database,
   type EventDatabase,
-  isBorrowed,
-  isBusy,
   marksFor,
   ownedBy,
   type SqlPool,
   type Statement,
 } from "./database";
+import { isBorrowed, isBusy } from "./open-transaction";
 import { isAlive, isDataError, isRolledBack, isUnavailable } from "./database-errors";
 import type { EventHandler } from "./delivery";
 import type { EventEnvelope } from "./envelope";

@@ -1,4 +1,5 @@
-import { afterCommit, Database, type EventDatabase, type SqlConnection, type SqlPool } from "./database";
+import { Database, type EventDatabase, type SqlConnection, type SqlPool } from "./database";
+import { afterCommit } from "./open-transaction";
 import type { EventEnvelope, NewEvent } from "./envelope";
 import { type Log, toStandardOutput } from "./kafka";
 import { metricText } from "./metrics";

@@ -17,7 +17,7 @@ import {
   SagaTable,
   type SqlConnection,
 } from "../events";
-import { borrowing } from "../events/database";
+import { borrowing } from "../events/open-transaction";
 import { InterruptionError } from "../events/outage";
 import { entryFor } from "../events/patterns";
 import { orTimeout } from "../events/pause";

@@ -11,7 +11,8 @@ import {
   OutageError,
   type SqlPool,
 } from "../../../runtime/events";
-import { borrowing, Database } from "../../../runtime/events/database";
+import { Database } from "../../../runtime/events/database";
+import { borrowing } from "../../../runtime/events/open-transaction";
 import { OutboxTable } from "../../../runtime/events/outbox-table";
 import { gate } from "../../runtime/service/fixture";
 import { documentedTables, type Server, startPostgreSql } from "../kafka/databases";

@@ -1,6 +1,7 @@
 import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
 import { EventInbox, type SqlConnection } from "../../../runtime/events";
-import { borrowing, Database } from "../../../runtime/events/database";
+import { Database } from "../../../runtime/events/database";
+import { borrowing } from "../../../runtime/events/open-transaction";
 import { envelopeOf } from "../../../runtime/events/envelope";
 import { unlessAborted } from "../../../runtime/service/escalation";
 import { gate } from "../../runtime/service/fixture";
