@@ -171,10 +171,12 @@ await_copy() {
 }
 `;
 
-/** The report has numbers only: rows don't belong in a log. */
-const compare = `compare() {
-  say "comparing"
-  vdiff create > /dev/null
+/**
+ * VDiff reads replicas, which spares the primaries. But it waits only for a new shard's primary, so a replica's lag looks like a
+ * difference. The report has numbers only: rows don't belong in a log.
+ */
+const compare = `run_vdiff() {
+  vdiff create "$@" > /dev/null
   errors=0
   while true; do
     report="$(ask vdiff show last)"
@@ -183,7 +185,25 @@ const compare = `compare() {
     if [ "$errors" = 24 ]; then fail "the comparison doesn't run: $report"; fi
     sleep 5
   done
-  if has "$report" '^HasMismatch: +false'; then
+}
+differing_tables() {
+  printf '%s\\n' "$report" | while read -r key value; do
+    case "$key" in
+      Table) table="\${value%:}," ;;
+      MismatchedRows: | ExtraRows*) printf '%s' "$table"; table="" ;;
+    esac
+  done
+}
+is_equal() { has "$report" '^HasMismatch: +false'; }
+compare() {
+  say "comparing"
+  run_vdiff
+  if ! is_equal; then
+    tables="$(differing_tables)"
+    say "comparing again on the primaries, because replicas may lag: \${tables%,}"
+    run_vdiff --tablet-types primary --tables="\${tables%,}"
+  fi
+  if is_equal; then
     say "old and new shards are equal. $(printf '%s\\n' "$report" | grep '^RowsCompared')"
     return
   fi

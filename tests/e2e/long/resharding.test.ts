@@ -148,11 +148,23 @@ describe("without an interruption", () => {
     await expectServing(oldShards);
   });
 
-  test("after another switch the old shards stay, until each new one has a complete backup from after it", async () => {
+  test("a new shard's replica that lags doesn't stop another switch", async () => {
+    const replica = (await addReplicas()).at(-1)?.server;
+    const lagBy = async (seconds: number) => {
+      await replica?.query("STOP REPLICA SQL_THREAD");
+      await replica?.query(`CHANGE REPLICATION SOURCE TO SOURCE_DELAY = ${seconds}`);
+      await replica?.query("START REPLICA SQL_THREAD");
+    };
+    // Too early for `complete`.
+    await updates.vitess.vtctld("BackupShard", `${keyspace}/-40`);
+    await lagBy(10);
+    const output = await succeeds(Switch, "second switch").finally(() => lagBy(0));
+    expect(output).toMatch(/comparing again on the primaries.*orders/);
+    await expectServing(newShards);
+  });
+
+  test("the old shards stay, until each new one has a complete backup from after the switch", async () => {
     const { vitess, bucket } = updates;
-    await addReplicas();
-    await vitess.vtctld("BackupShard", `${keyspace}/-40`);
-    await succeeds(Switch, "second switch");
     await succeeds(Switch, "repeated switch");
     for (const shard of ["40-80", "80-c0"]) await vitess.vtctld("BackupShard", `${keyspace}/${shard}`);
     const unfinished = (await vitess.vtctld("GetBackups", `${keyspace}/80-c0`)).trim();
@@ -208,7 +220,7 @@ describe("with interruptions, where tenants share the tables", () => {
     await serverOf("c0-").query(`DELETE FROM ${keyspace}.orders WHERE id LIKE 'seeded-%' LIMIT 2`);
     await isRefused(
       Switch,
-      /Table orders:\s+MismatchedRows: +1\s+ExtraRowsSource: +2\s+shop: old and new shards differ/,
+      /may lag: orders\s+Table orders:\s+MismatchedRows: +1\s+ExtraRowsSource: +2\s+shop: old and new shards differ/,
     );
     await expectServing(oldShards);
     await succeeds(Cancel, "cancel");
