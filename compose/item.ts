@@ -19,6 +19,8 @@ export class Item {
     readonly line = 1,
     readonly path = "",
     readonly tag?: string,
+    /** The variables that interpolation has put into its text. */
+    readonly inserted: [name: string, value: string][] = [],
   ) {}
 
   get place(): string {
@@ -54,7 +56,7 @@ export class Item {
   /** Another value at the same place. A mistyped key may contain a value, so the path has only its first word. */
   with(value: Value, key?: string, line = this.line): Item {
     const path = [this.path, key?.replace(/[^\w.-].*/s, "")].filter(Boolean).join(".");
-    return new Item(value, this.source, line, path, key === undefined ? this.tag : undefined);
+    return new Item(value, this.source, line, path, key === undefined ? this.tag : undefined, [...this.inserted]);
   }
 
   /** The keys that nobody has asked for, in the maps that somebody has looked into. */

@@ -10,6 +10,8 @@ export interface Part extends Service, Mounts {
   name: string;
   /** The names by which others reach it in Compose. */
   hosts: string[];
+  /** The services of `depends_on` and `links`. */
+  needs: [key: string, at: Item][];
   command: string[] | undefined;
   args: string[] | undefined;
   isJob: boolean;
@@ -39,11 +41,15 @@ const otherImages: KnownImage[] = [
 
 export function partsOf(project: Project): Part[] {
   const taken = new Set(project.services.map(({ key }) => key));
+  const hostsOf = hostsIn(project);
   return project.services.map(({ key, item, variables }): Part => {
     let name = `${/^[a-z]/i.test(key) ? "" : "app-"}${key}`.toLowerCase().replace(/[^a-z\d-]|(?<=^.{38}).+/g, "-");
     for (name = name.replace(/-+$/, ""); name !== key && taken.has(name);) name += "2";
     taken.add(name);
-    const hosts = [key, ...["container_name", "hostname"].flatMap((each) => item.get(each).text || [])];
+    const hosts = hostsOf(key);
+    const needs = [
+      ...new Map([...linksOf(item).map(({ key, at }) => [key, at] as const), ...item.get("depends_on").entries]),
+    ];
     if (hosts.some((host) => host !== name)) item.changed("only its name in the stack is a host: check for others");
     const conditions = project.services.map((other) => other.item.get("depends_on").get(key).get("condition").text);
     const mayEnd = !/^(always|unless-stopped)$/.test(item.get("restart").text ?? "") && !item.get("ports").isSet;
@@ -52,8 +58,54 @@ export function partsOf(project: Project): Part[] {
     const image = (item.get("image").text ?? "").replace(/.*bitnami.*|^.*\/|[:@][^/]*$/g, "");
     const known = [postgres, redis, ...otherImages].find((each) => each.name.test(image));
     const [command, args] = [wordsOf(item.get("entrypoint")), wordsOf(item.get("command"))];
-    return { key, item, variables, name, hosts, command, args, isJob, known, urls: [], ...mountsOf(item, project) };
+    return {
+      key,
+      item,
+      variables,
+      name,
+      hosts,
+      needs,
+      command,
+      args,
+      isJob,
+      known,
+      urls: [],
+      ...mountsOf(item, project),
+    };
   });
+}
+
+function linksOf(service: Item): { key: string; alias: string; at: Item }[] {
+  return service.get("links").list.map((link) => {
+    const [key = "", alias = key] = (link.text ?? "").split(":");
+    return { key, alias, at: link.with(null) };
+  });
+}
+
+/** The names of each service. An alias with a dot is mostly the address for visitors, which must stay in the variables. */
+function hostsIn({ services }: Project): (key: string) => string[] {
+  const own = services.flatMap(({ key, item }) =>
+    [key, item.get("container_name").text || key].map((alias) => ({ key, alias })),
+  );
+  const aliases = services.flatMap(({ key, item }) => {
+    const networks = item.get("networks");
+    if (networks.isSet) networks.leftOut("only its aliases are translated: the stack has one network");
+    const given = [item.get("hostname"), ...networks.entries.flatMap(([, network]) => network.get("aliases").list)];
+    return [...given.flatMap((at) => (at.text ? { key, alias: at.text, at } : [])), ...linksOf(item)];
+  });
+  const kept = aliases.filter(({ key, alias, at }) => {
+    const rivals = [...own, ...aliases].filter((other) => other.alias === alias && other.key !== key);
+    if (rivals.length === 0 && !/\.|^localhost$/.test(alias)) return true;
+    return at.leftOut("is a domain, or a name of several services: values that have it are unchanged");
+  });
+  return (key) => [...new Set([...own, ...kept].flatMap((each) => (each.key === key ? each.alias : [])))];
+}
+
+/** In the form of a list. Undefined if the check is switched off. */
+export function healthTestOf(check: Item): string[] | undefined {
+  const words = check.get("test").list.map(({ text = "" }) => text);
+  const test = typeof check.get("test").value === "string" && words.length > 0 ? ["CMD-SHELL", ...words] : words;
+  return test.length === 0 || test[0] === "NONE" || check.get("disable").text === "true" ? undefined : test;
 }
 
 /** Finds a service as a host: in a URL, before a port, or as the whole value of a variable such as `DB_HOST`. */
@@ -83,8 +135,8 @@ export function callsTo(part: Part, parts: Part[]): { caller: Part; variable: st
 export function portsOf(part: Part, parts: Part[]): number[] {
   const { item, known } = part;
   const declared = [...item.get("ports").list, ...item.get("expose").list].flatMap(declaredPort);
-  const test = item.get("healthcheck").get("test").list;
-  const hint = known?.port ?? /(?:localhost|127\.0\.0\.1):(\d+)/.exec(test.map(({ text }) => text).join(" "))?.[1];
+  const test = healthTestOf(item.get("healthcheck")) ?? [];
+  const hint = known?.port ?? /(?:localhost|127\.0\.0\.1):(\d+)/.exec(test.join(" "))?.[1];
   const found = [...declared, ...callsTo(part, parts).map(({ port }) => port), hint].map(Number);
   const ports = [...new Set(found)].filter((port) => Number.isInteger(port) && port > 0 && port < 65_536);
   // An image's usual port, or that of a health check, may be closed to others.

@@ -4,7 +4,7 @@ import { basename, relative, resolve } from "node:path";
 import { type Item, pathOf } from "./item";
 import { hostIn, type Part } from "./parts";
 import { type Project, valuesOf } from "./project";
-import { isSecret, secretName, type Secrets } from "./secrets";
+import { hasSecretName, secretName, type Secrets } from "./secrets";
 
 /** `folder` has the stack file. */
 export type Context = { project: Project; parts: Part[]; ports: Map<Part, number[]>; secrets: Secrets; folder: string };
@@ -22,9 +22,9 @@ export function imageOf(
     build.leftOut(`has no Dockerfile on this machine${image === undefined ? ": add one" : ", so the image is pulled"}`);
     if (image !== undefined) return { image };
   }
-  const args = valuesOf(build.get("args"), project.variables).flatMap(([key, { text, leftOut }]) => {
-    if (text !== undefined && !isSecret(key, text) && !secrets.isIn(text)) return [[key, text]];
-    return leftOut("has no value, or a secret that the image would show") ?? [];
+  const args = valuesOf(build.get("args"), project.variables).flatMap(([key, at]) => {
+    if (at.text !== undefined && !secrets.isWhole(key, at) && !secrets.isIn(at.text)) return [[key, at.text]];
+    return at.leftOut("has no value, or a secret that the image would show") ?? [];
   });
   const context = relative(folder, local).replaceAll("\\", "/") || ".";
   const more = { dockerfile, target: build.get("target").text, args: args[0] && Object.fromEntries(args) };
@@ -46,11 +46,14 @@ export function programOf(part: Part, { parts, secrets }: Context): { configurat
       keys.set(own, key);
       return at.changed("has $(NAME) in the place of a secret. In a URL its value must be URL-encoded") ?? own;
     };
-    return withHosts(secrets.hidden(text, refer, before), at, variable);
+    return withHosts(secrets.hidden(text, at, refer, before), at, variable);
   }
   const own = [...part.variables].filter(([name]) => !part.urls.includes(name));
-  for (const [name, at] of own)
-    if (isSecret(name, at.text ?? "")) keys.set(name, secrets.keyFor(name, at.text ?? "", at));
+  for (const [name, at] of own) {
+    if (secrets.isWhole(name, at)) keys.set(name, secrets.keyFor(name, at.text ?? "", at));
+    else if (at.text === "" && hasSecretName(name))
+      at.guessed("is empty. If it needs a password or key, move it to secrets");
+  }
   const configuration = Object.fromEntries<string>([
     ...own.filter(([name]) => !keys.has(name)).map(([name, at]) => [name, hidden(at.text ?? "", at, name)] as const),
     ...part.urls.filter((name) => name !== "DATABASE_URL").map((name) => [name, "$(DATABASE_URL)"] as const),

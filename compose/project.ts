@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { UserError } from "../stack-file/errors";
 import { Item, longForm, type Note, pathOf, readText, unreadable } from "./item";
 import { merge, parseFile } from "./parse";
-import { readVariables, type Variables } from "./syntax";
+import { readRawVariables, readVariables, type Variables } from "./syntax";
 
 /** `variables` come from `env_file` and `environment`. */
 export type Service = { key: string; item: Item; variables: Map<string, Item> };
@@ -67,15 +67,21 @@ function extended(service: Item, services: Item, variables: Variables, seen: str
 
 /** A name without a value takes that of the shell or of `.env`. */
 export const valuesOf = (map: Item, variables: Variables): [string, Item][] =>
-  map.entries.map(([name, item]) => [name, item.isSet ? item : item.with(variables.get(name, item) ?? null)]);
+  map.entries.map(([name, item]) => {
+    const value = item.isSet ? undefined : variables.get(name, item);
+    if (value === undefined) return [name, item];
+    item.inserted.push([name, value]);
+    return [name, item.with(value)];
+  });
 
 function environmentOf(service: Item, variables: Variables): Map<string, Item> {
   const [own, found] = [new Map(valuesOf(service.get("environment"), variables)), new Map<string, Item>()];
   const outer: Variables = { ...variables, get: (name, at) => variables.get(name, at) ?? own.get(name)?.text };
   for (const entry of service.get("env_file").list.map((each) => longForm(each, "path"))) {
-    const file = pathOf(entry.get("path"));
+    const [file, format] = [pathOf(entry.get("path")), entry.get("format").text];
+    if (format && format !== "raw") entry.get("format").error("must be raw, or be left out");
     if (entry.get("required").text === "false" && !existsSync(file)) entry.leftOut("is missing");
-    else readVariables(file, entry, outer, found);
+    else (format ? readRawVariables : readVariables)(file, entry, outer, found);
   }
   const isKept = ([name, { isSet, leftOut }]: [string, Item]): boolean | undefined =>
     (isSet && /^[A-Za-z_][\w.-]*$/.test(name)) || leftOut("has no value, or a name that Kubernetes refuses");

@@ -21,7 +21,7 @@ export function withStores(all: Part[]): { parts: Part[]; database?: object } {
   const databases = new Set(calls.map(({ variable, text }) => variable && plainUrl.exec(text)?.[1]));
   const fits = (part: Part): boolean =>
     urlsOf(part).length === 0
-      ? !part.item.get("depends_on").entries.some(([key]) => key === server.key)
+      ? !part.needs.some(([key]) => key === server.key)
       : ofPlatform.every((name) => !part.variables.has(name) || urlsOf(part).includes(name));
   const [image, vector, major = postgresDefaults.version] = plainImage.exec(server.item.get("image").text ?? "") ?? [];
   const version = Math.max(Number(major), postgresBounds.version[0]);

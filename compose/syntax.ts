@@ -25,7 +25,7 @@ function valueOf(reference: string, variables: Variables, at: Item): string {
   if (!isSet && operator === "?") at.error(`needs the variable ${name}: set it in .env`);
   if (!isSet && operator === undefined) at.guessed("has a variable that isn't set. It is empty, as in Compose");
   const value = operator === (isSet ? "+" : "-") ? interpolate(other, variables, at) : (given ?? "");
-  if (operator !== "+") variables.inserted.push([name, value]);
+  if (operator !== "+") for (const { inserted } of [variables, at]) inserted.push([name, value]);
   return value;
 }
 
@@ -50,6 +50,18 @@ export function readVariables(file: string, at: Item, outer: Variables, found = 
     if (own !== undefined) found.set(name, place.with(own));
   }
   return variables;
+}
+
+/** The same for `format: raw`, in which quotes, `$` and `#` are part of a value. */
+export function readRawVariables(file: string, at: Item, outer: Variables, found: Map<string, Item>): void {
+  const lines = (readText(file) ?? at.error(unreadable) ?? "").split("\n");
+  for (const [index, line] of lines.entries()) {
+    const [name = "", written] = line.trimStart().split(/=(.*)/s);
+    if (/^(#|$)/.test(line.trimStart())) continue;
+    const place = new Item(null, { ...at.source, file }, index + 1, /^\S+$/.test(name) ? name : "");
+    const value = place.path === "" ? place.error("must be NAME=value") : (written ?? outer.get(name, place));
+    if (value !== undefined) found.set(name, place.with(value));
+  }
 }
 
 /** Compose splits a command as a shell would, but runs no shell. */

@@ -1,5 +1,5 @@
 import type { Item } from "./item";
-import { type Part, postgres, redis } from "./parts";
+import { healthTestOf, type Part, postgres, redis } from "./parts";
 import { type Context, imageOf, programOf } from "./program";
 
 /** An entry of `omega:services` or `omega:jobs`. Keys that it doesn't need are undefined or empty. */
@@ -48,7 +48,7 @@ function disksOf(part: Part, { parts }: Context): { disks: string[]; scratch: st
 }
 
 function awaitedBy(part: Part, { project, parts, ports }: Context): string[] {
-  const names = part.item.get("depends_on").entries.flatMap(([key, at]) => {
+  const names = part.needs.flatMap(([key, at]) => {
     const report = at.get("required").text === "false" ? at.leftOut : at.error;
     if (!project.services.some((each) => each.key === key)) return report("is no active service") ?? [];
     const other = parts.find((each) => each.key === key);
@@ -59,9 +59,8 @@ function awaitedBy(part: Part, { project, parts, ports }: Context): string[] {
 }
 
 function healthOf(check: Item, { secrets }: Context): { health?: object; probe?: object } {
-  const words = check.get("test").list.map(({ text = "" }) => text);
-  const [kind, ...rest] = typeof check.get("test").value === "string" ? ["CMD-SHELL", ...words] : words;
-  if (kind === undefined || kind === "NONE" || check.get("disable").text === "true") return {};
+  const [kind, ...rest] = healthTestOf(check) ?? [];
+  if (kind === undefined) return {};
   const [interval = 30, timeout = 30, start = 0] = times.map((key) => amount(check.get(key), seconds));
   const patience = start + interval * (amount(check.get("retries")) ?? 3);
   if (secrets.isIn(rest.join(" "))) return check.leftOut("has a secret in it: a connection to the port counts") ?? {};

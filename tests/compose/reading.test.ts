@@ -39,6 +39,17 @@ INHERITED
   });
 });
 
+test("an env_file with format: raw keeps quotes, dollars and comments in its values", () => {
+  const raw = (text: string, format = "raw") =>
+    translated({ "compose.yaml": web(`env_file: [{ path: a, format: ${format} }]`), a: text, ".env": "B=b" });
+  expect(raw('# note\r\n\r\n  A="$B" # a=1 \r\nB\r\nC').named("web").configuration).toEqual({
+    A: '"$B" # a=1 ',
+    B: "b",
+  });
+  expect(() => raw("A=1\nexport B=2")).toThrow("a:2 must be NAME=value");
+  expect(() => raw("", "ini")).toThrow("web.env_file.format must be raw");
+});
+
 test("the shell wins over .env, environment over env_file, and a later file over an earlier one", () => {
   const compose = web(
     "env_file: [a.env, { path: b.env }, { path: c.env, required: false }]",

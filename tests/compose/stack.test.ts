@@ -123,6 +123,7 @@ describe("PostgreSQL stays a service", () => {
     ["two databases", `${url}, OTHER: postgres://u:p@db/other`],
     ["a variable that the platform sets", `${url}, DATABASE_NAME: app`],
     ["a client without a URL", url, undefined, "  other: { image: other:1, depends_on: [db] }"],
+    ["a linked client without a URL", url, undefined, "  other: { image: other:1, links: [db] }"],
     ["a second server", url, undefined, "  other: { image: postgres:17 }"],
     ["settings", url, "image: postgres:17, command: -c fsync=off"],
     ["scripts", url, "image: postgres:17, volumes: [./init.sql:/docker-entrypoint-initdb.d/init.sql]"],
@@ -158,6 +159,37 @@ test("ports and hosts come from callers", () => {
   });
   expect(placesOf("NOBODY CAN CALL IT")).toEqual(["compose.yaml:2 web"]);
 });
+
+test("aliases and links are hosts, unless they are domains or ambiguous", () => {
+  const { named, placesOf } = translated(`services:
+  web:
+    image: web:1
+    hostname: shop.example.com
+    links: ["db:database"]
+    environment: { A_HOST: database, B: "mysql://sql/x", C: "http://store:9000", SITE: "https://shop.example.com" }
+  db: { image: mysql:8.4, networks: { back: { aliases: [sql, store] } } }
+  files: { image: files:1, networks: { front: { aliases: [store] } } }`);
+  expect(named("web")).toMatchObject({
+    configuration: { A_HOST: "db", B: "mysql://db/x", C: "http://store:9000", SITE: "https://shop.example.com" },
+    dependsOn: ["db"],
+  });
+  expect(placesOf("values that have it are unchanged")).toEqual([
+    "compose.yaml:4 web.hostname",
+    "compose.yaml:7 db.networks.back.aliases",
+    "compose.yaml:8 files.networks.front.aliases",
+  ]);
+  expect(placesOf("one network")).toEqual(["compose.yaml:7 db.networks", "compose.yaml:8 files.networks"]);
+});
+
+test.each(["{ disable: true }", "{ test: [NONE] }", "{ test: !reset '' }", "!reset {}"])(
+  "a worker with the healthcheck %s takes no port from the check of the service that it extends",
+  (check) => {
+    const { named } = translated(`services:
+  web: { image: app:1, healthcheck: { test: "curl -f localhost:8000" } }
+  worker: { extends: web, healthcheck: ${check} }`);
+    expect([named("web").port, named("worker").port, named("worker").health]).toEqual([8000, "none", undefined]);
+  },
+);
 
 test("a volume of two services is listed", () => {
   const service = (name: string) => `  ${name}: { image: ${name}:1, volumes: [media:/media], scale: 2 }\n`;
@@ -218,7 +250,10 @@ describe("secrets", () => {
   });
 
   test("settings about them stay plain", () => {
-    const plain = { DB_PASSWORD_FILE: "/run/secrets/db", TOKEN_TTL: "60", SMTP_PASSWORD: "", USE_TOKEN: "false" };
+    const plain = {
+      ...{ DB_PASSWORD_FILE: "/run/secrets/db", TOKEN_TTL: "60", SMTP_PASSWORD: "", USE_TOKEN: "false" },
+      ...{ API_KEY_RATE_LIMIT: "60/minute", REDIS_TLS_KEY: "/certs/redis.key" },
+    };
     expect(withLine(`environment: ${JSON.stringify(plain)}`).named("web").configuration).toEqual(plain);
   });
 
@@ -249,5 +284,72 @@ describe("secrets", () => {
       DB_USER: "notebook",
       URL: "mysql://notebook:$(DB_PASSWORD)@x/notebook",
     });
+  });
+});
+
+describe("the source of a secret", () => {
+  const web = (lines: string[], dotEnv = "", top = "") =>
+    translated({
+      "compose.yaml": `services:\n  web:\n    image: web:1\n    ${lines.join("\n    ")}\n${top}`,
+      ".env": dotEnv,
+    });
+
+  test.each([
+    "command: [serve, --stripe, '${STRIPE}']",
+    "environment: { PAY: '${STRIPE}' }",
+    "environment: [STRIPE]",
+    "env_file: .env",
+    "configs: [settings]",
+    "healthcheck: { test: 'check ${STRIPE}' }",
+    "build: { args: [STRIPE] }",
+  ])("a variable that Compose's secrets name stays out of %s", (line) => {
+    const top = "secrets: { stripe: { environment: STRIPE } }\nconfigs: { settings: { content: 'x=${STRIPE}' } }";
+    const compose = `services:\n  web:\n    image: web:1\n    ${line}\n${top}`;
+    const { stackFile, report } = translated({ "compose.yaml": compose, ".env": "STRIPE=hunter2", Dockerfile: "" });
+    expect(stackFile + report).not.toContain("hunter2");
+  });
+
+  test("is its variable, even if another has the same placeholder", () => {
+    const { named, report } = web(
+      [
+        "environment:",
+        "  - APP_PASSWORD=${USER_PASSWORD}",
+        "  - ADMIN=mysql://root:${ROOT_PASSWORD}@x",
+        "  - PLACE=mysql://u:${USER_PASSWORD}@x",
+        "command: [serve, '-p${ROOT_PASSWORD}']",
+      ],
+      "ROOT_PASSWORD=change-me\nUSER_PASSWORD=change-me",
+    );
+    expect(named("web")).toMatchObject({
+      configuration: { ADMIN: "mysql://root:$(SECRET_ROOT_PASSWORD)@x", PLACE: "mysql://u:$(APP_PASSWORD)@x" },
+      args: ["serve", "-p$(SECRET_ROOT_PASSWORD)"],
+    });
+    expect(report.match(/(?<=serviceSecrets\.app\.).*/g)).toEqual([
+      "APP_PASSWORD  # compose.yaml:5, from the variable USER_PASSWORD",
+      "ROOT_PASSWORD  # compose.yaml:6",
+    ]);
+  });
+
+  test("keeps two services' variables of one name apart", () => {
+    const { named } = web(
+      ["environment: { PASSWORD: '${A}' }"],
+      "A=change-me\nB=change-me",
+      "  other: { image: other:1, environment: { PASSWORD: '${B}' } }",
+    );
+    expect([named("web").secrets, named("other").secrets]).toMatchObject([
+      [{ key: "PASSWORD" }],
+      [{ key: "PASSWORD_2" }],
+    ]);
+  });
+
+  test("isn't a password that merely occurs in the text", () => {
+    const { named, report } = web(["environment: { DB_PASSWORD: changeme, MAIL: changeme@example.com }"]);
+    expect(named("web").configuration).toEqual({ MAIL: "$(SECRET_MAIL_VALUE)@example.com" });
+    expect(report).toContain("MAIL_VALUE  # compose.yaml:4, equal to DB_PASSWORD there: check whether it must be");
+  });
+
+  test("is asked for if the value is empty", () => {
+    const { placesOf } = web(["environment: { DB_PASSWORD: '', TITLE: '' }"]);
+    expect(placesOf("move it to secrets")).toEqual(["compose.yaml:4 web.environment.DB_PASSWORD"]);
   });
 });
