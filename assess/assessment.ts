@@ -1,4 +1,14 @@
-import { type Bill, billOf, type Context, levels, type Line, nodeRule, shareOfDesign, type Unpriced } from "./cost";
+import {
+  type Bill,
+  billOf,
+  type Context,
+  levels,
+  type Line,
+  nodeRule,
+  shareOfDesign,
+  type Unpriced,
+  unpricedSpot,
+} from "./cost";
 import { assumptionTexts } from "./cost/charge";
 import { type Design, regionsOf } from "./design";
 import { type Loss, lossesOf, strangeProofs } from "./failures";
@@ -222,6 +232,9 @@ function notesOf(design: Design, lines: readonly Line[], regions: number, strang
       : []),
     ...(unsure.length > 0
       ? [`Unconfirmed prices, from only one source: ${unsure.sort(compareTexts).join("; ")}.`]
+      : []),
+    ...(lines.some(({ item }) => item.includes(unpricedSpot))
+      ? ["Spot is counted at the on-demand price. To see the saving, add your own price: aws.ec2.<type>.spot."]
       : []),
     ...strange.map(
       (failure) =>

@@ -203,6 +203,8 @@ const ownNodes = ["aws:eks/nodeGroup", "aws:autoscaling/group", "eks:ManagedNode
 
 /** Prefix of lines in which pods pay for nodes. */
 export const shareOfNodes = "share of the nodes";
+/** In the lines of nodes on Spot that have no price of their own. */
+export const unpricedSpot = "Spot at the on-demand price";
 const unusedRoom = "unused room on nodes";
 
 /** The rule by which the cost of nodes is divided. Undefined if there is no such cost. */
@@ -254,7 +256,7 @@ function nodeCharges(
   // Spot prices change by the hour, so only users' own tables have them. Auto Mode's fee is the same for Spot.
   const hasSpotPrice = first.isOnSpot && situation.prices.find(`${onDemand}.spot`, region) !== undefined;
   const price = hasSpotPrice ? `${onDemand}.spot` : onDemand;
-  const title = first.isOnSpot ? `${type}, Spot${hasSpotPrice ? "" : " at the on-demand price"}` : type;
+  const title = first.isOnSpot ? `${type}, ${hasSpotPrice ? "Spot" : unpricedSpot}` : type;
   const usd = situation.prices.find(onDemand, region)?.usd ?? 0;
   const isAutoMode = ofKind({ resources: [...resources] }, "aws:eks/cluster").some(
     ({ props }) => at(props, "computeConfig.enabled") === true,

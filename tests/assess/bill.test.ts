@@ -181,11 +181,12 @@ test("pods on arm64 pay for Graviton, and those on Spot the user's price for it,
   const entries: Entry[] = [
     ["web", "kubernetes:apps/v1:Deployment", object("apps/v1", "web", { replicas: 4, template: { spec } })],
   ];
-  const costs = (own: object) => {
+  const assessed = (own: object) => {
     const prices = publicPrices().with(readOwnPrices({ "aws.ec2.m7g.xlarge": 0.16, ...own }, "prices.yaml").prices);
-    const { lines } = assessState(entries, { requestsPerSecond: 0, nodeType: "m5.xlarge" }, prices, {
-      isClusterShared: true,
-    });
+    return assessState(entries, { requestsPerSecond: 0, nodeType: "m5.xlarge" }, prices, { isClusterShared: true });
+  };
+  const costs = (own: object) => {
+    const { lines } = assessed(own);
     return Object.fromEntries(
       lines.filter(({ item }) => item.includes("nodes")).map(({ item, monthly }) => [item, monthly[0]]),
     );
@@ -200,6 +201,8 @@ test("pods on arm64 pay for Graviton, and those on Spot the user's price for it,
     ...onDemand,
     "share of the nodes (m7g.xlarge, Spot)": halfAt(0.05),
   });
+  expect(assessed({}).notes.join()).toContain("Spot is counted at the on-demand price");
+  expect(assessed({ "aws.ec2.m7g.xlarge.spot": 0.05 }).notes.join()).not.toContain("Spot");
 });
 
 test("each line of the bill can be worked out from what stands in it", () => {
