@@ -1,5 +1,7 @@
 /** Keys of other tools, with the key that means the same here. */
-const names: Readonly<Record<string, string>> = {
+type Names = Readonly<Record<string, string>>;
+
+const ofWorkloads: Names = {
   env: "configuration",
   environment: "configuration",
   variables: "configuration",
@@ -57,11 +59,18 @@ const names: Readonly<Record<string, string>> = {
   tag: "image",
 };
 
-/** The right key for an unknown one of a service or a job. Undefined if there is none. */
+/** By path, without the indexes of lists. */
+const namesAt = new Map<string, Names>([
+  ["services", ofWorkloads],
+  ["jobs", ofWorkloads],
+  ["ingress", { ingressClass: "className", ingressClassName: "className" }],
+  ["cluster.nodePools", { arch: "architecture", capacityType: "capacity" }],
+]);
+
+/** The right key for an unknown one. Undefined if there is none. */
 export function usualName(path: readonly PropertyKey[], key: string): string | undefined {
-  const [section] = path;
-  const isEntry = path.length === 2 && (section === "services" || section === "jobs");
-  return isEntry && Object.hasOwn(names, key) ? names[key] : undefined;
+  const names = namesAt.get(path.filter((part) => typeof part !== "number").join(".")) ?? {};
+  return Object.hasOwn(names, key) ? names[key] : undefined;
 }
 
 const withoutUnit = (key: string): string =>

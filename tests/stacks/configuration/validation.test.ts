@@ -215,6 +215,18 @@ describe("a wrong configuration", () => {
     expect(errorsOf({ ...valid, ...change })).toEqual([expected]);
   });
 
+  test("Kubernetes' keys for an ingress and a node pool get their names here", () => {
+    const ingress = { namespace: "traefik", hosts: ["a.example.com"], ingressClassName: "traefik" };
+    expect(
+      errorsOf({ ...valid, ingress, cluster: { source: "eks", nodePools: [{ name: "cheap", arch: "arm64" }] } }),
+    ).toEqual(
+      expect.arrayContaining([
+        "ingress.ingressClassName: is called className here",
+        "cluster.nodePools[0].arch: is called architecture here",
+      ]),
+    );
+  });
+
   test("reports everything that is wrong between services, gateway and experiments together", () => {
     const critical = { ...service, name: "payment", bulkhead: "critical", dependencies: [{ service: "catalog" }] };
     const services = [
