@@ -1,5 +1,5 @@
 import { randomInt } from "node:crypto";
-import { createServer } from "node:net";
+import { connect, createServer } from "node:net";
 
 const taken = new Set<number>();
 
@@ -7,16 +7,24 @@ const taken = new Set<number>();
 export async function freePort(): Promise<number> {
   for (;;) {
     const port = randomInt(20_000, 32_000);
-    if (taken.has(port) || !(await isPortFree(port))) continue;
+    if (taken.has(port)) continue;
     taken.add(port);
-    return port;
+    if (await isPortFree(port)) return port;
   }
 }
 
+/** It holds the port for a moment, in which a starting program can't bind it. Wait for a program with `isListening`. */
 export function isPortFree(port: number): Promise<boolean> {
   const server = createServer();
   return new Promise((resolve) => {
     server.once("error", () => resolve(false));
     server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
   });
+}
+
+export function isListening(port: number): Promise<boolean> {
+  const socket = connect(port, "127.0.0.1");
+  return new Promise<boolean>((resolve) => {
+    socket.on("connect", () => resolve(true)).on("error", () => resolve(false));
+  }).finally(() => socket.destroy());
 }

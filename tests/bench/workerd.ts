@@ -1,9 +1,9 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { freePort } from "../../rehearsal/shared/ports";
 
 /** Miniflare's own, which is in no list of ours. */
 const { default: binary } = createRequire(require.resolve("miniflare"))("workerd") as { default: string };
@@ -95,13 +95,4 @@ export class Workerd {
   private read(name: string): string {
     return readFileSync(`/proc/${this.process.pid}/${name}`, "utf8");
   }
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const address = server.address();
-  await new Promise((resolve) => server.close(resolve));
-  if (address === null || typeof address === "string") throw new Error("no port");
-  return address.port;
 }

@@ -4,7 +4,7 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Redis, type RedisOptions } from "ioredis";
-import { isPortFree, freePort } from "../../rehearsal/shared/ports";
+import { freePort, isListening } from "../../rehearsal/shared/ports";
 import { provideTools } from "./tools";
 import { CertificateAuthority } from "../../rehearsal/shared/certificates";
 import { RunningProgram } from "../../rehearsal/shared/processes";
@@ -61,7 +61,7 @@ export class StandInStore {
       folder: this.folder,
       logFile: join(this.folder, "log"),
     });
-    await this.program.until(async () => !(await isPortFree(this.port)));
+    await this.program.until(() => isListening(this.port));
     this.entrancePort = await freePort();
     await new Promise<void>((resolve) => this.entrance.listen(this.entrancePort, "127.0.0.1", resolve));
     return this;

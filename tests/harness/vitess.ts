@@ -1,7 +1,7 @@
 import { readFileSync, symlinkSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type Connection, type ConnectionOptions, createConnection } from "mysql2/promise";
-import { isPortFree, freePort } from "../../rehearsal/shared/ports";
+import { freePort, isListening } from "../../rehearsal/shared/ports";
 import { shell } from "../../rehearsal/cluster/nodes/engine-images";
 import { provideTools } from "./tools";
 import { CertificateAuthority } from "../../rehearsal/shared/certificates";
@@ -83,7 +83,7 @@ export class Vitess {
       ...loopback(web, grpc),
       ...this.bucket.flags,
     ];
-    const isReady = async () => !(await isPortFree(grpc));
+    const isReady = () => isListening(grpc);
     const start = () => this.place.start("vtctld", this.place.program(vtctld), args, isReady, this.bucket.environment);
     this.controlServer = { program: await start(), start, address: `127.0.0.1:${grpc}` };
     // Only the programs that these jobs may call.
@@ -194,7 +194,7 @@ export class Vitess {
       `--initial-advertise-peer-urls=${urls.peer}`,
       `--initial-cluster=default=${urls.peer}`,
     ];
-    await this.place.start("etcd", this.place.program(etcd), args, async () => !(await isPortFree(clients)));
+    await this.place.start("etcd", this.place.program(etcd), args, () => isListening(clients));
     const address = `127.0.0.1:${clients}`;
     this.control = vtctldclient;
     this.topologyAddress = address;
@@ -248,7 +248,7 @@ export class Vitess {
       `--db-credentials-file=${this.place.file(`${name}/credentials.json`, JSON.stringify(noPasswords))}`,
       ...this.mounted(keyspace, name),
     ];
-    const isReady = async () => !(await isPortFree(grpc));
+    const isReady = () => isListening(grpc);
     return { tablet: await this.place.start(name, this.place.program(vttablet), args, isReady, variables), web };
   }
 
@@ -283,7 +283,7 @@ export class Vitess {
       ...buffering,
       ...flags(this.declared.gatewayFlags),
     ];
-    await this.place.start("vtgate", this.place.program(vtgate), args, async () => !(await isPortFree(mysql)));
+    await this.place.start("vtgate", this.place.program(vtgate), args, () => isListening(mysql));
     this.gatewayPort = mysql;
   }
 

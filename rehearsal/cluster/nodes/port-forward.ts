@@ -28,6 +28,7 @@ export async function forwardByKubectl(
   const loop = 'trap exit TERM; while :; do "$@"; sleep 2; done';
   const name = `${prefix}${own}`;
   await processes.start({ name, command: "/bin/sh", args: ["-c", loop, "sh", ...forward] });
+  // A connection would reach the pod, and kubectl ends if that refuses it. If this check takes its port, the loop tries again.
   await waitFor(`${what} (log: ${processes.logFile(name)})`, async () => !(await isPortFree(own)), 120);
   return own;
 }

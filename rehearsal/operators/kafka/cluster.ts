@@ -6,7 +6,7 @@ import { Kafka, logLevel } from "kafkajs";
 import { provideTools } from "../../toolchain";
 import { run } from "../../toolchain/command";
 import { type Certificate, CertificateAuthority } from "../../shared/certificates";
-import { freePort, isPortFree } from "../../shared/ports";
+import { freePort, isListening } from "../../shared/ports";
 import { RunningProgram } from "../../shared/processes";
 import { type Broker, brokerName, brokerProperties, certificatesIn, javaOptions, propertiesOf } from "./properties";
 
@@ -133,9 +133,7 @@ export class KafkaCluster {
       logFile: join(folder, "log"),
     });
     this.running.set(id, program);
-    await program.until(async () =>
-      role === "controller" ? !(await isPortFree(ports.controller)) : this.isServing(id),
-    );
+    await program.until(async () => (role === "controller" ? isListening(ports.controller) : this.isServing(id)));
   }
 
   async kill(id: number): Promise<void> {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { createConnection, type Socket } from "node:net";
 import { connect, createServer, type Server } from "node:tls";
 import { CacheEngine, EvictionPolicy, IssuerKind, RateLimiter, RegionalCache } from "../../../components";
-import { isPortFree, freePort } from "../../../rehearsal/shared/ports";
+import { freePort, isListening } from "../../../rehearsal/shared/ports";
 import { provideTools } from "../../harness/tools";
 import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
 import { emittedObjects } from "./emitted";
@@ -78,7 +78,7 @@ beforeAll(async () => {
   writeFileSync(join(folder, "redis.conf"), settings.join("\n"), { mode: 0o600 });
   const store = new RunningProgram({ command, args: ["redis.conf"], folder, logFile: join(folder, "store.log") });
   running.push(store);
-  await store.until(async () => !(await isPortFree(plainPort)));
+  await store.until(() => isListening(plainPort));
   // This build of Redis knows no TLS: something before it does.
   storePort = await freePort();
   front = createServer({ cert: certificate, key }, (client) => {

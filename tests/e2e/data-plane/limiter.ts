@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CounterStore, RateLimiter, type RateLimiterArgs } from "../../../components";
-import { isPortFree, freePort } from "../../../rehearsal/shared/ports";
+import { freePort, isListening } from "../../../rehearsal/shared/ports";
 import { provideTools } from "../../harness/tools";
 import { isOfMesh } from "../../harness/mesh/adapt";
 import { emittedObjects } from "./emitted";
@@ -83,7 +83,7 @@ export async function startStore(mesh: Mesh, { store }: LimiterObjects, port: nu
   const args = [...(store.args ?? []), "--port", String(port), "--bind", "127.0.0.1"];
   return new Restartable(async () => {
     const running = new RunningProgram({ command, args, folder, logFile: join(folder, "log") });
-    await running.until(async () => !(await isPortFree(port)));
+    await running.until(() => isListening(port));
     return running;
   }).start();
 }

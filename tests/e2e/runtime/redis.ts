@@ -1,4 +1,4 @@
-import { isPortFree } from "../../../rehearsal/shared/ports";
+import { isListening } from "../../../rehearsal/shared/ports";
 import { RunningProgram } from "../../../rehearsal/shared/processes";
 import { provideTools } from "../../harness/tools";
 
@@ -12,6 +12,6 @@ export async function startRedis(folder: string, port: number, ...options: strin
     folder,
     logFile: `${folder}/log-${port}`,
   });
-  await program.until(async () => !(await isPortFree(port)));
+  await program.until(() => isListening(port));
   return program;
 }

@@ -3,7 +3,7 @@ import type { BackupArgs } from "../../../../components";
 import { waitFor } from "../../../../rehearsal/cluster/api/wait";
 import { Workplace } from "../../../../rehearsal/operators/vitess/workplace";
 import { run } from "../../../../rehearsal/shared/outcome";
-import { freePort, isPortFree } from "../../../../rehearsal/shared/ports";
+import { freePort, isListening } from "../../../../rehearsal/shared/ports";
 import { provideTools } from "../../../harness/tools";
 
 const [name, folder] = ["backups", "staging"];
@@ -26,7 +26,7 @@ export class Bucket {
     for (const part of ["master", "volume", "filer", "admin"]) {
       args.push(`-${part}.port=${await freePort()}`, `-${part}.port.grpc=${await freePort()}`);
     }
-    await this.place.start("weed", this.place.program(weed), args, async () => !(await isPortFree(port)), key);
+    await this.place.start("weed", this.place.program(weed), args, () => isListening(port), key);
     this.endpoint = `http://127.0.0.1:${port}`;
     const credentials = [
       "[default]",
