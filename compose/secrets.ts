@@ -12,7 +12,7 @@ const secretVariable =
 const noSecret = /^(|true|false|yes|no|on|off|none|null|enabled|disabled|[01])$/i;
 /** Settings about a secret, such as `DB_PASSWORD_FILE=/run/secrets/db` and `TOKEN_TTL=60`. */
 const aboutSecret =
-  /_(FILE|PATH|DIR)=\/\S*$|=\/[\w./-]+\.(key|pem)$|_(TTL|LENGTH|DAYS|HOURS|MINUTES|SECONDS|TIMEOUT|EXPIRY|SIZE|LIMIT)=\d+([a-z]|\/[a-z]+)?$/;
+  /_(FILE|PATH|DIR)=\/\S*$|=\/[\w./-]+\.(key|pem)$|_(TTL|LENGTH|DAYS|HOURS|MINUTES|SECONDS|TIMEOUT|EXPIRY|SIZE)=\d+[a-z]?$/;
 const secretFormat =
   /PRIVATE KEY-----|\beyJ[\w-]{8,}\.eyJ|\b(A[KS]IA[A-Z\d]{16}|gh[ops]_\w{30}|sk[-_][\w-]{20}|xox[abp]-)|hooks\.slack\.com|\/api\/webhooks\/|"kty"/;
 /** The password of a URL, or a token in the place of its user. */

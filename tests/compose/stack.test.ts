@@ -249,12 +249,17 @@ describe("secrets", () => {
     expect(placesOf("has a secret")).toEqual(["compose.yaml:4 web.healthcheck"]);
   });
 
-  test("settings about them stay plain", () => {
+  test("settings about them stay plain, unless the policy pack would refuse that", async () => {
     const plain = {
       ...{ DB_PASSWORD_FILE: "/run/secrets/db", TOKEN_TTL: "60", SMTP_PASSWORD: "", USE_TOKEN: "false" },
-      ...{ API_KEY_RATE_LIMIT: "60/minute", REDIS_TLS_KEY: "/certs/redis.key" },
+      REDIS_TLS_KEY: "/certs/redis.key",
     };
-    expect(withLine(`environment: ${JSON.stringify(plain)}`).named("web").configuration).toEqual(plain);
+    const { named, stackFile } = withLine(
+      `environment: ${JSON.stringify({ ...plain, API_KEY_RATE_LIMIT: "60/minute" })}`,
+    );
+    expect(named("web").configuration).toEqual(plain);
+    const { resources } = await project({ dev: stackFile }).plan("dev");
+    expect(evaluate(resources).map(({ policy }) => policy)).not.toContain("sealed-bindings");
   });
 
   test("Compose's own become files, which the command reads", () => {
