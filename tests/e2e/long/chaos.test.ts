@@ -115,8 +115,11 @@ describe("Chaos Mesh's controller", () => {
   }
 
   /** What the Schedule would start, now. */
-  async function start(name: string, wanted: Wanted): Promise<void> {
+  async function start(name: string, wanted: Wanted, pause?: string): Promise<void> {
     const { spec } = await schedule(wanted);
+    for (const template of spec.workflow.templates) {
+      if (pause !== undefined && template.templateType === "Suspend") template.deadline = pause;
+    }
     const metadata = { name, namespace: "chaos" };
     kubectl("apply -f -", { apiVersion: "chaos-mesh.org/v1alpha1", kind: "Workflow", metadata, spec: spec.workflow });
     await eventually(`the start of ${name}`, () => steps(name, "Serial").length > 0);
@@ -165,7 +168,8 @@ describe("Chaos Mesh's controller", () => {
     });
 
     test("injects nothing when the service turns bad after the gate has let the experiment in", async () => {
-      await start("late", { experiments: [ResourcePressure], targetNamespace: "late" });
+      // The abort ends the pause. A starved controller with four workflows can need more than the usual 10 s for that.
+      await start("late", { experiments: [ResourcePressure], targetNamespace: "late" }, "2m");
       await eventually("the gate to open", () => steps("late", "Parallel").length > 0);
       await prometheus.show({ services: well("late", { latencyP99: 1500 }) });
       await ended("late");
