@@ -58,8 +58,9 @@ class Reading {
           if (error === undefined) resolve();
           else reject(error instanceof Error ? error : new Error(String(error)));
         };
-        const giveUp = () =>
-          end(new Error(`Nothing was read of ${topic} for ${idleMilliseconds} ms: does another job read it too?`));
+        const causes =
+          "another job reads it too, or the brokers are unavailable. Run it again later: no letter is lost";
+        const giveUp = () => end(new Error(`Nothing was read of ${topic} for ${idleMilliseconds} ms: ${causes}`));
         const wait = () => {
           clearTimeout(timer);
           if (!this.isOver) timer = setTimeout(giveUp, idleMilliseconds);
