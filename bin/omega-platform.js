@@ -16,7 +16,7 @@ else require(commandOfProject() || "../dist/cli.js");
 /** A clone compiles the command line when a source has changed. */
 function startClone() {
   if (!existsSync(join(root, "node_modules"))) require("./install");
-  const { compile } = require("../plan/compile");
+  const { compile } = require("../cli/plan/compile");
   const script = join(root, "dist/omega-platform.js");
   void compile(source, script).then(() => require(script));
 }

@@ -1,8 +1,8 @@
 import { hasPreviews, previewStack } from "../stack-file/project";
-import { option } from "../plan/shared/command-line";
-import { UserError } from "../plan/shared/errors";
-import { projectRoot } from "../plan/shared/paths";
-import { stackNames } from "../plan/stack-file";
+import { option } from "./shared/command-line";
+import { UserError } from "./shared/errors";
+import { projectRoot } from "./shared/paths";
+import { stackNames } from "./plan/stack-file";
 
 /** The stack of `--stack`, or the project's only one. As for Pulumi, `acme/demo/dev` and `acme/dev` have the file of `dev`. */
 export function chosenStack(given: string | undefined): string {

@@ -1,4 +1,4 @@
-import { packageRoot, projectRoot } from "../plan/shared/paths";
+import { packageRoot, projectRoot } from "./shared/paths";
 import { chosenStack } from "./chosen-stack";
 import { type Command, command } from "./command";
 import { operateCommands } from "./operate/commands";
@@ -70,7 +70,7 @@ const operation = (name: "up" | "preview" | "refresh" | "down", summary: string)
     },
     run: async ({ stack: given, regions: names, ...flags }) => {
       const stack = chosenStack(given);
-      const regions = flags.part ? [] : (await import("../plan/regions.js")).chosenRegions(stack, names);
+      const regions = flags.part ? [] : (await import("./plan/regions.js")).chosenRegions(stack, names);
       if (regions.length > 0) return (await import("./rehearse/regions.js"))[name](stack, regions, flags);
       return (await import("./rehearse/stack.js"))[name](stack, flags);
     },
@@ -184,7 +184,7 @@ export const program: Command = {
           isPath: true,
         },
       },
-      run: async ({ stack, manifests }) => (await import("./plan.js")).plan(chosenStack(stack), manifests),
+      run: async ({ stack, manifests }) => (await import("./plan-command.js")).plan(chosenStack(stack), manifests),
     }),
     build: command({
       summary: "Build and push a stack's images, and write their digests into its file",
@@ -231,7 +231,7 @@ export const program: Command = {
       },
       run: async ({ stack, state, ...values }) => {
         const subject = state === undefined ? { stack: chosenStack(stack) } : { state };
-        await (await import("../assess/cli.js")).runAssess({ ...values, subject });
+        await (await import("./assess/cli.js")).runAssess({ ...values, subject });
       },
     }),
     improve: command({
@@ -243,7 +243,7 @@ export const program: Command = {
         out: text("<folder>", "Where to write the patch and the report. Default: dist/improve"),
       },
       run: async ({ stack, ...values }) =>
-        (await import("../assess/improve/cli.js")).runImprove({ ...values, stack: chosenStack(stack) }),
+        (await import("./assess/improve/cli.js")).runImprove({ ...values, stack: chosenStack(stack) }),
     }),
     doctor: command({
       summary: "List the tools that a rehearsal needs. With --stack or --context: examine a real cluster for a stack",

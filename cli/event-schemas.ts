@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { loadOwn } from "../plan/load";
-import { planStack } from "../plan/plan";
-import { counted } from "../plan/report";
-import { messageOf, UserError } from "../plan/shared/errors";
-import { projectRoot } from "../plan/shared/paths";
-import { checkedStack } from "../plan/stack-checks";
+import { loadOwn } from "./plan/load";
+import { planStack } from "./plan/plan";
+import { counted } from "./plan/report";
+import { messageOf, UserError } from "./shared/errors";
+import { projectRoot } from "./shared/paths";
+import { checkedStack } from "./plan/stack-checks";
 
 interface SchemaFiles {
   writeSchemaFiles(written: Record<string, unknown>, folder: string): string[];

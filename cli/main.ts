@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { suggestion } from "../components/shared/suggestion";
-import { loadCompilerOnDemand } from "../plan/light-sdk";
-import { hasAbandonedProgram, leaveProcessToPrograms } from "../plan/program-end";
-import { fail, messageOf, missingPackage, UserError } from "../plan/shared/errors";
-import { formatStacksWithMessages } from "../plan/stack-traces";
+import { loadCompilerOnDemand } from "./plan/light-sdk";
+import { hasAbandonedProgram, leaveProcessToPrograms } from "./plan/program-end";
+import { fail, messageOf, missingPackage, UserError } from "./shared/errors";
+import { formatStacksWithMessages } from "./plan/stack-traces";
 import { type AnyValues, type Command, listedOptions, type Option, type Options, optionsOf } from "./command";
 import { program } from "./commands";
 import { helpOf, start } from "./help";

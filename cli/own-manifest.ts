@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { packageRoot } from "../plan/shared/paths";
+import { packageRoot } from "./shared/paths";
 
 interface Manifest {
   name: string;

@@ -3,10 +3,10 @@ import { rmSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { copyMark, hasOwnFile, hasPreviews, ownFilePath, previewStack } from "../stack-file/project";
 import { hasEncrypted } from "../stack-file/secrets";
-import { checkedStack } from "../plan/stack-checks";
-import { UserError } from "../plan/shared/errors";
-import { projectRoot } from "../plan/shared/paths";
-import { isRecord } from "../plan/shared/records";
+import { checkedStack } from "./plan/stack-checks";
+import { UserError } from "./shared/errors";
+import { projectRoot } from "./shared/paths";
+import { isRecord } from "./shared/records";
 import { parseYaml, readYaml } from "../stack-file/yaml";
 
 /** Creates or updates a pull request's stack with `pulumi up`. @param further its number, then flags of `pulumi up` */

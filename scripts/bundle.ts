@@ -1,11 +1,11 @@
 /** Writes the programs of the package into `dist`, each as one file, so that an installation compiles nothing of its own. */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
 import { bundleWorker, packedWorker } from "../components/edge/worker/bundle";
 import { dependencies } from "../package.json";
-import { packageRoot } from "../plan/shared/paths";
-import { compileStandIns } from "../rehearsal/providers/install";
+import { packageRoot } from "../cli/shared/paths";
+import { compileStandIns } from "../cli/rehearsal/providers/install";
 
 const { metafile } = buildSync({
   entryPoints: [join(packageRoot, "cli/main.ts")],
@@ -17,6 +17,8 @@ const { metafile } = buildSync({
   external: ["@pulumi/*", ...Object.keys(dependencies)],
 });
 writeFileSync(packedWorker, bundleWorker());
+// The manual names this path in the package.
+cpSync(join(packageRoot, "cli/assess/prices.json"), join(packageRoot, "assess/prices.json"));
 
 const sources = [metafile, compileStandIns()].flatMap(({ inputs }) => Object.keys(inputs));
 writeFileSync(join(packageRoot, "dist/THIRD-PARTY-NOTICES"), notices([...sources, bundleWorker()].join("\n")));

@@ -10,14 +10,14 @@
  */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { startControlPlanes, stopControlPlanes } from "../rehearsal/cluster";
-import { controlPlaneOptions } from "../rehearsal/environment";
-import { messageOf, UserError } from "../plan/shared/errors";
-import { rehearsalPaths } from "../rehearsal/shared/paths";
-import { screen } from "../rehearsal/shared/screen";
-import { Network } from "../rehearsal/cluster/nodes/network";
-import { importImages, realCluster } from "../rehearsal/cluster/nodes/nodes";
-import { provideNodeTools } from "../rehearsal/cluster/nodes/tools";
+import { startControlPlanes, stopControlPlanes } from "../cli/rehearsal/cluster";
+import { controlPlaneOptions } from "../cli/rehearsal/environment";
+import { messageOf, UserError } from "../cli/shared/errors";
+import { rehearsalPaths } from "../cli/rehearsal/shared/paths";
+import { screen } from "../cli/rehearsal/shared/screen";
+import { Network } from "../cli/rehearsal/cluster/nodes/network";
+import { importImages, realCluster } from "../cli/rehearsal/cluster/nodes/nodes";
+import { provideNodeTools } from "../cli/rehearsal/cluster/nodes/tools";
 
 async function main([command, ...argv]: string[]): Promise<void> {
   const paths = rehearsalPaths();

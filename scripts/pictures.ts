@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { type Browser, launch, type Page } from "puppeteer-core";
-import { fail, UserError } from "../plan/shared/errors";
-import { readFileIfExists } from "../plan/shared/files";
-import { commandFile, packageRoot } from "../plan/shared/paths";
-import { rehearsalPaths } from "../rehearsal/shared/paths";
-import { projectOfShop } from "../rehearsal/shop-project";
-import { findOnPath } from "../rehearsal/toolchain/command";
+import { fail, UserError } from "../cli/shared/errors";
+import { readFileIfExists } from "../cli/shared/files";
+import { commandFile, packageRoot } from "../cli/shared/paths";
+import { rehearsalPaths } from "../cli/rehearsal/shared/paths";
+import { projectOfShop } from "../cli/rehearsal/shop-project";
+import { findOnPath } from "../cli/rehearsal/toolchain/command";
 
 // `make pictures`: screenshots of the report of `assess` and of the running shop, for the manual.
 

@@ -9,11 +9,12 @@ const allowed: Record<string, string[]> = {
   "stack-file": ["stack-file", "components"],
   stacks: ["stacks", "stack-file", "components"],
   policies: ["policies"],
-  plan: ["plan", "stack-file", "components"],
-  rehearsal: ["rehearsal", "plan", "stack-file", "components/kubernetes"],
-  assess: ["assess", "plan", "stack-file", "components/kubernetes"],
-  compose: ["compose", "plan", "stack-file", "components"],
-  cli: ["cli", "assess", "compose", "rehearsal", "plan", "stack-file", "components"],
+  "cli/shared": ["cli/shared", "stack-file", "components"],
+  "cli/plan": ["cli/plan", "cli/shared", "stack-file", "components"],
+  "cli/rehearsal": ["cli/rehearsal", "cli/plan", "cli/shared", "stack-file", "components/kubernetes"],
+  "cli/assess": ["cli/assess", "cli/plan", "cli/shared", "stack-file", "components/kubernetes"],
+  "cli/compose": ["cli/compose", "cli/plan", "cli/shared", "stack-file", "components"],
+  cli: ["cli", "stack-file", "components"],
   runtime: ["runtime"],
 };
 

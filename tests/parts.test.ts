@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../plan/shared/paths";
-import { allTools } from "../rehearsal/environment";
+import { projectRoot } from "../cli/shared/paths";
+import { allTools } from "../cli/rehearsal/environment";
 import { releases } from "../scripts/upgrades/releases";
 import { catalog } from "./harness/tools";
 import { allFiles, ciParts, filesOf, longParts } from "./parts";
@@ -30,7 +30,7 @@ test("each tool is installed before the tests of some part", () => {
 });
 
 test("CONTRIBUTING says which change needs each long part", () => {
-  const section = readFileSync(join(projectRoot, "CONTRIBUTING.md"), "utf8")
+  const section = readFileSync(join(projectRoot, ".github/CONTRIBUTING.md"), "utf8")
     .split("\n## ")
     .find((text) => text.startsWith("Which tests a change needs"));
   const listed = [...(section ?? "").matchAll(/^\| `([\w<>-]+)` /gm)].map(([, name]) => name);

@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { toolsOfNodes } from "../rehearsal/cluster/nodes/tools";
+import { toolsOfNodes } from "../cli/rehearsal/cluster/nodes/tools";
 import { releases } from "../scripts/upgrades/releases";
 import type { ToolName } from "./harness/tools";
 

@@ -1,7 +1,7 @@
 // Installs the tools of the parts of tests/parts.ts that the arguments name.
-import { obstacleOfMachine } from "../rehearsal/cluster/nodes/choice";
-import { allTools } from "../rehearsal/environment";
-import { screen } from "../rehearsal/shared/screen";
+import { obstacleOfMachine } from "../cli/rehearsal/cluster/nodes/choice";
+import { allTools } from "../cli/rehearsal/environment";
+import { screen } from "../cli/rehearsal/shared/screen";
 import { provideTools } from "./harness/tools";
 import { ciParts, longParts } from "./parts";
 

@@ -1,4 +1,4 @@
-import { valueAtPath as at } from "../../plan/shared/property-path";
+import { valueAtPath as at } from "../shared/property-path";
 import { isRecord, itemsOf, type Settings, textOf } from "../../stack-file/values";
 
 /** `set` has the keys of the stack file that mend it, with their values. */

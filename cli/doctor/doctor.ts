@@ -1,9 +1,9 @@
 import { apiRelease } from "../../components/kubernetes/api-types";
-import { type Plan, planStack } from "../../plan/plan";
-import { counted } from "../../plan/report";
-import { UserError } from "../../plan/shared/errors";
-import { projectRoot } from "../../plan/shared/paths";
-import { checkedStack } from "../../plan/stack-checks";
+import { type Plan, planStack } from "../plan/plan";
+import { counted } from "../plan/report";
+import { UserError } from "../shared/errors";
+import { projectRoot } from "../shared/paths";
+import { checkedStack } from "../plan/stack-checks";
 import { lineOf } from "../../stack-file/errors";
 import type { Stack } from "../../stack-file/stack";
 import type { Settings } from "../../stack-file/values";

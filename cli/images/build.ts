@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
-import { UserError, warnAbout } from "../../plan/shared/errors";
-import { projectRoot } from "../../plan/shared/paths";
-import { checkedStack } from "../../plan/stack-checks";
-import { Builder, sourceLabel } from "../../rehearsal/builder/builder";
-import { provideBuilder } from "../../rehearsal/builder/programs";
-import { run } from "../../rehearsal/toolchain/command";
+import { UserError, warnAbout } from "../shared/errors";
+import { projectRoot } from "../shared/paths";
+import { checkedStack } from "../plan/stack-checks";
+import { Builder, sourceLabel } from "../rehearsal/builder/builder";
+import { provideBuilder } from "../rehearsal/builder/programs";
+import { run } from "../rehearsal/toolchain/command";
 import { type Build, buildsOf } from "../../stack-file/builds";
 import {
   hasRegistry,

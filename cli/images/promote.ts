@@ -1,7 +1,7 @@
-import { UserError, warnAbout } from "../../plan/shared/errors";
-import { projectRoot } from "../../plan/shared/paths";
-import { differences, valueAtPath } from "../../plan/shared/property-path";
-import { checkedStack } from "../../plan/stack-checks";
+import { UserError, warnAbout } from "../shared/errors";
+import { projectRoot } from "../shared/paths";
+import { differences, valueAtPath } from "../shared/property-path";
+import { checkedStack } from "../plan/stack-checks";
 import { buildsOf } from "../../stack-file/builds";
 import { lineOf, type Problem } from "../../stack-file/errors";
 import { imageKey, repositoryOf, resolveImage } from "../../stack-file/image-names";

@@ -4,7 +4,7 @@ import { ownRegistry } from "../../stack-file/image-names";
 import { hasOwnFile, previewStack } from "../../stack-file/project";
 import type { Stack } from "../../stack-file/stack";
 import { recordOf, type Settings } from "../../stack-file/values";
-import { stackIn } from "../../plan/stack-file";
+import { stackIn } from "../plan/stack-file";
 
 /** Writes entries of `omega:images` into the stack's own file, and says what has changed. */
 export function release({ directory, name }: Stack, entries: Record<string, string>): void {

@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { UserError } from "../../plan/shared/errors";
-import { readFileIfExists } from "../../plan/shared/files";
-import { isClone, packageRoot } from "../../plan/shared/paths";
+import { UserError } from "../shared/errors";
+import { readFileIfExists } from "../shared/files";
+import { isClone, packageRoot } from "../shared/paths";
 import { ownManifest } from "../own-manifest";
 import { type Files, filesIn, jsonFile } from "./files";
 import { tarball } from "./tar";

@@ -1,4 +1,4 @@
-import { fromCompose } from "../../compose/stack";
+import { fromCompose } from "../compose/stack";
 import { type Files, jsonFile } from "./files";
 
 export const notesFile = "compose-notes.txt";

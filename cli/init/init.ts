@@ -1,8 +1,8 @@
 import { appendFileSync, lstatSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { shellWord } from "../../plan/shared/command-line";
-import { UserError } from "../../plan/shared/errors";
-import { readFileIfExists } from "../../plan/shared/files";
+import { shellWord } from "../shared/command-line";
+import { UserError } from "../shared/errors";
+import { readFileIfExists } from "../shared/files";
 import { start } from "../help";
 import { ownManifest } from "../own-manifest";
 import { isFromRegistry, ownArchive } from "./archive";

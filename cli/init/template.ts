@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
-import { UserError } from "../../plan/shared/errors";
-import { packageRoot } from "../../plan/shared/paths";
+import { UserError } from "../shared/errors";
+import { packageRoot } from "../shared/paths";
 import { type Files, filesIn, jsonFile } from "./files";
 
 const templates = join(packageRoot, "templates");

@@ -1,8 +1,8 @@
 import { runLabel } from "../../components/kubernetes/names";
 import { suggestion } from "../../components/shared/suggestion";
-import { UserError } from "../../plan/shared/errors";
-import { valueAtPath } from "../../plan/shared/property-path";
-import type { StoredResource } from "../../plan/stored-state";
+import { UserError } from "../shared/errors";
+import { valueAtPath } from "../shared/property-path";
+import type { StoredResource } from "../plan/stored-state";
 
 /** A service or a job of a stack's state. */
 export interface Workload {

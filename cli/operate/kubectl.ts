@@ -1,6 +1,6 @@
 import { type ChildProcessWithoutNullStreams, spawn, type SpawnOptions } from "node:child_process";
 import type { types } from "@pulumi/kubernetes";
-import { UserError } from "../../plan/shared/errors";
+import { UserError } from "../shared/errors";
 
 export type Pod = types.output.core.v1.Pod;
 export type Deployment = types.output.apps.v1.Deployment;

@@ -1,4 +1,4 @@
-import { UserError } from "../../plan/shared/errors";
+import { UserError } from "../shared/errors";
 import { selectorOf, workloadNamed } from "./deployed";
 import type { Target } from "./targets";
 

@@ -2,7 +2,7 @@ import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { createWriteStream, fstatSync } from "node:fs";
 import type { Readable, Writable } from "node:stream";
-import { messageOf, UserError } from "../../plan/shared/errors";
+import { messageOf, UserError } from "../shared/errors";
 
 /**
  * kubectl's exit code doesn't say that a command's output has arrived. It is 0 when the connection closes without a status, and

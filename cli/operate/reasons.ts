@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
-import { errorLine } from "../../plan/shared/error-line";
+import { errorLine } from "../shared/error-line";
 import { type Event, type Live, type LiveObject, ofKind, type Pod } from "./kubectl";
 
 /** A program's own text, as one line that can't move the cursor. */

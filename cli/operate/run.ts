@@ -1,5 +1,5 @@
 import { images } from "../../components/shared/images";
-import { UserError } from "../../plan/shared/errors";
+import { UserError } from "../shared/errors";
 import { selectorOf, type Workload, workloadNamed } from "./deployed";
 import { type Kubectl, ofKind } from "./kubectl";
 import { claimsIn, type Template } from "./run-pod";

@@ -2,7 +2,7 @@ import type { ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { constants } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
-import { messageOf, UserError } from "../../plan/shared/errors";
+import { messageOf, UserError } from "../shared/errors";
 import { type Kubectl, type Live, ofKind, type Pod } from "./kubectl";
 import { ownOutput, pipe, started, type Streams } from "./pipe";
 import { containersOf, reasonOf } from "./reasons";

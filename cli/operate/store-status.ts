@@ -1,5 +1,5 @@
-import { UserError } from "../../plan/shared/errors";
-import { valueAtPath } from "../../plan/shared/property-path";
+import { UserError } from "../shared/errors";
+import { valueAtPath } from "../shared/property-path";
 import { quantity } from "../../components/kubernetes/quantity";
 import { type Kubectl, type Live, type LiveObject, ofKind, type PersistentVolumeClaim } from "./kubectl";
 import { isLiving, isReady, joined, podNotes } from "./reasons";

@@ -1,5 +1,5 @@
-import { valueAtPath } from "../../plan/shared/property-path";
-import type { StoredResource } from "../../plan/stored-state";
+import { valueAtPath } from "../shared/property-path";
+import type { StoredResource } from "../plan/stored-state";
 import { metadataOf } from "./deployed";
 import type { Kubectl } from "./kubectl";
 

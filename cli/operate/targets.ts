@@ -2,12 +2,12 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { constants, homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { stackFilePath } from "../../stack-file/project";
-import { commandLine, option } from "../../plan/shared/command-line";
-import { UserError } from "../../plan/shared/errors";
-import { projectRoot } from "../../plan/shared/paths";
-import { stackIn } from "../../plan/stack-file";
-import { type StoredResource, storedResources } from "../../plan/stored-state";
-import { rehearsalPlaces } from "../../rehearsal/shared/paths";
+import { commandLine, option } from "../shared/command-line";
+import { UserError } from "../shared/errors";
+import { projectRoot } from "../shared/paths";
+import { stackIn } from "../plan/stack-file";
+import { type StoredResource, storedResources } from "../plan/stored-state";
+import { rehearsalPlaces } from "../rehearsal/shared/paths";
 import { chosenStack } from "../chosen-stack";
 import { metadataOf, type Workload, workloadsIn } from "./deployed";
 import { Kubectl, runProgram } from "./kubectl";
@@ -131,7 +131,7 @@ export async function rehearsedTarget({ stack: given }: TargetOptions): Promise<
       `the rehearsal has no services or stores of stack ${stack}: ${commandLine("rehearse up", { stack })}`,
     );
   }
-  const { provideImage, rehearsedCluster } = await import("../../rehearsal/environment.js");
+  const { provideImage, rehearsedCluster } = await import("../rehearsal/environment.js");
   const { program, kubeconfig, isSimulated } = await rehearsedCluster(paths, stack);
   const real = `${commandLine("rehearse down", { stack })}, and then ${commandLine("rehearse up", { stack, nodes: "real" })}. Without root on Linux, use ${option("nodes", "kind")}`;
   return {

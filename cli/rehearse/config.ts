@@ -1,16 +1,16 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
-import { UserError } from "../../plan/shared/errors";
-import { writePrivateFile } from "../../plan/shared/files";
+import { UserError } from "../shared/errors";
+import { writePrivateFile } from "../shared/files";
 import { yamlText } from "../../stack-file/yaml-text";
-import { definitionsFolder } from "../../rehearsal/cluster/definitions";
-import { chosenSecrets, chosenSecretsFile } from "../../rehearsal/pulumi/chosen-secrets";
-import { refuseSecondRun } from "../../rehearsal/pulumi/lock";
-import { openSession } from "../../rehearsal/pulumi/session";
-import { rehearsalPaths, stackKubeconfig } from "../../rehearsal/shared/paths";
-import { screen } from "../../rehearsal/shared/screen";
-import { provideTools } from "../../rehearsal/toolchain";
+import { definitionsFolder } from "../rehearsal/cluster/definitions";
+import { chosenSecrets, chosenSecretsFile } from "../rehearsal/pulumi/chosen-secrets";
+import { refuseSecondRun } from "../rehearsal/pulumi/lock";
+import { openSession } from "../rehearsal/pulumi/session";
+import { rehearsalPaths, stackKubeconfig } from "../rehearsal/shared/paths";
+import { screen } from "../rehearsal/shared/screen";
+import { provideTools } from "../rehearsal/toolchain";
 
 interface Flags {
   secret: true | undefined;

@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
-import { runOperators } from "../../rehearsal/operators";
-import { operatorsFolder } from "../../rehearsal/operators/start";
+import { runOperators } from "../rehearsal/operators";
+import { operatorsFolder } from "../rehearsal/operators/start";
 
 /** What `rehearse up --nodes real` starts beside the nodes. @param callers blocks of addresses of this process in their network */
 export async function emulate(callers: string[]): Promise<void> {

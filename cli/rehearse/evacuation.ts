@@ -1,9 +1,9 @@
 import { basename } from "node:path";
-import { regionsOf } from "../../plan/regions";
-import { commandLine, option } from "../../plan/shared/command-line";
-import { messageOf, UserError } from "../../plan/shared/errors";
-import { projectRoot } from "../../plan/shared/paths";
-import { checkedStack } from "../../plan/stack-checks";
+import { regionsOf } from "../plan/regions";
+import { commandLine, option } from "../shared/command-line";
+import { messageOf, UserError } from "../shared/errors";
+import { projectRoot } from "../shared/paths";
+import { checkedStack } from "../plan/stack-checks";
 import { editFile } from "../../stack-file/edit";
 import type { Stack } from "../../stack-file/stack";
 import { itemsOf, recordOf } from "../../stack-file/values";

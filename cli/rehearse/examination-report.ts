@@ -1,4 +1,4 @@
-import type { Examination, ExaminedTool } from "../../rehearsal/toolchain";
+import type { Examination, ExaminedTool } from "../rehearsal/toolchain";
 
 const origins: Record<ExaminedTool["from"], string> = {
   PATH: "PATH",

@@ -1,5 +1,5 @@
-import type { PlannedResource } from "../../plan/plan";
-import { commandLine, kubectlLine } from "../../plan/shared/command-line";
+import type { PlannedResource } from "../plan/plan";
+import { commandLine, kubectlLine } from "../shared/command-line";
 
 /** Names of a plan's services and jobs. */
 export const workloadNames = (resources: readonly PlannedResource[]): string[] =>

@@ -3,14 +3,14 @@ import { buildsOf } from "../../stack-file/builds";
 import { localReference, localRepository, ownRegistry } from "../../stack-file/image-names";
 import { madeUpImages } from "../../stack-file/images";
 import { refusal, type Stack } from "../../stack-file/stack";
-import { UserError } from "../../plan/shared/errors";
-import { projectRoot } from "../../plan/shared/paths";
-import { readProject } from "../../plan/project";
-import { stackIn } from "../../plan/stack-file";
-import { Builder } from "../../rehearsal/builder/builder";
-import { installedBuilder, provideBuilder } from "../../rehearsal/builder/programs";
-import { isOnNodes, loadImage, type RunningNodes } from "../../rehearsal/cluster/nodes/local-images";
-import { screen } from "../../rehearsal/shared/screen";
+import { UserError } from "../shared/errors";
+import { projectRoot } from "../shared/paths";
+import { readProject } from "../plan/project";
+import { stackIn } from "../plan/stack-file";
+import { Builder } from "../rehearsal/builder/builder";
+import { installedBuilder, provideBuilder } from "../rehearsal/builder/programs";
+import { isOnNodes, loadImage, type RunningNodes } from "../rehearsal/cluster/nodes/local-images";
+import { screen } from "../rehearsal/shared/screen";
 
 export interface BuildFlags {
   builder?: string | undefined;

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { kubectlCommand, stopControlPlanes } from "../../rehearsal/cluster";
-import { languageHostFolder, openSession } from "../../rehearsal/pulumi/session";
+import { kubectlCommand, stopControlPlanes } from "../rehearsal/cluster";
+import { languageHostFolder, openSession } from "../rehearsal/pulumi/session";
 import {
   allTools,
   type ClusterChoice,
@@ -11,18 +11,18 @@ import {
   isOnKind,
   provideEnvironment,
   toolsOfKind,
-} from "../../rehearsal/environment";
-import { messageOf, UserError } from "../../plan/shared/errors";
+} from "../rehearsal/environment";
+import { messageOf, UserError } from "../shared/errors";
 import { examinationReport } from "./examination-report";
-import { chosenNodes, obstacleOfMachine } from "../../rehearsal/cluster/nodes/choice";
-import { endKind, kindEngine } from "../../rehearsal/cluster/nodes/kind";
-import { toolsOfNodes } from "../../rehearsal/cluster/nodes/tools";
-import { projectRoot } from "../../plan/shared/paths";
-import { rehearsalPaths, rehearsalPlaces, stackKubeconfig } from "../../rehearsal/shared/paths";
-import { policyPack } from "../../plan/policy-pack";
-import { screen } from "../../rehearsal/shared/screen";
-import { projectOfShop, removeShop } from "../../rehearsal/shop-project";
-import { examineTools, provideTools, type ToolName } from "../../rehearsal/toolchain";
+import { chosenNodes, obstacleOfMachine } from "../rehearsal/cluster/nodes/choice";
+import { endKind, kindEngine } from "../rehearsal/cluster/nodes/kind";
+import { toolsOfNodes } from "../rehearsal/cluster/nodes/tools";
+import { projectRoot } from "../shared/paths";
+import { rehearsalPaths, rehearsalPlaces, stackKubeconfig } from "../rehearsal/shared/paths";
+import { policyPack } from "../plan/policy-pack";
+import { screen } from "../rehearsal/shared/screen";
+import { projectOfShop, removeShop } from "../rehearsal/shop-project";
+import { examineTools, provideTools, type ToolName } from "../rehearsal/toolchain";
 
 const wantedTools = (nodes: string | undefined): ToolName[] =>
   nodes === "kind" ? ["pulumi", ...toolsOfKind] : [...allTools, ...(chosenNodes(nodes) === "real" ? toolsOfNodes : [])];

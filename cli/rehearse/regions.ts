@@ -1,15 +1,15 @@
-import { commandLine, option, optionName } from "../../plan/shared/command-line";
-import { assessCommand } from "../../plan/report";
-import { parallelRegions, type RegionalStack, regionalStacks } from "../../plan/regions";
-import { openSession } from "../../rehearsal/pulumi/session";
+import { commandLine, option, optionName } from "../shared/command-line";
+import { assessCommand } from "../plan/report";
+import { parallelRegions, type RegionalStack, regionalStacks } from "../plan/regions";
+import { openSession } from "../rehearsal/pulumi/session";
 import { sideBySide, type StackRun } from "./side-by-side";
-import { stackIn } from "../../plan/stack-file";
-import { storedOutput } from "../../plan/stored-state";
-import { prepareTools, provideEnvironment } from "../../rehearsal/environment";
-import { UserError } from "../../plan/shared/errors";
-import { projectRoot } from "../../plan/shared/paths";
-import { rehearsalPaths } from "../../rehearsal/shared/paths";
-import { PhaseTimes, screen } from "../../rehearsal/shared/screen";
+import { stackIn } from "../plan/stack-file";
+import { storedOutput } from "../plan/stored-state";
+import { prepareTools, provideEnvironment } from "../rehearsal/environment";
+import { UserError } from "../shared/errors";
+import { projectRoot } from "../shared/paths";
+import { rehearsalPaths } from "../rehearsal/shared/paths";
+import { PhaseTimes, screen } from "../rehearsal/shared/screen";
 import { checkConfiguration, listRemaining, type RunFlags } from "./stack";
 
 type Operation = (stack: string, regions: RegionalStack[], flags: RunFlags) => Promise<void>;

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { packageRoot } from "../../plan/shared/paths";
+import { packageRoot } from "../shared/paths";
 
 /** Starts or ends the shop, which is a program of the repository. */
 export async function shop(stack: string, further: string[]): Promise<void> {

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { commandFile, projectRoot } from "../../plan/shared/paths";
+import { commandFile, projectRoot } from "../shared/paths";
 
 export interface StackRun {
   stack: string;

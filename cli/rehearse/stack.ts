@@ -1,29 +1,29 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { uncheckedLines } from "../../plan/answers";
-import { UserError, warnAbout } from "../../plan/shared/errors";
+import { uncheckedLines } from "../plan/answers";
+import { UserError, warnAbout } from "../shared/errors";
 import { ownFilePath, stackFilePath } from "../../stack-file/project";
-import { checkStackFiles } from "../../plan/stack-checks";
-import { inRehearsal } from "../../rehearsal/providers/unlisted-type";
-import { commandLine } from "../../plan/shared/command-line";
-import { missingSecrets, withChosenSecrets } from "../../rehearsal/pulumi/chosen-secrets";
-import * as engine from "../../rehearsal/pulumi/operations";
-import { type Plan, planStack } from "../../plan/plan";
-import { deletable, type Observation } from "../../rehearsal/pulumi/progress";
-import { type NamedResource, whatStays } from "../../rehearsal/pulumi/state";
-import { keepImages } from "../../rehearsal/pulumi/kept-images";
-import { refuseSecondRun } from "../../rehearsal/pulumi/lock";
-import type { PossibleOrphan } from "../../rehearsal/pulumi/orphans";
-import { forgetOrphans, recover } from "../../rehearsal/pulumi/recovery";
-import { openSession, removeStack, type Session } from "../../rehearsal/pulumi/session";
-import { imagesOfOperators, startOperators } from "../../rehearsal/operators/start";
-import { storedResources, storedState } from "../../plan/stored-state";
-import { addresses, closeAddresses, withLoadBalancers } from "../../rehearsal/cluster/nodes/addresses";
-import { installedCharts, prepareCharts } from "../../rehearsal/cluster/nodes/charts";
-import { imagesOf } from "../../rehearsal/cluster/nodes/choice";
-import { needsNewCluster } from "../../rehearsal/cluster/nodes/kind";
-import { containerdCommands, realCluster } from "../../rehearsal/cluster/nodes/nodes";
-import { provideImages } from "../../rehearsal/cluster/nodes/own-images";
+import { checkStackFiles } from "../plan/stack-checks";
+import { inRehearsal } from "../rehearsal/providers/unlisted-type";
+import { commandLine } from "../shared/command-line";
+import { missingSecrets, withChosenSecrets } from "../rehearsal/pulumi/chosen-secrets";
+import * as engine from "../rehearsal/pulumi/operations";
+import { type Plan, planStack } from "../plan/plan";
+import { deletable, type Observation } from "../rehearsal/pulumi/progress";
+import { type NamedResource, whatStays } from "../rehearsal/pulumi/state";
+import { keepImages } from "../rehearsal/pulumi/kept-images";
+import { refuseSecondRun } from "../rehearsal/pulumi/lock";
+import type { PossibleOrphan } from "../rehearsal/pulumi/orphans";
+import { forgetOrphans, recover } from "../rehearsal/pulumi/recovery";
+import { openSession, removeStack, type Session } from "../rehearsal/pulumi/session";
+import { imagesOfOperators, startOperators } from "../rehearsal/operators/start";
+import { storedResources, storedState } from "../plan/stored-state";
+import { addresses, closeAddresses, withLoadBalancers } from "../rehearsal/cluster/nodes/addresses";
+import { installedCharts, prepareCharts } from "../rehearsal/cluster/nodes/charts";
+import { imagesOf } from "../rehearsal/cluster/nodes/choice";
+import { needsNewCluster } from "../rehearsal/cluster/nodes/kind";
+import { containerdCommands, realCluster } from "../rehearsal/cluster/nodes/nodes";
+import { provideImages } from "../rehearsal/cluster/nodes/own-images";
 import {
   chooseNodes,
   type ClusterChoice,
@@ -32,11 +32,11 @@ import {
   prepareTools,
   provideEnvironment,
   rememberCluster,
-} from "../../rehearsal/environment";
-import { readFileIfExists, writePrivateFile } from "../../plan/shared/files";
-import { projectRoot } from "../../plan/shared/paths";
-import { rehearsalPaths, workFolder } from "../../rehearsal/shared/paths";
-import { PhaseTimes, screen } from "../../rehearsal/shared/screen";
+} from "../rehearsal/environment";
+import { readFileIfExists, writePrivateFile } from "../shared/files";
+import { projectRoot } from "../shared/paths";
+import { rehearsalPaths, workFolder } from "../rehearsal/shared/paths";
+import { PhaseTimes, screen } from "../rehearsal/shared/screen";
 import { releaseAdvice, withOwnCommands, workloadNames } from "./failed-release";
 import { type BuildFlags, LocalImages } from "./local-images";
 import { summary } from "./summary";

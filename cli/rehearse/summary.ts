@@ -1,13 +1,13 @@
 import { basename } from "node:path";
 import { stackFilePath } from "../../stack-file/project";
-import { projectRoot } from "../../plan/shared/paths";
-import { commandLine, kubectlLine } from "../../plan/shared/command-line";
-import { ownKinds } from "../../rehearsal/cluster/definitions";
-import { assessCommand, counted } from "../../plan/report";
-import type { StoredResource } from "../../plan/stored-state";
-import type { Environment } from "../../rehearsal/environment";
-import { chartName } from "../../rehearsal/cluster/definitions/charts";
-import { hasRealNodes, isInstalled } from "../../rehearsal/providers/kubernetes/helm-program";
+import { projectRoot } from "../shared/paths";
+import { commandLine, kubectlLine } from "../shared/command-line";
+import { ownKinds } from "../rehearsal/cluster/definitions";
+import { assessCommand, counted } from "../plan/report";
+import type { StoredResource } from "../plan/stored-state";
+import type { Environment } from "../rehearsal/environment";
+import { chartName } from "../rehearsal/cluster/definitions/charts";
+import { hasRealNodes, isInstalled } from "../rehearsal/providers/kubernetes/helm-program";
 
 interface ClusterInputs {
   chart?: string;

@@ -1,8 +1,8 @@
-import type { PublishedSet } from "../../rehearsal/cluster/definitions";
+import type { PublishedSet } from "../../cli/rehearsal/cluster/definitions";
 import { catalog } from "../../tests/harness/tools";
-import { goFiles } from "../../rehearsal/toolchain/go";
-import { strimziDefinitions } from "../../rehearsal/toolchain/maven";
-import type { Source, Tool } from "../../rehearsal/toolchain/tool";
+import { goFiles } from "../../cli/rehearsal/toolchain/go";
+import { strimziDefinitions } from "../../cli/rehearsal/toolchain/maven";
+import type { Source, Tool } from "../../cli/rehearsal/toolchain/tool";
 
 interface Published extends Tool {
   /** Go module or Maven artifact. */

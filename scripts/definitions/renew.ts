@@ -1,12 +1,12 @@
 import { copyFileSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { dump } from "js-yaml";
-import { definitionsOf, type PublishedSet } from "../../rehearsal/cluster/definitions";
-import type { KubernetesObject } from "../../rehearsal/cluster/api/client";
-import { readManifests } from "../../plan/shared/manifest-files";
-import { messageOf } from "../../plan/shared/errors";
-import { screen } from "../../rehearsal/shared/screen";
-import { provideFrom } from "../../rehearsal/toolchain/provide";
+import { definitionsOf, type PublishedSet } from "../../cli/rehearsal/cluster/definitions";
+import type { KubernetesObject } from "../../cli/rehearsal/cluster/api/client";
+import { readManifests } from "../../cli/shared/manifest-files";
+import { messageOf } from "../../cli/shared/errors";
+import { screen } from "../../cli/rehearsal/shared/screen";
+import { provideFrom } from "../../cli/rehearsal/toolchain/provide";
 import { headingOf, publishedDefinitions } from "./published";
 
 /** Writes a file for each published definition. Needs Go, Maven, Python and their registries. */

@@ -1,5 +1,5 @@
-import { packageRoot } from "../../plan/shared/paths";
-import { stackIn } from "../../plan/stack-file";
+import { packageRoot } from "../../cli/shared/paths";
+import { stackIn } from "../../cli/plan/stack-file";
 import { writeSchemaFiles } from "../../stacks/events/schema-files";
 
 /**

@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { SagaDefinition } from "../../components/events/saga-definition";
 import { sagaDiagram } from "../../components/events/saga-diagram";
 import { callersOf } from "../../components/service/contract-graph";
-import { stackIn } from "../../plan/stack-file";
+import { stackIn } from "../../cli/plan/stack-file";
 import { isDedicated, namespaceOf } from "../../stacks/configuration/isolation";
 import { markdownTable } from "./markdown-table";
 import { databaseSchema } from "../../stacks/schema/database";

@@ -4,9 +4,9 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import type { types } from "@pulumi/kubernetes";
-import type { Plan } from "../../plan/plan";
-import { messageOf } from "../../plan/shared/errors";
-import { isRecord } from "../../plan/shared/records";
+import type { Plan } from "../../cli/plan/plan";
+import { messageOf } from "../../cli/shared/errors";
+import { isRecord } from "../../cli/shared/records";
 import {
   type Condition,
   inputOf,

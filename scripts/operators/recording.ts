@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Plan, type PlannedResource, planProgram } from "../../plan/plan";
-import { projectRoot } from "../../plan/shared/paths";
-import { readStackFile } from "../../plan/stack-file";
+import { type Plan, type PlannedResource, planProgram } from "../../cli/plan/plan";
+import { projectRoot } from "../../cli/shared/paths";
+import { readStackFile } from "../../cli/plan/stack-file";
 import { platform } from "../../stacks";
 
 export const recordingsFolder = join(projectRoot, "tests/operators");

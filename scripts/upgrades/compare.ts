@@ -1,4 +1,4 @@
-import { nameOf, typeOf } from "../../plan/shared/urn";
+import { nameOf, typeOf } from "../../cli/shared/urn";
 import type { ListedResource } from "./urn-list";
 
 /** An effect of an update on a listed stack that may not be intended. */

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
-import type { PlannedResource } from "../../plan/plan";
-import { releaseType } from "../../rehearsal/providers/kubernetes/helm";
-import { replacementPaths } from "../../rehearsal/providers/kubernetes/kinds";
-import { valueAtPath } from "../../plan/shared/property-path";
-import { tables } from "../../plan/tables";
-import { isRecord } from "../../plan/shared/records";
+import type { PlannedResource } from "../../cli/plan/plan";
+import { releaseType } from "../../cli/rehearsal/providers/kubernetes/helm";
+import { replacementPaths } from "../../cli/rehearsal/providers/kubernetes/kinds";
+import { valueAtPath } from "../../cli/shared/property-path";
+import { tables } from "../../cli/plan/tables";
+import { isRecord } from "../../cli/shared/records";
 
 /** Inputs by type whose change replaces a resource on purpose, because that is how it is updated. */
 const remadeOnPurpose: Record<string, readonly string[]> = {

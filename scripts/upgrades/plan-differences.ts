@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
-import type { PlannedResource } from "../../plan/plan";
-import { isRecord } from "../../plan/shared/records";
-import { kindOf } from "../../plan/shared/urn";
+import type { PlannedResource } from "../../cli/plan/plan";
+import { isRecord } from "../../cli/shared/records";
+import { kindOf } from "../../cli/shared/urn";
 import { immutableInputs } from "./immutable-inputs";
 import type { StackPlan } from "./released-plans";
 

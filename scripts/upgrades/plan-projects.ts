@@ -2,9 +2,9 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import type { PulumiFn } from "@pulumi/pulumi/automation";
-import { planProgram } from "../../plan/plan";
-import { messageOf } from "../../plan/shared/errors";
-import { readStackFile, stackNames } from "../../plan/stack-file";
+import { planProgram } from "../../cli/plan/plan";
+import { messageOf } from "../../cli/shared/errors";
+import { readStackFile, stackNames } from "../../cli/plan/stack-file";
 import type { Plans, Project } from "./released-plans";
 
 // `plansOf` starts this in an empty folder, because a process has one project folder. It plans each stack of each project there.

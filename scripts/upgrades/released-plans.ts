@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
-import type { Plan } from "../../plan/plan";
-import { packageRoot } from "../../plan/shared/paths";
+import type { Plan } from "../../cli/plan/plan";
+import { packageRoot } from "../../cli/shared/paths";
 
 /** Stack files, with their program if it isn't the platform's. */
 export interface Project {

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Plan } from "../../plan/plan";
-import { typeOf } from "../../plan/shared/urn";
-import { projectRoot } from "../../plan/shared/paths";
+import type { Plan } from "../../cli/plan/plan";
+import { typeOf } from "../../cli/shared/urn";
+import { projectRoot } from "../../cli/shared/paths";
 import { immutableInputs } from "./immutable-inputs";
 
 /** Properties of a resource that an upgrade must keep. */

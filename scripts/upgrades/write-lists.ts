@@ -1,7 +1,7 @@
-import { planProgram } from "../../plan/plan";
-import { loadProgram } from "../../plan/program";
-import { readStackFile } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
+import { planProgram } from "../../cli/plan/plan";
+import { loadProgram } from "../../cli/plan/program";
+import { readStackFile } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
 import { problemReport, upgradeProblems } from "./compare";
 import { listedStacks, listOf, readList, writeList } from "./urn-list";
 

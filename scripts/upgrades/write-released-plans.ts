@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { packageRoot } from "../../plan/shared/paths";
+import { packageRoot } from "../../cli/shared/paths";
 import { filesIn, furtherProjects, plansOf, type Project, writeReleasedPlans } from "./released-plans";
 import { releases } from "./releases";
 

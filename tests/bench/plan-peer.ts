@@ -14,7 +14,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 
 /** Installed for each run, because nothing else needs their 30 MB. */
 const peer = ["cdk8s@2.70.106", "cdk8s-plus-34@2.0.54", "constructs@10.8.1"];

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { storedResources } from "../../plan/stored-state";
-import { rehearsalPlaces } from "../../rehearsal/shared/paths";
-import { formatStacksWithMessages } from "../../plan/stack-traces";
+import { storedResources } from "../../cli/plan/stored-state";
+import { rehearsalPlaces } from "../../cli/rehearsal/shared/paths";
+import { formatStacksWithMessages } from "../../cli/plan/stack-traces";
 import { ProjectCopy, run, succeeded } from "../e2e/support";
 import { region } from "../stacks/teams/sections";
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePort } from "../../rehearsal/shared/ports";
+import { freePort } from "../../cli/rehearsal/shared/ports";
 
 /** Miniflare's own, which is in no list of ours. */
 const { default: binary } = createRequire(require.resolve("miniflare"))("workerd") as { default: string };

@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { commandFile, projectRoot } from "../../plan/shared/paths";
+import { commandFile, projectRoot } from "../../cli/shared/paths";
 
 interface Ended {
   code: number;

@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import type { Command } from "../../cli/command";
 import { program } from "../../cli/commands";
 import { helpOf } from "../../cli/help";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 
 test("the help lists all commands, and each command its options", () => {
   const help = helpOf(program, []);
@@ -16,7 +16,7 @@ test("the help lists all commands, and each command its options", () => {
 
 /** Each match in the tools' sources. */
 const matches = (pattern: string): string[] =>
-  execFileSync("git", ["grep", "-ohE", pattern, "assess", "cli", "plan", "rehearsal"], {
+  execFileSync("git", ["grep", "-ohE", pattern, "cli"], {
     cwd: projectRoot,
     encoding: "utf8",
   })

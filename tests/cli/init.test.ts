@@ -8,7 +8,7 @@ import { filesIn } from "../../cli/init/files";
 import { init } from "../../cli/init/init";
 import { tarball } from "../../cli/init/tar";
 import { ignored, projectFrom } from "../../cli/init/template";
-import { packageRoot } from "../../plan/shared/paths";
+import { packageRoot } from "../../cli/shared/paths";
 
 const folder = mkdtempSync(join(tmpdir(), "omega-init-"));
 afterAll(() => rmSync(folder, { recursive: true }));

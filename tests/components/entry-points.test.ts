@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { ofSomeStacks } from "../../components/shared/peers";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 
 interface Manifest {
   exports: Record<string, string | { types: string; default: string }>;
@@ -89,7 +89,9 @@ test("a stack installs no library of services, and a service none of stacks", ()
 });
 
 test("every entry point is compiled", () => {
-  const { files } = JSON.parse(read("tsconfig.build.json")) as { files: string[] };
+  const { files } = JSON.parse(read("scripts/tsconfig.build.json")) as { files: string[] };
   const ofCommandLine = ["stacks/events/schema-files.ts", "stacks/structure.ts"];
-  expect([...entries.map(sourceOf), ...ofCommandLine].sort()).toEqual(files.sort());
+  expect([...entries.map(sourceOf), ...ofCommandLine].sort()).toEqual(
+    files.map((file) => join("scripts", file)).sort(),
+  );
 });

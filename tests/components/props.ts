@@ -1,4 +1,4 @@
-import type { PlannedResource } from "../../plan/plan";
+import type { PlannedResource } from "../../cli/plan/plan";
 
 /** The properties of resources by `Kind/name`, to be compared in part by `toMatchObject`. */
 export const propsByName = (resources: readonly Pick<PlannedResource, "type" | "name" | "props">[]) =>

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Command, listedOptions } from "../../cli/command";
 import { program } from "../../cli/commands";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 
 const page = readFileSync(join(projectRoot, "docs/commands.md"), "utf8");
 const sectionOf = (title: string): string => page.split(`\n## ${title}\n`)[1]?.split("\n## ")[0] ?? "";

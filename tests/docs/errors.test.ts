@@ -1,20 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 
 const read = (path: string): string => readFileSync(join(projectRoot, path), "utf8");
 
-const source = [
-  "components",
-  "compose",
-  "stack-file",
-  "stacks",
-  "cli",
-  "plan",
-  "rehearsal",
-  "examples/shop/run",
-  "runtime",
-]
+const source = ["components", "stack-file", "stacks", "cli", "examples/shop/run", "runtime"]
   .flatMap((folder) =>
     readdirSync(join(projectRoot, folder), { recursive: true, encoding: "utf8" }).map((file) => join(folder, file)),
   )

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
-import { stackNames } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
+import { stackNames } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
 import { readStack } from "../../stack-file/stack";
 import { sections } from "../../stacks/schema";
 

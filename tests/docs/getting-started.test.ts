@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 import { commandsOfPage, fileOfPage } from "../e2e/week/page";
 
 const read = (file: string): string => readFileSync(join(projectRoot, file), "utf8");

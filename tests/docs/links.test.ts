@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 
 /** Files with one of these ends, without those that are installed or written by commands. */
 function filesOf(folder: string, ends: RegExp): string[] {
@@ -18,6 +18,7 @@ const pages = [
   ...["docs", "policies", "examples"].flatMap((folder) => filesOf(folder, /\.md$/)),
   "tests/README.md",
   "tests/real/README.md",
+  ".github/CONTRIBUTING.md",
   ".github/workflows.md",
 ];
 
@@ -49,19 +50,7 @@ test.each(pages)("each link of %s leads somewhere", (page) => {
 });
 
 test("the pages that code, messages and settings name exist", () => {
-  const folders = [
-    "assess",
-    "cli",
-    "components",
-    "compose",
-    "plan",
-    "policies",
-    "rehearsal",
-    "runtime",
-    "stack-file",
-    "stacks",
-    ".github",
-  ];
+  const folders = ["cli", "components", "policies", "runtime", "stack-file", "stacks", ".github"];
   const sources = [
     ...folders.flatMap((folder) => filesOf(folder, /\.(ts|ya?ml)$/)),
     ...readdirSync(projectRoot).filter((name) => name.endsWith(".yaml")),

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { charts } from "../../components/foundation/operators/charts";
 import { prometheusValues } from "../../components/foundation/operators/monitoring";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 
 const page = readFileSync(join(projectRoot, "docs/operations.md"), "utf8");
 

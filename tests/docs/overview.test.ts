@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 import { policies } from "../../policies/rules";
 
 const read = (path: string): string => readFileSync(join(projectRoot, path), "utf8");

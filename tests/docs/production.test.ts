@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { projectRoot } from "../../plan/shared/paths";
-import { readStackFile, stackNames } from "../../plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
+import { readStackFile, stackNames } from "../../cli/plan/stack-file";
 import * as rules from "../../policies/rules";
 import { plannedFile } from "../stacks/planned";
 import type { Job } from "../workflows/of-templates";

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { proxyStatistics } from "../../assess/improve/measure";
+import { proxyStatistics } from "../../cli/assess/improve/measure";
 import { dashboards } from "../../components/observability/dashboards";
 import type { AlertingRule, Relabeling, RuleGroup } from "../../components/observability/prometheus-operator";
 import { proxyMonitorSpec } from "../../components/observability/scraping";
@@ -12,8 +12,8 @@ import { alertKey, alertsOf, emittedResources, ruleGroups } from "../components/
 import { envoyConfiguration } from "../components/observability/envoy-configuration";
 import { healthy, type Input, sources } from "../components/observability/scraped";
 import { silences } from "./alert-rules";
-import { freePort } from "../../rehearsal/shared/ports";
-import { RunningProgram } from "../../rehearsal/shared/processes";
+import { freePort } from "../../cli/rehearsal/shared/ports";
+import { RunningProgram } from "../../cli/rehearsal/shared/processes";
 import { run } from "./support";
 
 jest.setTimeout(600_000);

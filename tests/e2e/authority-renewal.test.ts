@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { connect, createServer } from "node:tls";
 import { InternalAuthority } from "../../components";
 import { Certificate, serverCertificateSpec } from "../../components/certificates/certificates";
-import { waitFor } from "../../rehearsal/cluster/api/wait";
-import { definitionsOf } from "../../rehearsal/cluster/definitions";
+import { waitFor } from "../../cli/rehearsal/cluster/api/wait";
+import { definitionsOf } from "../../cli/rehearsal/cluster/definitions";
 import { provideTools } from "../harness/tools";
 import { emittedObjects } from "./data-plane/emitted";
-import { RunningProgram } from "../../rehearsal/shared/processes";
+import { RunningProgram } from "../../cli/rehearsal/shared/processes";
 import { TestRehearsal } from "./support";
 
 jest.setTimeout(1_800_000);

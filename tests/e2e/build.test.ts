@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { projectRoot } from "../../plan/shared/paths";
-import { obstacleOfMachine } from "../../rehearsal/cluster/nodes/choice";
+import { projectRoot } from "../../cli/shared/paths";
+import { obstacleOfMachine } from "../../cli/rehearsal/cluster/nodes/choice";
 import { startRegistry } from "../harness/images";
 import { run, succeeded } from "./support";
 

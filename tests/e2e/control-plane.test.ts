@@ -3,9 +3,9 @@ import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { zoneSpread } from "../../components/service/pod";
-import { type ControlPlaneOptions, startControlPlanes, stopControlPlanes } from "../../rehearsal/cluster";
-import { processStartTime } from "../../rehearsal/cluster/control-plane/processes";
-import { definitionsOf } from "../../rehearsal/cluster/definitions";
+import { type ControlPlaneOptions, startControlPlanes, stopControlPlanes } from "../../cli/rehearsal/cluster";
+import { processStartTime } from "../../cli/rehearsal/cluster/control-plane/processes";
+import { definitionsOf } from "../../cli/rehearsal/cluster/definitions";
 import { TestRehearsal } from "./support";
 
 jest.setTimeout(600_000);

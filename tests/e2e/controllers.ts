@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import type { RunningProgram } from "../../rehearsal/shared/processes";
+import type { RunningProgram } from "../../cli/rehearsal/shared/processes";
 
 type Kubectl = (command: string, input?: object) => string;
 

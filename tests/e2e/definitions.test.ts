@@ -6,8 +6,8 @@ import { IssuerKind } from "../../components/certificates/certificates";
 import { DatabaseEngine } from "../../components/database/capabilities";
 import { ShardedDatabase } from "../../components/database/sharded-database";
 import { ColumnType } from "../../components/database/tables";
-import { ownDefinitions } from "../../rehearsal/cluster/definitions";
-import { planProgram } from "../../plan/plan";
+import { ownDefinitions } from "../../cli/rehearsal/cluster/definitions";
+import { planProgram } from "../../cli/plan/plan";
 import { SharedCluster } from "../harness/shared-cluster";
 
 jest.setTimeout(300_000);

@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { parse, parseDocument, stringify } from "yaml";
 import { operators } from "../../cli/doctor/operators";
-import { commandFile, projectRoot } from "../../plan/shared/paths";
-import { segments } from "../../plan/shared/property-path";
-import { stopControlPlanes } from "../../rehearsal/cluster";
-import { allDefinitions } from "../../rehearsal/cluster/definitions";
+import { commandFile, projectRoot } from "../../cli/shared/paths";
+import { segments } from "../../cli/shared/property-path";
+import { stopControlPlanes } from "../../cli/rehearsal/cluster";
+import { allDefinitions } from "../../cli/rehearsal/cluster/definitions";
 import { LocalClusters } from "../harness/clusters";
 import { type Outcome, run } from "./support";
 

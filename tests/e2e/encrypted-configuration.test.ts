@@ -1,8 +1,8 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { commandFile, projectRoot } from "../../plan/shared/paths";
-import { engineEnvironment } from "../../rehearsal/pulumi/session";
-import { rehearsalPlaces } from "../../rehearsal/shared/paths";
+import { commandFile, projectRoot } from "../../cli/shared/paths";
+import { engineEnvironment } from "../../cli/rehearsal/pulumi/session";
+import { rehearsalPlaces } from "../../cli/rehearsal/shared/paths";
 import { provideTools } from "../harness/tools";
 import { filesWith, formsOf } from "./leaks";
 import { LiteralCli } from "./literal";

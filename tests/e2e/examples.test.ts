@@ -1,8 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { definitionsOf } from "../../rehearsal/cluster/definitions";
-import { projectRoot } from "../../plan/shared/paths";
+import { definitionsOf } from "../../cli/rehearsal/cluster/definitions";
+import { projectRoot } from "../../cli/shared/paths";
 import { LiteralCli } from "./literal";
 import { installed, pack } from "./packed";
 import { run, succeeded, TestRehearsal } from "./support";

@@ -1,7 +1,7 @@
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { charts, referenceOf } from "../../components/foundation/operators/charts";
-import { waitFor } from "../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../cli/rehearsal/cluster/api/wait";
 import { provideTools } from "../harness/tools";
 import { run, succeeded, TestRehearsal } from "./support";
 

@@ -1,11 +1,11 @@
 import { createWriteStream, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { finished } from "node:stream/promises";
-import { ejections } from "../../assess/improve/breakers";
-import { daySeconds } from "../../assess/improve/queries";
+import { ejections } from "../../cli/assess/improve/breakers";
+import { daySeconds } from "../../cli/assess/improve/queries";
 import { provideTools } from "../harness/tools";
-import { freePort } from "../../rehearsal/shared/ports";
-import { RunningProgram } from "../../rehearsal/shared/processes";
+import { freePort } from "../../cli/rehearsal/shared/ports";
+import { RunningProgram } from "../../cli/rehearsal/shared/processes";
 import { run, succeeded } from "./support";
 
 const stepSeconds = 600;

@@ -1,12 +1,12 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { improve, type Improvement } from "../../assess/improve";
-import { Prometheus } from "../../assess/improve/prometheus";
-import { improvementReport } from "../../assess/improve/report";
-import { commandFile, projectRoot } from "../../plan/shared/paths";
+import { improve, type Improvement } from "../../cli/assess/improve";
+import { Prometheus } from "../../cli/assess/improve/prometheus";
+import { improvementReport } from "../../cli/assess/improve/report";
+import { commandFile, projectRoot } from "../../cli/shared/paths";
 import { plannedFile } from "../stacks/planned";
-import type { RunningProgram } from "../../rehearsal/shared/processes";
+import type { RunningProgram } from "../../cli/rehearsal/shared/processes";
 import { cacheMetrics, fallbackMetrics } from "./improve-library";
 import { prometheusWith, type Traffic } from "./improve-traffic";
 import { run, succeeded } from "./support";

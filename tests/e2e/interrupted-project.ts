@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { stringify } from "yaml";
-import type { Fault } from "../../rehearsal/providers/faults";
+import type { Fault } from "../../cli/rehearsal/providers/faults";
 import { commandLineOf, type Outcome, ProjectCopy, updateFlags } from "./support";
 
 export interface KubernetesObject {

@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
-import { planProgram } from "../../plan/plan";
-import { loadProgram } from "../../plan/program";
-import { readStackFile } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
+import { planProgram } from "../../cli/plan/plan";
+import { loadProgram } from "../../cli/plan/program";
+import { readStackFile } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
 import { listOf } from "../../scripts/upgrades/urn-list";
 
 /** Writes what an update of a stack would make, of the project in whose folder this runs: `listed.ts <stack> <file>`. */

@@ -1,9 +1,9 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { engineEnvironment, installCommands } from "../../rehearsal/pulumi/session";
-import { policyPack } from "../../plan/policy-pack";
-import { commandFile } from "../../plan/shared/paths";
-import { installPlugins } from "../../rehearsal/providers/install";
+import { engineEnvironment, installCommands } from "../../cli/rehearsal/pulumi/session";
+import { policyPack } from "../../cli/plan/policy-pack";
+import { commandFile } from "../../cli/shared/paths";
+import { installPlugins } from "../../cli/rehearsal/providers/install";
 import { provideTools, type ToolName } from "../harness/tools";
 import { type Outcome, run, type TestRehearsal } from "./support";
 

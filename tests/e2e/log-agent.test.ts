@@ -13,8 +13,8 @@ import {
   podLogs,
 } from "../../components/observability/collector-configuration";
 import { provideTools } from "../harness/tools";
-import { RunningProgram } from "../../rehearsal/shared/processes";
-import { freePort } from "../../rehearsal/shared/ports";
+import { RunningProgram } from "../../cli/rehearsal/shared/processes";
+import { freePort } from "../../cli/rehearsal/shared/ports";
 import { exportFailures } from "../components/observability/scraped";
 import { notExported } from "./exported";
 import { run } from "./support";

@@ -1,4 +1,4 @@
-import { allDefinitions } from "../../rehearsal/cluster/definitions";
+import { allDefinitions } from "../../cli/rehearsal/cluster/definitions";
 import { LocalClusters } from "../harness/clusters";
 import { objectsIn } from "../stacks/names/limits";
 import { longestPlans, templateNames } from "../stacks/names/longest";

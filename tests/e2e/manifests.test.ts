@@ -1,19 +1,19 @@
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { apiTypes } from "../../components/kubernetes/api-types";
-import { writeManifests } from "../../plan/manifest-folder";
-import { manifestsOf } from "../../plan/manifests";
-import { assertObjects } from "../../plan/object-checks";
+import { writeManifests } from "../../cli/plan/manifest-folder";
+import { manifestsOf } from "../../cli/plan/manifests";
+import { assertObjects } from "../../cli/plan/object-checks";
 import { readStack } from "../../stack-file/stack";
-import { planProgram } from "../../plan/plan";
-import { projectRoot } from "../../plan/shared/paths";
-import { readStackFile, stackNames } from "../../plan/stack-file";
+import { planProgram } from "../../cli/plan/plan";
+import { projectRoot } from "../../cli/shared/paths";
+import { readStackFile, stackNames } from "../../cli/plan/stack-file";
 import { yamlText } from "../../stack-file/yaml-text";
-import { allDefinitions } from "../../rehearsal/cluster/definitions";
+import { allDefinitions } from "../../cli/rehearsal/cluster/definitions";
 import { readApiTypes } from "../../scripts/api-types";
 import { platform } from "../../stacks";
-import { objectCases } from "../plan/object-cases";
-import { changed, unchanged } from "../plan/scalars";
+import { objectCases } from "../cli/plan/object-cases";
+import { changed, unchanged } from "../cli/plan/scalars";
 import { quietly } from "../stacks/planned";
 import { run, succeeded, TestRehearsal } from "./support";
 

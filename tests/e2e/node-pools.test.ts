@@ -1,6 +1,6 @@
 import { AutoModeDefaults, NodeArchitecture, NodeCapacity } from "../../components";
-import { waitFor } from "../../rehearsal/cluster/api/wait";
-import { definitionsOf } from "../../rehearsal/cluster/definitions";
+import { waitFor } from "../../cli/rehearsal/cluster/api/wait";
+import { definitionsOf } from "../../cli/rehearsal/cluster/definitions";
 import { plannedWithPools, service } from "../stacks/foundation/node-pools-fixture";
 import { TestRehearsal } from "./support";
 

@@ -1,4 +1,4 @@
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 import { provideTools } from "../harness/tools";
 import { run } from "./support";
 

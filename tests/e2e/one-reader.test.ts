@@ -3,9 +3,9 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from "node:path";
 import fc from "fast-check";
 import { parse, stringify } from "yaml";
-import { compile } from "../../plan/compile";
-import { readFileIfExists } from "../../plan/shared/files";
-import { commandFile, projectRoot } from "../../plan/shared/paths";
+import { compile } from "../../cli/plan/compile";
+import { readFileIfExists } from "../../cli/shared/files";
+import { commandFile, projectRoot } from "../../cli/shared/paths";
 import { dockerStandIn } from "../harness/docker";
 import { LiteralCli } from "./literal";
 import { run, succeeded, TestRehearsal } from "./support";

@@ -1,11 +1,11 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { join } from "node:path";
 import { CertificateIssuer, Gateway } from "../../components";
-import { definitionsOf } from "../../rehearsal/cluster/definitions";
+import { definitionsOf } from "../../cli/rehearsal/cluster/definitions";
 import { provideTools } from "../harness/tools";
 import { emittedObjects } from "./data-plane/emitted";
 import { addressesOf, removeStages } from "./controllers";
-import { RunningProgram } from "../../rehearsal/shared/processes";
+import { RunningProgram } from "../../cli/rehearsal/shared/processes";
 import { TestRehearsal } from "./support";
 
 jest.setTimeout(1_800_000);

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { storedResources } from "../../plan/stored-state";
+import { storedResources } from "../../cli/plan/stored-state";
 import { ProjectCopy, run, succeeded } from "./support";
 
 jest.setTimeout(600_000);

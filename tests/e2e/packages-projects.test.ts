@@ -1,9 +1,9 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { stopControlPlanes } from "../../rehearsal/cluster";
-import { projectRoot } from "../../plan/shared/paths";
-import { rehearsalPaths } from "../../rehearsal/shared/paths";
+import { stopControlPlanes } from "../../cli/rehearsal/cluster";
+import { projectRoot } from "../../cli/shared/paths";
+import { rehearsalPaths } from "../../cli/rehearsal/shared/paths";
 import { provideTools } from "../harness/tools";
 import { problemReport, upgradeProblems } from "../../scripts/upgrades/compare";
 import { type ListedResource, readList } from "../../scripts/upgrades/urn-list";

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { commandFile, projectRoot } from "../../plan/shared/paths";
-import { fill } from "../../rehearsal/toolchain/cache";
+import { commandFile, projectRoot } from "../../cli/shared/paths";
+import { fill } from "../../cli/rehearsal/toolchain/cache";
 import { run, succeeded } from "./support";
 
 const modules = join(projectRoot, "node_modules");

@@ -13,8 +13,8 @@ import { dirname, join } from "node:path";
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import type { Report } from "../../policies/check";
-import { engineEnvironment, installCommands } from "../../rehearsal/pulumi/session";
-import { projectRoot } from "../../plan/shared/paths";
+import { engineEnvironment, installCommands } from "../../cli/rehearsal/pulumi/session";
+import { projectRoot } from "../../cli/shared/paths";
 import { provideTools } from "../harness/tools";
 import { type Outcome, run, succeeded, TestRehearsal } from "./support";
 

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 import { readReleasedPlans, storedOf } from "../../scripts/upgrades/released-plans";
 import { refuseChangedValues } from "../../stacks/configuration/changed-values";
 import { layoutOutput, previousLayout } from "../../stacks/configuration/previous";

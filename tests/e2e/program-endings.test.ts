@@ -1,8 +1,8 @@
 import { dirname, join } from "node:path";
-import { commandFile } from "../../plan/shared/paths";
-import { engineEnvironment } from "../../rehearsal/pulumi/session";
+import { commandFile } from "../../cli/shared/paths";
+import { engineEnvironment } from "../../cli/rehearsal/pulumi/session";
 import { provideTools } from "../harness/tools";
-import { endings, expectedOf, folderOf, type Result, resultsOf, writeProjects } from "../plan/endings";
+import { endings, expectedOf, folderOf, type Result, resultsOf, writeProjects } from "../cli/plan/endings";
 import { LiteralCli } from "./literal";
 import { run, succeeded, TestRehearsal } from "./support";
 

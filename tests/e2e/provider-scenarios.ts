@@ -2,7 +2,7 @@ import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as k8s from "@pulumi/kubernetes";
 import type { EngineEvent, PulumiFn, Stack } from "@pulumi/pulumi/automation";
-import { definitionsOf } from "../../rehearsal/cluster/definitions";
+import { definitionsOf } from "../../cli/rehearsal/cluster/definitions";
 import { TestRehearsal } from "./support";
 
 /** Each step's operation and paths, as `update ConfigMap settings: data.mode`. */

@@ -143,7 +143,7 @@ test("a cluster of another region keeps its own place, and drift and loss are se
 test("what is not listed is refused in preview", async () => {
   const type = await stackNamed("type", async () => void new aws.athena.Workgroup("reports", {}, region("eu-west-1")));
   expect(await messages((onEvent) => type.preview({ onEvent }))).toContain(
-    "the rehearsal does not know aws:athena/workgroup:Workgroup: add it to plan/tables/aws.ts",
+    "the rehearsal does not know aws:athena/workgroup:Workgroup: add it to cli/plan/tables/aws.ts",
   );
   const input = await stackNamed("input", async () => void logGroup({ namePrefix: "a", retentionInDays: 2 }));
   const refused = await messages((onEvent) => input.preview({ onEvent }));

@@ -1,4 +1,4 @@
-import type { Fault } from "../../rehearsal/providers/faults";
+import type { Fault } from "../../cli/rehearsal/providers/faults";
 import { engine, InterruptedProject, kill, providerOf, until } from "./interrupted-project";
 import { type Outcome, succeeded } from "./support";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { packageRoot } from "../../plan/shared/paths";
+import { packageRoot } from "../../cli/shared/paths";
 import { dataTypesIn, differencesOf } from "../../scripts/upgrades/plan-differences";
 import { type Found, unexplained } from "../../scripts/upgrades/reasons";
 import {

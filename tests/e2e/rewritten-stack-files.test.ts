@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseDocument, visit } from "yaml";
 import { edited } from "../../stack-file/edit";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 import { parseStackFile } from "../../stack-file/project";
 import { provideTools } from "../harness/tools";
 

@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
-import { planProgram } from "../../plan/plan";
+import { planProgram } from "../../cli/plan/plan";
 import { parseStackFile } from "../../stack-file/project";
 import { yamlText } from "../../stack-file/yaml-text";
-import { changed, unchanged } from "../plan/scalars";
+import { changed, unchanged } from "../cli/plan/scalars";
 import { TestRehearsal } from "./support";
 
 jest.setTimeout(120_000);

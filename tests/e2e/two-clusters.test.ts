@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import * as k8s from "@pulumi/kubernetes";
 import { ConfigureRequest, CreateRequest, type CreateResponse } from "@pulumi/pulumi/proto/provider_pb";
-import { installPlugins, pluginExecutable } from "../../rehearsal/providers/install";
-import { encode } from "../../rehearsal/providers/wire";
-import { ask, connectThroughProxy, whenConnected } from "../rehearsal/providers/client";
+import { installPlugins, pluginExecutable } from "../../cli/rehearsal/providers/install";
+import { encode } from "../../cli/rehearsal/providers/wire";
+import { ask, connectThroughProxy, whenConnected } from "../cli/rehearsal/providers/client";
 import { TestRehearsal } from "./support";
 
 jest.setTimeout(600_000);

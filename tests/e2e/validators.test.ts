@@ -1,7 +1,7 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { allDefinitions } from "../../rehearsal/cluster/definitions";
-import { projectRoot } from "../../plan/shared/paths";
+import { allDefinitions } from "../../cli/rehearsal/cluster/definitions";
+import { projectRoot } from "../../cli/shared/paths";
 import { provideTools } from "../harness/tools";
 import { run, succeeded, TestRehearsal } from "./support";
 import { type Manifest, manifestsOf, nameOf, stream } from "./validators/manifests";

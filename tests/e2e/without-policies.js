@@ -1,5 +1,5 @@
 // Updates without the policy pack, which takes a quarter of their time: for tests that ask about something else.
-const { loadCompilerOnDemand } = require("tsx/cjs/api").require("../../plan/light-sdk", __filename);
+const { loadCompilerOnDemand } = require("tsx/cjs/api").require("../../cli/plan/light-sdk", __filename);
 
 loadCompilerOnDemand();
 const { Stack } = require("@pulumi/pulumi/automation");

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 import { provideTools } from "../harness/tools";
 import { allWorkflows, workflowPath } from "../workflows/of-repository";
 import { templates, workflowFiles } from "../workflows/of-templates";

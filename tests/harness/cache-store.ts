@@ -4,11 +4,11 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Redis, type RedisOptions } from "ioredis";
-import { freePort, isListening } from "../../rehearsal/shared/ports";
+import { freePort, isListening } from "../../cli/rehearsal/shared/ports";
 import { provideTools } from "./tools";
-import { CertificateAuthority } from "../../rehearsal/shared/certificates";
-import { RunningProgram } from "../../rehearsal/shared/processes";
-import { redisArguments } from "../../rehearsal/operators/dragonfly-flags";
+import { CertificateAuthority } from "../../cli/rehearsal/shared/certificates";
+import { RunningProgram } from "../../cli/rehearsal/shared/processes";
+import { redisArguments } from "../../cli/rehearsal/operators/dragonfly-flags";
 
 /** A regional cache as a stack declares it, and the environment of the services that use it. */
 export interface DeclaredCache {

@@ -8,9 +8,9 @@ import {
   kubectlCommand,
   startControlPlanes,
   stopControlPlanes,
-} from "../../rehearsal/cluster";
-import { controlPlaneOptions } from "../../rehearsal/environment";
-import { rehearsalPaths } from "../../rehearsal/shared/paths";
+} from "../../cli/rehearsal/cluster";
+import { controlPlaneOptions } from "../../cli/rehearsal/environment";
+import { rehearsalPaths } from "../../cli/rehearsal/shared/paths";
 
 /** Control planes in a folder of their own, beside the user's rehearsal. */
 export class LocalClusters {

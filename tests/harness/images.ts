@@ -3,13 +3,13 @@
 import { execFileSync, spawn } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { Builder } from "../../rehearsal/builder/builder";
-import { provideBuilder } from "../../rehearsal/builder/programs";
-import { waitFor } from "../../rehearsal/cluster/api/wait";
-import { librariesOf } from "../../rehearsal/cluster/nodes/image-archive";
-import { answers } from "../../rehearsal/cluster/nodes/registries";
-import { freePort } from "../../rehearsal/shared/ports";
-import { findOnPath } from "../../rehearsal/toolchain/command";
+import { Builder } from "../../cli/rehearsal/builder/builder";
+import { provideBuilder } from "../../cli/rehearsal/builder/programs";
+import { waitFor } from "../../cli/rehearsal/cluster/api/wait";
+import { librariesOf } from "../../cli/rehearsal/cluster/nodes/image-archive";
+import { answers } from "../../cli/rehearsal/cluster/nodes/registries";
+import { freePort } from "../../cli/rehearsal/shared/ports";
+import { findOnPath } from "../../cli/rehearsal/toolchain/command";
 import { provideTools } from "./tools";
 
 /** The builder of these variables, in this process. */

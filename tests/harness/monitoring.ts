@@ -3,8 +3,8 @@
 import { gunzipSync } from "node:zlib";
 import { charts } from "../../components/foundation/operators/charts";
 import type { prometheusValues } from "../../components/foundation/operators/monitoring";
-import { startInside } from "../../rehearsal/cluster/nodes/inside";
-import { importImages, type NodeTools } from "../../rehearsal/cluster/nodes/nodes";
+import { startInside } from "../../cli/rehearsal/cluster/nodes/inside";
+import { importImages, type NodeTools } from "../../cli/rehearsal/cluster/nodes/nodes";
 import { catalog, provideTools } from "./tools";
 
 type Values = ReturnType<typeof prometheusValues>;

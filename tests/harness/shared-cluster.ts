@@ -1,8 +1,8 @@
 import { copyFileSync, existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { startControlPlanes, stopControlPlanes } from "../../rehearsal/cluster";
-import { controlPlaneOptions } from "../../rehearsal/environment";
-import { rehearsalPaths } from "../../rehearsal/shared/paths";
+import { startControlPlanes, stopControlPlanes } from "../../cli/rehearsal/cluster";
+import { controlPlaneOptions } from "../../cli/rehearsal/environment";
+import { rehearsalPaths } from "../../cli/rehearsal/shared/paths";
 import { LocalClusters } from "./clusters";
 
 const region = "shared";

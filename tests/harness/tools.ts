@@ -10,14 +10,14 @@ import {
   kubernetesProgram,
   pulumi,
   pythonVersion,
-} from "../../rehearsal/toolchain/catalog";
-import { condaProgram } from "../../rehearsal/toolchain/conda";
-import { debianPackages } from "../../rehearsal/toolchain/debian";
-import { goProgram } from "../../rehearsal/toolchain/go";
-import { mavenArchive } from "../../rehearsal/toolchain/maven";
-import { provideFrom, type ProvideOptions, type Tools } from "../../rehearsal/toolchain/provide";
-import { wheels } from "../../rehearsal/toolchain/pypi";
-import type { Tool } from "../../rehearsal/toolchain/tool";
+} from "../../cli/rehearsal/toolchain/catalog";
+import { condaProgram } from "../../cli/rehearsal/toolchain/conda";
+import { debianPackages } from "../../cli/rehearsal/toolchain/debian";
+import { goProgram } from "../../cli/rehearsal/toolchain/go";
+import { mavenArchive } from "../../cli/rehearsal/toolchain/maven";
+import { provideFrom, type ProvideOptions, type Tools } from "../../cli/rehearsal/toolchain/provide";
+import { wheels } from "../../cli/rehearsal/toolchain/pypi";
+import type { Tool } from "../../cli/rehearsal/toolchain/tool";
 import { npmBrotli, npmLibrary, npmProgram } from "./npm";
 
 /** The newest that the platform supports: only for `make test-long`, because building it takes long. */

@@ -1,16 +1,16 @@
 import { readFileSync, symlinkSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type Connection, type ConnectionOptions, createConnection } from "mysql2/promise";
-import { freePort, isListening } from "../../rehearsal/shared/ports";
-import { shell } from "../../rehearsal/cluster/nodes/engine-images";
+import { freePort, isListening } from "../../cli/rehearsal/shared/ports";
+import { shell } from "../../cli/rehearsal/cluster/nodes/engine-images";
 import { provideTools } from "./tools";
-import { CertificateAuthority } from "../../rehearsal/shared/certificates";
-import { run } from "../../rehearsal/shared/outcome";
-import type { RunningProgram } from "../../rehearsal/shared/processes";
-import type { DeclaredDatabase, DeclaredKeyspace } from "../../rehearsal/operators/vitess/declared";
-import { MySqlServer, MySqlServers } from "../../rehearsal/operators/vitess/mysql";
-import { Workplace } from "../../rehearsal/operators/vitess/workplace";
-import { waitFor } from "../../rehearsal/cluster/api/wait";
+import { CertificateAuthority } from "../../cli/rehearsal/shared/certificates";
+import { run } from "../../cli/rehearsal/shared/outcome";
+import type { RunningProgram } from "../../cli/rehearsal/shared/processes";
+import type { DeclaredDatabase, DeclaredKeyspace } from "../../cli/rehearsal/operators/vitess/declared";
+import { MySqlServer, MySqlServers } from "../../cli/rehearsal/operators/vitess/mysql";
+import { Workplace } from "../../cli/rehearsal/operators/vitess/workplace";
+import { waitFor } from "../../cli/rehearsal/cluster/api/wait";
 import { type ManagedMySql, startManagedMySql } from "./vitess-replica";
 
 const cell = "cell";

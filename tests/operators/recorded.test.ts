@@ -2,18 +2,18 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Situation } from "../../assess/cost/charge";
-import { claimedGigabytes, podsOf, specOf } from "../../assess/cost/pods";
-import { gibibytes } from "../../assess/cost/sizes";
-import { designOfPlan } from "../../assess/stack";
-import { at, groupBy, listAt, recordAt, sum, unique } from "../../assess/values";
+import type { Situation } from "../../cli/assess/cost/charge";
+import { claimedGigabytes, podsOf, specOf } from "../../cli/assess/cost/pods";
+import { gibibytes } from "../../cli/assess/cost/sizes";
+import { designOfPlan } from "../../cli/assess/stack";
+import { at, groupBy, listAt, recordAt, sum, unique } from "../../cli/assess/values";
 import { supportedKafkaVersions } from "../../components/events/strimzi/cluster";
 import { charts } from "../../components/foundation/operators/charts";
 import { Bulkhead, podPriority } from "../../components/mesh/bulkheads";
-import type { Plan } from "../../plan/plan";
-import { projectRoot } from "../../plan/shared/paths";
+import type { Plan } from "../../cli/plan/plan";
+import { projectRoot } from "../../cli/shared/paths";
 import { quantity } from "../../components/kubernetes/quantity";
-import { isMet, parseExpectation } from "../../rehearsal/providers/kubernetes/jsonpath";
+import { isMet, parseExpectation } from "../../cli/rehearsal/providers/kubernetes/jsonpath";
 import {
   inputOf,
   type Labels,

@@ -1,7 +1,7 @@
 import { type ResourceUnderTest, unreadTypes } from "../../policies/rules";
 import { evaluate } from "./evaluate";
-import { readStackFile } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
+import { readStackFile } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
 import { planned } from "../stacks/planned";
 import { mutant } from "./fixture";
 

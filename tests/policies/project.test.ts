@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import * as kubernetes from "@pulumi/kubernetes";
-import { planProgram } from "../../plan/plan";
-import { readStackFile } from "../../plan/stack-file";
+import { planProgram } from "../../cli/plan/plan";
+import { readStackFile } from "../../cli/plan/stack-file";
 import { check } from "../../policies/check";
 import { stackIn } from "../../policies/pack/input";
 import { readProject } from "../../policies/project";

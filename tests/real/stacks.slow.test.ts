@@ -1,6 +1,6 @@
 import { parse } from "yaml";
-import type { PlannedResource } from "../../plan/plan";
-import type { StackFile } from "../../plan/stack-file";
+import type { PlannedResource } from "../../cli/plan/plan";
+import type { StackFile } from "../../cli/plan/stack-file";
 import { plannedFile } from "../stacks/planned";
 import { cloud, stackFile, stacks } from "./stacks";
 

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { readStackFile } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
+import { readStackFile } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
 
 type Sections = Record<string, unknown>;
 

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { assertObjects } from "../../plan/object-checks";
+import { assertObjects } from "../../cli/plan/object-checks";
 import { writtenStack } from "../stacks/project";
 import { errorsOf, image, planOf } from "../stacks/extended";
 

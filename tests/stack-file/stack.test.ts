@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync } from "node:fs";
 import { basename, join } from "node:path";
-import { checkedStack } from "../../plan/stack-checks";
-import { stackIn } from "../../plan/stack-file";
+import { checkedStack } from "../../cli/plan/stack-checks";
+import { stackIn } from "../../cli/plan/stack-file";
 import { lineOf } from "../../stack-file/errors";
 import { copyMark } from "../../stack-file/project";
 import { project, writtenStack } from "../stacks/project";

@@ -1,4 +1,4 @@
-import { awaitedSecrets } from "../../plan/awaited-secrets";
+import { awaitedSecrets } from "../../cli/plan/awaited-secrets";
 import { planned, plannedFile } from "./planned";
 
 const resource = (kind: string, name: string, spec = {}) => ({

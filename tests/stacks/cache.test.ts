@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { CacheEngine, InternalAuthority, MeshNamespace, type RedisAddress } from "../../components";
-import { type PlannedResource, planProgram } from "../../plan/plan";
+import { type PlannedResource, planProgram } from "../../cli/plan/plan";
 import { buildCaches } from "../../stacks/cache";
 import type { RegionCloud } from "../../stacks/foundation/cluster";
 import { validate } from "../../stacks/validation";

@@ -1,4 +1,4 @@
-import type { PlannedResource } from "../../plan/plan";
+import type { PlannedResource } from "../../cli/plan/plan";
 import { type Comparison, compare, placeOf, type Swap, swaps } from "./engine-swaps";
 import { planned } from "./planned";
 

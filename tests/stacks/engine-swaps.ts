@@ -1,7 +1,7 @@
-import type { Plan, PlannedResource } from "../../plan/plan";
-import { readStackFile } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
-import { changesOf } from "../../plan/shared/property-path";
+import type { Plan, PlannedResource } from "../../cli/plan/plan";
+import { readStackFile } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
+import { changesOf } from "../../cli/shared/property-path";
 import { isRecord } from "../../components/shared/records";
 
 type Sections = Record<string, unknown>;

@@ -1,5 +1,5 @@
-import { type Plan, planProgram } from "../../plan/plan";
-import { projectRoot } from "../../plan/shared/paths";
+import { type Plan, planProgram } from "../../cli/plan/plan";
+import { projectRoot } from "../../cli/shared/paths";
 import { platform, type PlatformArgs } from "../../stacks";
 import { quietly } from "./planned";
 

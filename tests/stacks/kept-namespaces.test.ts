@@ -1,9 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { AgenticService } from "../../components";
 import { assertSidecars } from "../../components/mesh/mesh-namespace";
-import { planProgram } from "../../plan/plan";
-import { projectRoot } from "../../plan/shared/paths";
-import { readStackFile } from "../../plan/stack-file";
+import { planProgram } from "../../cli/plan/plan";
+import { projectRoot } from "../../cli/shared/paths";
+import { readStackFile } from "../../cli/plan/stack-file";
 import { platform } from "../../stacks";
 import { quietly } from "./planned";
 

@@ -1,9 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Plan, planProgram } from "../../plan/plan";
-import { configurationLines, readStackFile, stackIn, stackNames } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
+import { type Plan, planProgram } from "../../cli/plan/plan";
+import { configurationLines, readStackFile, stackIn, stackNames } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
 import { platform } from "../../stacks";
 import { compare } from "./engine-swaps";
 import { planned, quietly } from "./planned";

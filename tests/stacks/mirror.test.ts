@@ -1,5 +1,5 @@
 import { chartImages } from "../../stacks/foundation/mirror";
-import type { PlannedResource } from "../../plan/plan";
+import type { PlannedResource } from "../../cli/plan/plan";
 import { planned } from "./planned";
 
 const mirror = "registry.example.com/mirror";

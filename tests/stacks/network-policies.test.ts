@@ -1,4 +1,4 @@
-import type { PlannedResource } from "../../plan/plan";
+import type { PlannedResource } from "../../cli/plan/plan";
 import { planned } from "./planned";
 
 interface Peer {

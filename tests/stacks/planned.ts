@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Plan, planProgram } from "../../plan/plan";
-import { readStackFile, type StackFile } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
+import { type Plan, planProgram } from "../../cli/plan/plan";
+import { readStackFile, type StackFile } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
 import { platform } from "../../stacks";
 
 // A whole stack takes seconds, and more beside other tests.

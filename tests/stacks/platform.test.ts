@@ -1,5 +1,5 @@
-import { readStackFile } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
+import { readStackFile } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
 import { planned } from "./planned";
 
 /** Other stacks read them: one that changes its meaning needs another `outputsVersion`. */

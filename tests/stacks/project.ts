@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { planProgram } from "../../plan/plan";
-import { readStackFile, stackIn } from "../../plan/stack-file";
+import { planProgram } from "../../cli/plan/plan";
+import { readStackFile, stackIn } from "../../cli/plan/stack-file";
 import { platform } from "../../stacks";
 
 const folders: string[] = [];

@@ -1,7 +1,7 @@
 import type { DestinationRuleArgs } from "../../components/mesh/istio";
 import { evaluate } from "../policies/evaluate";
-import { type Plan, planProgram } from "../../plan/plan";
-import { projectRoot } from "../../plan/shared/paths";
+import { type Plan, planProgram } from "../../cli/plan/plan";
+import { projectRoot } from "../../cli/shared/paths";
 import { currentStack, readConfiguration } from "../../stacks/read";
 import { buildPlatform } from "../../stacks/platform";
 import { emptyLayout } from "../../stacks/configuration/previous";

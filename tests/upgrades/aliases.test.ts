@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
-import { planProgram } from "../../plan/plan";
+import { planProgram } from "../../cli/plan/plan";
 import { listOf, type ListedResource } from "../../scripts/upgrades/urn-list";
 import { upgradeProblems } from "../../scripts/upgrades/compare";
 

@@ -1,4 +1,4 @@
-import { isObject, type Properties } from "../../plan/shared/properties";
+import { isObject, type Properties } from "../../cli/shared/properties";
 
 export type Path = (string | number)[];
 

@@ -2,9 +2,9 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { images } from "../../components/shared/images";
-import { projectRoot } from "../../plan/shared/paths";
-import { catalog } from "../../rehearsal/toolchain/catalog";
-import renovate from "../../renovate.json";
+import { projectRoot } from "../../cli/shared/paths";
+import { catalog } from "../../cli/rehearsal/toolchain/catalog";
+import renovate from "../../.github/renovate.json";
 import { publishedDefinitions } from "../../scripts/definitions/published";
 import { planned } from "../stacks/planned";
 
@@ -49,7 +49,7 @@ test("Renovate finds each image: the platform's are in components/shared/images.
 test("and each chart and tool: a new one may need `// renovate: datasource=… depName=…` above its version", () => {
   const files = [
     ...filesOf("components/foundation/operators/*.ts"),
-    "rehearsal/toolchain/catalog.ts",
+    "cli/rehearsal/toolchain/catalog.ts",
     "scripts/definitions/published.ts",
     "tests/harness/tools.ts",
   ];

@@ -1,4 +1,4 @@
-import type { PlannedResource } from "../../plan/plan";
+import type { PlannedResource } from "../../cli/plan/plan";
 import { dataTypesIn, differencesOf } from "../../scripts/upgrades/plan-differences";
 import { unexplained } from "../../scripts/upgrades/reasons";
 import { readReleasedPlans, type StackPlan } from "../../scripts/upgrades/released-plans";

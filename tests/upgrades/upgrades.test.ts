@@ -1,5 +1,5 @@
-import { readStackFile, stackNames } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
+import { readStackFile, stackNames } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
 import { problemReport, upgradeProblems } from "../../scripts/upgrades/compare";
 import { type ListedResource, listedStacks, listOf, parsed, readList, written } from "../../scripts/upgrades/urn-list";
 import { planned } from "../stacks/planned";

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 
 const folder = mkdtempSync(join(tmpdir(), "omega-ci-"));
 const called = join(folder, "called");

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { parse } from "yaml";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 import { allWorkflows } from "./of-repository";
 
 interface Job {

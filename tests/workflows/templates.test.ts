@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Command } from "../../cli/command";
 import { program } from "../../cli/commands";
-import { projectRoot } from "../../plan/shared/paths";
+import { projectRoot } from "../../cli/shared/paths";
 import { actionFiles, actionOf, templates, textOf, workflowFiles, workflowOf } from "./of-templates";
 
 const [pack, packConfig] = ["node_modules/omega-platform/policies", "omega-policies.json"];

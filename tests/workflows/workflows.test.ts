@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { parse } from "yaml";
-import { readStackFile, stackNames } from "../../plan/stack-file";
-import { projectRoot } from "../../plan/shared/paths";
+import { readStackFile, stackNames } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
 import { catalog } from "../harness/tools";
 import { activeWorkflows, allWorkflows, workflowPath } from "./of-repository";
 import { actionFiles, templates, workflowFiles } from "./of-templates";

@@ -27,7 +27,7 @@ runs:
       uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
       with:
         path: ~/.cache/omega-toolchain
-        key: toolchain-${{ hashFiles('rehearsal/toolchain/**', 'components/shared/images.ts', 'tests/harness/tools.ts', 'tests/parts.ts') }}
+        key: toolchain-${{ hashFiles('cli/rehearsal/toolchain/**', 'components/shared/images.ts', 'tests/harness/tools.ts', 'tests/parts.ts') }}
         restore-keys: toolchain-
     # As root, so that tests can make nodes that run containers.
     - shell: bash

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { UserError } from "../../../plan/shared/errors";
+import { UserError } from "../../shared/errors";
 import type { Kubectl } from "../kubectl";
 import { ownOutput } from "../pipe";
 import { joined } from "../reasons";

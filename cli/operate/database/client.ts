@@ -1,5 +1,5 @@
 import { images } from "../../../components/shared/images";
-import { UserError } from "../../../plan/shared/errors";
+import { UserError } from "../../shared/errors";
 import { ofKind } from "../kubectl";
 import type { Template } from "../run-pod";
 import { inPod, type Session } from "../session";

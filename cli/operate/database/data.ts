@@ -1,6 +1,6 @@
 import { createReadStream, createWriteStream, fstatSync, openSync, renameSync, rmSync, statSync } from "node:fs";
 import { finished } from "node:stream/promises";
-import { messageOf, UserError } from "../../../plan/shared/errors";
+import { messageOf, UserError } from "../../shared/errors";
 import { ownOutput, sinkOf } from "../pipe";
 import { hasTerminal } from "../session";
 import type { Target } from "../targets";

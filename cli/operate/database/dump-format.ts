@@ -1,6 +1,6 @@
 import { pipeline, Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { messageOf, UserError } from "../../../plan/shared/errors";
+import { messageOf, UserError } from "../../shared/errors";
 
 /** What `pg_dump` has written, without gzip and byte order mark. */
 export interface Dump {

@@ -1,4 +1,4 @@
-import { UserError } from "../../../plan/shared/errors";
+import { UserError } from "../../shared/errors";
 
 /** Statements about the old server, its roles or its session. Nothing of the application is lost with them. */
 const foreign = [

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { PassThrough } from "node:stream";
-import { UserError } from "../../../plan/shared/errors";
+import { UserError } from "../../shared/errors";
 import { type Sink, sinkOf } from "../pipe";
 import type { Session } from "../session";
 import { connected } from "./client";

@@ -1,8 +1,8 @@
 import { suggestion } from "../../../components/shared/suggestion";
-import { UserError } from "../../../plan/shared/errors";
-import { valueAtPath } from "../../../plan/shared/property-path";
-import { nameOf } from "../../../plan/shared/urn";
-import type { StoredResource } from "../../../plan/stored-state";
+import { UserError } from "../../shared/errors";
+import { valueAtPath } from "../../shared/property-path";
+import { nameOf } from "../../shared/urn";
+import type { StoredResource } from "../../plan/stored-state";
 import { metadataOf } from "../deployed";
 import { type Store, storesIn } from "../stores";
 

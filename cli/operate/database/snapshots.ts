@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { UserError } from "../../../plan/shared/errors";
+import { UserError } from "../../shared/errors";
 import { runProgram } from "../kubectl";
 import type { Store } from "../stores";
 import { table } from "../table";

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { type Call, send } from "./http";
-import { messageOf } from "../../../plan/shared/errors";
+import { messageOf } from "../../../cli/shared/errors";
 
 /** Of one request. */
 const timeoutMilliseconds = 20_000;

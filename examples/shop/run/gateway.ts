@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
-import type { KubernetesObject } from "../../../rehearsal/operators/vitess/declared";
-import type { KubernetesClient } from "../../../rehearsal/providers/kubernetes/client";
+import type { KubernetesObject } from "../../../cli/rehearsal/operators/vitess/declared";
+import type { KubernetesClient } from "../../../cli/rehearsal/providers/kubernetes/client";
 import type { DeclaredStack } from "./stack";
 
 interface CallToGateway {

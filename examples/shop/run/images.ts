@@ -2,10 +2,10 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
-import type { Image } from "../../../rehearsal/cluster/nodes/image-archive";
-import { builtImage } from "../../../rehearsal/cluster/nodes/own-images";
-import { ownRegistry } from "../../../rehearsal/cluster/nodes/registries";
-import { packageRoot } from "../../../plan/shared/paths";
+import type { Image } from "../../../cli/rehearsal/cluster/nodes/image-archive";
+import { builtImage } from "../../../cli/rehearsal/cluster/nodes/own-images";
+import { ownRegistry } from "../../../cli/rehearsal/cluster/nodes/registries";
+import { packageRoot } from "../../../cli/shared/paths";
 import { shopFolder, shopStack } from "./project";
 import { telemetryAuthority } from "./telemetry";
 

@@ -1,4 +1,4 @@
-import type { KubernetesClient } from "../../../rehearsal/providers/kubernetes/client";
+import type { KubernetesClient } from "../../../cli/rehearsal/providers/kubernetes/client";
 
 interface Pod {
   metadata: { name: string; deletionTimestamp?: string };

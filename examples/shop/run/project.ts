@@ -2,14 +2,14 @@ import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join, relative } from "node:path";
 import { parse, stringify } from "yaml";
-import { readStackFile } from "../../../plan/stack-file";
+import { readStackFile } from "../../../cli/plan/stack-file";
 import { buildPage } from "./page-build";
 import { newSigningKey, TokenIssuer } from "./tokens";
-import { writePrivateFile } from "../../../plan/shared/files";
-import { ownRegistry } from "../../../rehearsal/cluster/nodes/registries";
-import { packageRoot, projectRoot } from "../../../plan/shared/paths";
-import { entryPointOf } from "../../../plan/entry-point";
-import { isRecord } from "../../../plan/shared/records";
+import { writePrivateFile } from "../../../cli/shared/files";
+import { ownRegistry } from "../../../cli/rehearsal/cluster/nodes/registries";
+import { packageRoot, projectRoot } from "../../../cli/shared/paths";
+import { entryPointOf } from "../../../cli/plan/entry-point";
+import { isRecord } from "../../../cli/shared/records";
 
 /** Where the services are, and what they need of the stack. */
 export const shopFolder = join(packageRoot, "examples/shop");

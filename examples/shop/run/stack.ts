@@ -1,10 +1,10 @@
-import type { PlannedResource } from "../../../plan/plan";
-import { stackIn } from "../../../plan/stack-file";
-import { storedResources } from "../../../plan/stored-state";
-import { nameOf } from "../../../plan/shared/urn";
-import { isObject, type KubernetesObject } from "../../../rehearsal/operators/vitess/declared";
-import { projectRoot } from "../../../plan/shared/paths";
-import { type RehearsalPaths } from "../../../rehearsal/shared/paths";
+import type { PlannedResource } from "../../../cli/plan/plan";
+import { stackIn } from "../../../cli/plan/stack-file";
+import { storedResources } from "../../../cli/plan/stored-state";
+import { nameOf } from "../../../cli/shared/urn";
+import { isObject, type KubernetesObject } from "../../../cli/rehearsal/operators/vitess/declared";
+import { projectRoot } from "../../../cli/shared/paths";
+import { type RehearsalPaths } from "../../../cli/rehearsal/shared/paths";
 import { shopStack } from "./project";
 
 /** What of a resource the shop reads. */

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Miniflare } from "miniflare";
-import type { PlannedResource } from "../../../plan/plan";
+import type { PlannedResource } from "../../../cli/plan/plan";
 
 type DeclaredResource = Pick<PlannedResource, "type" | "parent" | "props">;
 

@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
-import { nodeAddress } from "../../../rehearsal/cluster/nodes/network";
+import { CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
+import { nodeAddress } from "../../../cli/rehearsal/cluster/nodes/network";
 
 /** Where the stack's collector sends traces and logs, as examples/shop/small.yaml says. */
 const [name, namespace] = ["telemetry", "default"];

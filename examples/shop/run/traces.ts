@@ -1,7 +1,7 @@
 import { promisify } from "node:util";
 import { type MethodDefinition, Server, ServerCredentials } from "@grpc/grpc-js";
 import { BinaryReader } from "google-protobuf";
-import type { Certificate } from "../../../rehearsal/shared/certificates";
+import type { Certificate } from "../../../cli/rehearsal/shared/certificates";
 
 /** One step of a trace. */
 export interface Span {

@@ -1,6 +1,6 @@
 import type { Readable } from "node:stream";
 import { Miniflare, type ModuleDefinition, type Request, type Response } from "miniflare";
-import type { PlannedResource } from "../../../plan/plan";
+import type { PlannedResource } from "../../../cli/plan/plan";
 import { fillStores } from "./stores";
 
 export interface DeclaredBinding {

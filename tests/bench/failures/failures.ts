@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { build } from "esbuild";
 import { stringify } from "yaml";
-import { run } from "../../../rehearsal/shared/outcome";
-import { messageOf } from "../../../plan/shared/errors";
-import { Network } from "../../../rehearsal/cluster/nodes/network";
-import { realCluster } from "../../../rehearsal/cluster/nodes/nodes";
+import { run } from "../../../cli/rehearsal/shared/outcome";
+import { messageOf } from "../../../cli/shared/errors";
+import { Network } from "../../../cli/rehearsal/cluster/nodes/network";
+import { realCluster } from "../../../cli/rehearsal/cluster/nodes/nodes";
 import { ProjectCopy, succeeded } from "../../e2e/support";
 
 /**

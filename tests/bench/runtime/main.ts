@@ -3,8 +3,8 @@
 import { createRequire } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Pool } from "pg";
-import { rightsIn } from "../../../rehearsal/operators/kafka/operators";
-import { freePort } from "../../../rehearsal/shared/ports";
+import { rightsIn } from "../../../cli/rehearsal/operators/kafka/operators";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
 import { orderCreated } from "../../e2e/kafka/services";
 import { databaseSettings, databaseVariables } from "../../e2e/runtime/database-settings";
 import { mountedFiles } from "../../e2e/runtime/storage";

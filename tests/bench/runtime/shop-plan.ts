@@ -2,9 +2,9 @@ import { join } from "node:path";
 import type { TableDefinition } from "../../../components/database/tables";
 import { entityTable } from "../../../components/entities/expansion";
 import { hasCode, shopStack, writeProject } from "../../../examples/shop/run/project";
-import { planStack } from "../../../plan/plan";
-import { projectRoot } from "../../../plan/shared/paths";
-import type { DeclaredObject } from "../../../rehearsal/operators/kafka/operators";
+import { planStack } from "../../../cli/plan/plan";
+import { projectRoot } from "../../../cli/shared/paths";
+import type { DeclaredObject } from "../../../cli/rehearsal/operators/kafka/operators";
 import { writeEventSchemas } from "../../../scripts/generate/event-schema-files";
 import type { Declared } from "../../e2e/kafka/declared";
 

@@ -5,7 +5,7 @@ import { Agent, request } from "node:http";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { shopFolder } from "../../../examples/shop/run/project";
-import { freePort } from "../../../rehearsal/shared/ports";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
 import { databaseSettings, databaseVariables } from "../../e2e/runtime/database-settings";
 import { bundleWith, type Library } from "../../harness/libraries";
 import type { Bed } from "./bed";

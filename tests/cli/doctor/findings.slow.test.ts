@@ -4,9 +4,9 @@ import { type Finding, paths } from "../../../cli/doctor/case";
 import { type Answers, caseOf, findings, supported } from "../../../cli/doctor/doctor";
 import { operators } from "../../../cli/doctor/operators";
 import { operators as charts } from "../../../components/foundation/operators/charts";
-import { projectRoot } from "../../../plan/shared/paths";
-import { segments } from "../../../plan/shared/property-path";
-import { stackIn } from "../../../plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
+import { segments } from "../../../cli/shared/property-path";
+import { stackIn } from "../../../cli/plan/stack-file";
 import type { Settings } from "../../../stack-file/values";
 import { project } from "../../stacks/project";
 

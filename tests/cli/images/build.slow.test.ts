@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { commandFile } from "../../../plan/shared/paths";
-import { stackIn } from "../../../plan/stack-file";
-import { run } from "../../../rehearsal/shared/outcome";
+import { commandFile } from "../../../cli/shared/paths";
+import { stackIn } from "../../../cli/plan/stack-file";
+import { run } from "../../../cli/rehearsal/shared/outcome";
 import { dockerStandIn } from "../../harness/docker";
 import { project } from "../../stacks/project";
 

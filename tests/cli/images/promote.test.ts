@@ -1,6 +1,6 @@
 import { promoted } from "../../../cli/images/promote";
 import { nextStep, release } from "../../../cli/images/release";
-import { stackIn } from "../../../plan/stack-file";
+import { stackIn } from "../../../cli/plan/stack-file";
 import { localReference } from "../../../stack-file/image-names";
 import { project } from "../../stacks/project";
 

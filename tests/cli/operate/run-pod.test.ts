@@ -1,7 +1,7 @@
 import { runPod, type Template } from "../../../cli/operate/run-pod";
 import { AgenticService } from "../../../components";
-import { planProgram } from "../../../plan/plan";
-import { valueAtPath } from "../../../plan/shared/property-path";
+import { planProgram } from "../../../cli/plan/plan";
+import { valueAtPath } from "../../../cli/shared/property-path";
 import { selects } from "../../../policies/resources/kubernetes";
 
 type Selector = Parameters<typeof selects>[0];

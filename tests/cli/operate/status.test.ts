@@ -5,8 +5,8 @@ import { reasonOf } from "../../../cli/operate/reasons";
 import { statusReport } from "../../../cli/operate/status";
 import { storeReport } from "../../../cli/operate/store-status";
 import { storesIn } from "../../../cli/operate/stores";
-import { UserError } from "../../../plan/shared/errors";
-import type { StoredResource } from "../../../plan/stored-state";
+import { UserError } from "../../../cli/shared/errors";
+import type { StoredResource } from "../../../cli/plan/stored-state";
 
 // From `kubectl get` in a rehearsal with real nodes, Kubernetes 1.34. Fields that nothing reads are left out.
 const recorded = (name: string) =>

@@ -1,7 +1,7 @@
 import { releaseAdvice, withOwnCommands, workloadNames } from "../../../cli/rehearse/failed-release";
 import { failureMessage } from "../../../components/service/service-job";
-import { kindOf } from "../../../plan/shared/urn";
-import { podMessages } from "../../../rehearsal/providers/kubernetes/readiness";
+import { kindOf } from "../../../cli/shared/urn";
+import { podMessages } from "../../../cli/rehearsal/providers/kubernetes/readiness";
 import { image, planOf } from "../../stacks/extended";
 
 const crashOf = (container: string): string =>

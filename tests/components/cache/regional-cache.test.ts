@@ -6,7 +6,7 @@ import { CacheEngine, EvictionPolicy } from "../../../components/cache/engine";
 import { CacheProfile } from "../../../components/cache/tiers";
 import type { StoreConnection } from "../../../components/shared/store-connection";
 import type { RedisAddress } from "../../../components/gateway/rate-limiter-pod";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 
 const dragonfly: RegionalCacheArgs = {
   engine: CacheEngine.Dragonfly,

@@ -7,7 +7,7 @@ import {
   chaosProblems,
 } from "../../../components/chaos/chaos-experiments";
 import { Experiment, experiments } from "../../../components/chaos/experiment";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 import { propsByName } from "../props";
 
 const args: ChaosExperimentsArgs & { window: { cron: string; minutes: number } } = {

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { withQuickMocks } from "../../../plan/quick-mocks";
-import { mockResource, tableOf } from "../../../plan/tables/mocks";
-import { callFunction } from "../../../plan/tables/resource";
+import { withQuickMocks } from "../../../cli/plan/quick-mocks";
+import { mockResource, tableOf } from "../../../cli/plan/tables/mocks";
+import { callFunction } from "../../../cli/plan/tables/resource";
 import type { Inputs } from "../service/made";
 
 export interface Registered {

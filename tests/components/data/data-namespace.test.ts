@@ -1,5 +1,5 @@
 import { DataNamespace } from "../../../components";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 import { connects, type Policy } from "../../operators/network";
 
 test.each<[number[] | undefined, number[]]>([

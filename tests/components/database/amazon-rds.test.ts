@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import { AuroraCluster, RdsPostgres, type RdsPostgresArgs } from "../../../components";
 import { isBehind } from "../../../components/database/amazon-rds/versions";
-import { planProgram } from "../../../plan/plan";
-import { refusalOf } from "../../../rehearsal/providers/refusals";
+import { planProgram } from "../../../cli/plan/plan";
+import { refusalOf } from "../../../cli/rehearsal/providers/refusals";
 import { auroraCluster } from "./fixture";
 
 type Inputs = Record<string, unknown>;

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { AuroraCluster } from "../../../components";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 
 /** The resources of a cluster, and the options that its instances were given. */
 async function made(engineVersion?: string) {

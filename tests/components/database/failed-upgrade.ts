@@ -1,6 +1,6 @@
 // A program for amazon-rds.slow.test.ts. Its instance stays at the version of the first argument, as after a failed precheck.
 import { RdsPostgres } from "../../../components/database/postgres/rds/rds-postgres";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 
 const placement = {
   region: "us-east-1",

@@ -15,7 +15,7 @@ import { ColumnType, type TableDefinition } from "../../../components/database/t
 import { TenantIsolation } from "../../../components/database/tenancy";
 import type { StoreConnection } from "../../../components/shared/store-connection";
 import { Bulkhead } from "../../../components/mesh/bulkheads";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 
 export const ordersTable: TableDefinition = {
   name: "orders",

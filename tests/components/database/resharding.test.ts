@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type Keyspace, ReshardStep, ShardedDatabase, TenantIsolation } from "../../../components";
 import { databaseProblems } from "../../../components/database/problems";
 import type { RuleGroup } from "../../../components/observability/prometheus-operator";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 import { propsByName } from "../props";
 import { aurora, build, graph, ordersTable, vitess } from "./fixture";
 

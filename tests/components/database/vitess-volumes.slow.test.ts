@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { dirname } from "node:path";
-import { run } from "../../../rehearsal/shared/outcome";
+import { run } from "../../../cli/rehearsal/shared/outcome";
 import { propsByName } from "../props";
 import { build, vitess } from "./fixture";
 

@@ -5,7 +5,7 @@ import type { BackupArgs, ShardedDatabaseArgs, VitessClusterArgs, VitessSettings
 import { databaseProblems } from "../../../components/database/problems";
 import { vitessDefaults } from "../../../components/database/vitess/settings";
 import { Bulkhead, podPriority } from "../../../components/mesh/bulkheads";
-import { projectRoot } from "../../../plan/shared/paths";
+import { projectRoot } from "../../../cli/shared/paths";
 import { propsByName } from "../props";
 import { build, productsTable, vitess } from "./fixture";
 

@@ -5,7 +5,7 @@ import { EdgeWorker, type EdgeWorkerArgs } from "../../../components/edge/edge-w
 import { bundleModule } from "../../../components/edge/module-bundle";
 import { RetryQueue } from "../../../components/edge/retry-queue";
 import type { EdgeSettings } from "../../../components/edge/worker/bindings";
-import { projectRoot } from "../../../plan/shared/paths";
+import { projectRoot } from "../../../cli/shared/paths";
 import { accountId, made, ofType, regions, zone } from "./fixture";
 
 const root = mkdtempSync(join(tmpdir(), "omega-modules-"));

@@ -6,7 +6,7 @@ import type { EdgeSettings } from "../../../components/edge/worker/bindings";
 import { evaluate } from "../../policies/evaluate";
 import { propsByName } from "../props";
 import { accountId, made, ofType, optionsOf, regions, zone } from "./fixture";
-import type { PlannedResource } from "../../../plan/plan";
+import type { PlannedResource } from "../../../cli/plan/plan";
 
 const args: Omit<EdgeWorkerArgs, "retries"> = {
   ...{ accountId, zone, scriptName: "prod-edge", hosts: ["api.shop.example"], regions },

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { CloudflarePlan } from "../../../components/edge/plan";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 
 export const accountId = "0".repeat(32);
 export const zone = { id: "1".repeat(32), name: "shop.example" };

@@ -6,9 +6,9 @@ import { EventBus, type EventBusArgs } from "../../../components/events/event-bu
 import { EventTopic } from "../../../components/events/event-topic";
 import type { RemoteStorage } from "../../../components/events/strimzi/remote-storage";
 import { TopicKind } from "../../../components/events/topics";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
-import { awsTable } from "../../../plan/tables/aws";
-import { diffResource, typeOf } from "../../../plan/tables/resource";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
+import { awsTable } from "../../../cli/plan/tables/aws";
+import { diffResource, typeOf } from "../../../cli/plan/tables/resource";
 import { propsByName } from "../props";
 
 async function planOf(program: () => void): Promise<PlannedResource[]> {

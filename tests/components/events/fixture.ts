@@ -10,7 +10,7 @@ import { type TopicDeclaration, TopicKind } from "../../../components/events/top
 import { IssuerKind } from "../../../components/certificates/certificates";
 import type { ConsumerLag } from "../../../components/service/autoscaling";
 import type { StoreConnection } from "../../../components/shared/store-connection";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 
 export const topics: TopicDeclaration[] = [
   { name: "orders", events: ["order.*"], peak: { messagesPerSecond: 1200 }, maxMessageBytes: 65_536 },

@@ -2,7 +2,7 @@ import { ArchiveDelivery } from "../../../components/events/archive-delivery";
 import { EventArchive } from "../../../components/events/event-archive";
 import { EventBus } from "../../../components/events/event-bus";
 import { connectionWarning } from "../../../components/events/msk/connections";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 import { build, msk, plan } from "./fixture";
 
 const usEast = {

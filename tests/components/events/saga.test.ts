@@ -10,7 +10,7 @@ import {
 } from "../../../components/events/saga-definition";
 import { sagaDiagram } from "../../../components/events/saga-diagram";
 import { problemsOf, sagaProblems } from "../../../components/events/saga-problems";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 import { propsByName } from "../props";
 import { orderNeighbours, orderSaga, orderServices } from "./order-saga";
 

@@ -5,7 +5,7 @@ import { type EventSchema, packagedSchemas } from "../../../components/events/ev
 import { registrations } from "../../../components/events/registry/registrations";
 import { SchemaRegistry, type SchemaRegistryArgs } from "../../../components/events/registry/schema-registry";
 import { databaseConnection, RegistryTopics } from "../../../components/events/registry/storage";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 import { propsByName } from "../props";
 
 const { schemas } = packagedSchemas();

@@ -1,5 +1,5 @@
 import { DedicatedNodes, type DedicatedNodesArgs, dedicatedPlacement } from "../../../components";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 
 const settings = { roleName: "nodes", subnetIds: ["subnet-1"], clusterGroupId: "sg-1", ownGroupId: "sg-2" };
 

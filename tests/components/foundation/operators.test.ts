@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import fc from "fast-check";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 import { Operators, type OperatorsArgs } from "../../../components/foundation/operators";
 import { charts } from "../../../components/foundation/operators/charts";
 import {

@@ -14,7 +14,7 @@ import {
   PodRole,
   VpcEndpoints,
 } from "../../../components";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 
 jest.setTimeout(120_000);
 

@@ -14,7 +14,7 @@ import {
 } from "../../../components";
 import { gatewayProblems, sourceProblem } from "../../../components/gateway/gateway-problems";
 import type { EnvoyPatch } from "../../../components/mesh/istio";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 import { propsByName } from "../props";
 
 const catalog: GatewayRoute = { name: "catalog", path: "/catalog", isPublic: true, backends: [{ service: "catalog" }] };

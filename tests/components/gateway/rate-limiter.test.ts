@@ -3,7 +3,7 @@ import { parse } from "yaml";
 import { CounterStore } from "../../../components/gateway/counter-store";
 import { RateLimiter, type RateLimiterArgs } from "../../../components/gateway/rate-limiter";
 import type { EnvoyPatch } from "../../../components/mesh/istio";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 import { propsByName } from "../props";
 
 const args: Omit<RateLimiterArgs, "redis"> = {

@@ -1,7 +1,7 @@
 import { ExternalHost, Protocol, ServiceTraffic, TcpBoundary } from "../../../components";
 import { Bulkhead } from "../../../components/mesh/bulkheads";
 import type { DestinationRuleArgs, SidecarArgs } from "../../../components/mesh/istio";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 
 async function specsOf<Spec>(kind: string, program: () => void): Promise<Spec[]> {
   const { resources } = await planProgram(() => Promise.resolve(program()), "test", { config: {}, secrets: [] });

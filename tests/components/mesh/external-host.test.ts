@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { AgenticService, Bulkhead, type ExternalDependency, ExternalProtocol } from "../../../components";
 import { externalConnection, externalHostName, externalHostProblems } from "../../../components/mesh/external-host";
 import { contractProblems } from "../../../components/service/contract";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 
 test.each<[Parameters<typeof externalHostProblems>[0], string[]]>([
   [{ host: "api.example.com" }, []],

@@ -1,6 +1,6 @@
 import { ServiceMesh, type ServiceMeshArgs } from "../../../components/mesh/service-mesh";
 import { publishedDefinitions } from "../../../scripts/definitions/published";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 
 async function releases(args: ServiceMeshArgs) {
   const program = async () => void new ServiceMesh("mesh", args);

@@ -1,6 +1,6 @@
 import { type ObservabilityArgs, Observability } from "../../../components/observability/observability";
 import type { AlertingRule, RecordingRule, RuleGroup } from "../../../components/observability/prometheus-operator";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 
 /** What the tests observe: one service with the default objective. */
 export const observed: ObservabilityArgs = {

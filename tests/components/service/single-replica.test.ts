@@ -1,5 +1,5 @@
 import { AgenticService } from "../../../components";
-import { isMet, parseExpectation } from "../../../rehearsal/providers/kubernetes/jsonpath";
+import { isMet, parseExpectation } from "../../../cli/rehearsal/providers/kubernetes/jsonpath";
 import { made } from "./made";
 
 /** What Kubernetes' controller reported, once it had seen the change: updatedReplicas, Available, and the reason of Progressing. */

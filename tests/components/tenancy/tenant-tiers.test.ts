@@ -2,7 +2,7 @@ import { Bulkhead, Size, TenantTier, TenantTiers, type TierQuota } from "../../.
 import { bulkheads, podPriority } from "../../../components/mesh/bulkheads";
 import { poolUnits, quotaOf, replicaUnits, tierPodPriority, tierUnits } from "../../../components/tenancy/tiers";
 import { tiers } from "../../../components/shared/tenant-tier";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 
 jest.setTimeout(60_000);
 

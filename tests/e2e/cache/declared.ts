@@ -3,8 +3,8 @@ import { RegionalCache } from "../../../components/cache/regional-cache";
 import type { RegionalCacheArgs } from "../../../components/cache/settings";
 import type { CacheProfile } from "../../../components/cache/tiers";
 import { IssuerKind } from "../../../components/certificates/certificates";
-import { planProgram } from "../../../plan/plan";
-import { flagsIn } from "../../../rehearsal/operators/dragonfly-flags";
+import { planProgram } from "../../../cli/plan/plan";
+import { flagsIn } from "../../../cli/rehearsal/operators/dragonfly-flags";
 import type { DeclaredCache } from "../../harness/cache-store";
 
 type Settings = Pick<RegionalCacheArgs, "gibibytes" | "evictionPolicy" | "tiers">;

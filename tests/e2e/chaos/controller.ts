@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { provideTools } from "../../harness/tools";
-import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
-import { freePort } from "../../../rehearsal/shared/ports";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { get } from "../../../examples/shop/run/http";
 
 /** Kinds whose objects go through Chaos Mesh's own webhooks, by their plural. */

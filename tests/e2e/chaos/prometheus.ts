@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { series } from "../../../components/observability/series";
 import { provideTools } from "../../harness/tools";
 import { get, send } from "../../../examples/shop/run/http";
-import { freePort } from "../../../rehearsal/shared/ports";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 
 /** Up to which experiments on a service may go on. */
 export const limits = { errorRatePercent: 5, p99Milliseconds: 1000 };

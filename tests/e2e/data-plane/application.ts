@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { echo } from "../websocket";
-import { freePort } from "../../../rehearsal/shared/ports";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
 
 const home = `<!doctype html><title>loading</title>
   <link rel="stylesheet" href="/style.css;jsessionid=1A2B.node1?v=1">

@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { createConnection, type Socket } from "node:net";
 import { connect, createServer, type Server } from "node:tls";
 import { CacheEngine, EvictionPolicy, IssuerKind, RateLimiter, RegionalCache } from "../../../components";
-import { freePort, isListening } from "../../../rehearsal/shared/ports";
+import { freePort, isListening } from "../../../cli/rehearsal/shared/ports";
 import { provideTools } from "../../harness/tools";
-import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
+import { CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
 import { emittedObjects } from "./emitted";
 import { get, send } from "../../../examples/shop/run/http";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 
 jest.setTimeout(300_000);
 

@@ -1,4 +1,4 @@
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 import { isOfMesh } from "../../harness/mesh/adapt";
 import type { MeshObject } from "../../harness/mesh/mesh";
 

@@ -4,12 +4,12 @@ import { connect, createServer as createTcpServer, type Server } from "node:net"
 import type { TLSSocket } from "node:tls";
 import { Bulkhead, ExternalHost, ExternalProtocol, Protocol } from "../../../components";
 import { adapt, servicePort, workloads } from "../../harness/mesh/adapt";
-import { type Certificate, CertificateAuthority } from "../../../rehearsal/shared/certificates";
+import { type Certificate, CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
 import { emitted } from "./emitted";
 import type { Envoy } from "../../harness/mesh/envoy";
 import { type Answer, answerTo, send } from "../../../examples/shop/run/http";
 import { Mesh, type MeshObject } from "../../harness/mesh/mesh";
-import { freePort } from "../../../rehearsal/shared/ports";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
 import { SecretServer } from "../../harness/mesh/secrets";
 import { startCallers } from "./services";
 

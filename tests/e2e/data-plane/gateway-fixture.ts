@@ -9,7 +9,7 @@ import {
 } from "../../../components";
 import { plainPort } from "../../../components/gateway/internet";
 import { onLoopback, readByIstiod, replicaOnLoopback, servicePort, workloads } from "../../harness/mesh/adapt";
-import { type Certificate, CertificateAuthority } from "../../../rehearsal/shared/certificates";
+import { type Certificate, CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
 import { emitted, emittedObjects } from "./emitted";
 import type { Envoy } from "../../harness/mesh/envoy";
 import { GatewayClient } from "./gateway-client";

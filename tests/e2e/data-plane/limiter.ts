@@ -1,13 +1,13 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CounterStore, RateLimiter, type RateLimiterArgs } from "../../../components";
-import { freePort, isListening } from "../../../rehearsal/shared/ports";
+import { freePort, isListening } from "../../../cli/rehearsal/shared/ports";
 import { provideTools } from "../../harness/tools";
 import { isOfMesh } from "../../harness/mesh/adapt";
 import { emittedObjects } from "./emitted";
 import { get } from "../../../examples/shop/run/http";
 import type { Mesh, MeshObject } from "../../harness/mesh/mesh";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 
 interface Container {
   args?: string[];

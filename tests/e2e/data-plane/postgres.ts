@@ -2,10 +2,10 @@ import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { provideTools } from "../../harness/tools";
-import type { Workplace } from "../../../rehearsal/operators/vitess/workplace";
-import { freePort } from "../../../rehearsal/shared/ports";
+import type { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
 
 /** How a client reaches it, as `pg` takes it. */
 export interface PostgresConnection {

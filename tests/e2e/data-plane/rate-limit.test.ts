@@ -7,7 +7,7 @@ import { TokenIssuer } from "../../../examples/shop/run/tokens";
 import { GatewayFixture, gatewayNamespace, type GatewayReplica } from "./gateway-fixture";
 import type { Answer } from "../../../examples/shop/run/http";
 import { limiterObjects, limiterWorkloads, type Restartable, startLimiter, startStore } from "./limiter";
-import { freePort } from "../../../rehearsal/shared/ports";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
 
 jest.setTimeout(400_000);
 

@@ -3,11 +3,11 @@ import { connect as connectTcp, createServer as createTcpServer, type Server, ty
 import { connect as connectTls, createServer as createTlsServer } from "node:tls";
 import { CounterStore, ExternalStore, type StoreConnection, type StoreEndpoint } from "../../../components";
 import { adapt, withoutIdentities, workloads } from "../../harness/mesh/adapt";
-import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
+import { CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
 import { emitted } from "./emitted";
 import type { Envoy } from "../../harness/mesh/envoy";
 import { Mesh, type MeshObject } from "../../harness/mesh/mesh";
-import { freePort } from "../../../rehearsal/shared/ports";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
 import { startCallers } from "./services";
 
 jest.setTimeout(240_000);

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createConnection, type Socket } from "node:net";
-import { freePort } from "../../../rehearsal/shared/ports";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
 
 /** A port of loopback that answers no connection, like the address of a node that is gone: its process is stopped, and its queue full. */
 export class Unreachable {

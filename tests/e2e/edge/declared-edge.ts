@@ -1,8 +1,8 @@
 import type { Miniflare, RequestInit, Response } from "miniflare";
 import type { EdgeRegion } from "../../../components/edge/worker/bindings";
-import { type PlannedResource, planStack } from "../../../plan/plan";
+import { type PlannedResource, planStack } from "../../../cli/plan/plan";
 import { type DeclaredBinding, startWorker } from "../../../examples/shop/run/worker";
-import { projectRoot } from "../../../plan/shared/paths";
+import { projectRoot } from "../../../cli/shared/paths";
 import { Region } from "./fixture";
 
 /**

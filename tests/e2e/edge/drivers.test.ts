@@ -1,9 +1,9 @@
 import { builtinModules } from "node:module";
 import type { Miniflare } from "miniflare";
 import { startWorker } from "../../../examples/shop/run/worker";
-import { MySqlServers } from "../../../rehearsal/operators/vitess/mysql";
-import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
-import { freePort } from "../../../rehearsal/shared/ports";
+import { MySqlServers } from "../../../cli/rehearsal/operators/vitess/mysql";
+import { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
 import { declaredWith, moduleFile } from "./module-stack";
 
 // Modules in workerd, before a real MySQL. Miniflare stands in for Hyperdrive.

@@ -1,6 +1,6 @@
 import { type Miniflare, type RequestInit, Response } from "miniflare";
 import { startWorker } from "../../../examples/shop/run/worker";
-import type { PlannedResource } from "../../../plan/plan";
+import type { PlannedResource } from "../../../cli/plan/plan";
 import { plannedFile } from "../../stacks/planned";
 import { serviceAt, Site, townWith } from "../../stacks/edge/site";
 import { until } from "./fixture";

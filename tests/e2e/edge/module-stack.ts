@@ -1,6 +1,6 @@
-import { type PlannedResource, planStack } from "../../../plan/plan";
-import { projectRoot } from "../../../plan/shared/paths";
-import { readStackFile } from "../../../plan/stack-file";
+import { type PlannedResource, planStack } from "../../../cli/plan/plan";
+import { projectRoot } from "../../../cli/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
 
 /** A file of `modules/`, as a stack file names it. */
 export const moduleFile = (name: string): string => `tests/e2e/edge/modules/${name}.ts`;

@@ -1,7 +1,7 @@
 import type { Miniflare } from "miniflare";
 import { fillStores } from "../../../examples/shop/run/stores";
 import { startWorker } from "../../../examples/shop/run/worker";
-import type { Plan } from "../../../plan/plan";
+import type { Plan } from "../../../cli/plan/plan";
 import { entriesOf, planTeam, planTown, serviceAt, shared, Site } from "../../stacks/edge/site";
 import { Region, until } from "./fixture";
 

@@ -1,15 +1,15 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { CompressionCodecs, CompressionTypes, KafkaJSConnectionError, KafkaJSError } from "kafkajs";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { type EventRoutes, failureHeaders, type Subscription } from "../../../runtime/events";
 import { GroupMember } from "../../../runtime/events/group-member";
 import type { Broker } from "../../../runtime/events/protocol";
 import { EventValidator } from "../../../runtime/events/schemas";
-import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
+import type { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
 import { gate } from "../../runtime/service/fixture";
 import { declare } from "./declared";
-import { startStrimzi } from "../../../rehearsal/operators/kafka/operators";
+import { startStrimzi } from "../../../cli/rehearsal/operators/kafka/operators";
 import { orderCreated, recordsOf, schemas, Services } from "./services";
 
 jest.setTimeout(600_000);

@@ -1,15 +1,15 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { type EventEnvelope, failureHeaders, type Subscription } from "../../../runtime/events";
 import { EventValidator } from "../../../runtime/events/schemas";
-import { freePort } from "../../../rehearsal/shared/ports";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { run } from "../support";
-import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
+import type { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
 import { declare } from "./declared";
-import { startStrimzi } from "../../../rehearsal/operators/kafka/operators";
+import { startStrimzi } from "../../../cli/rehearsal/operators/kafka/operators";
 import { orderCreated, recordsOf, schemas, Services } from "./services";
 
 jest.setTimeout(600_000);

@@ -13,10 +13,10 @@ import {
 } from "../../../components/database/content/steps";
 import { type TableDefinition, ColumnType } from "../../../components/database/tables";
 import { TenantIsolation } from "../../../components/database/tenancy";
-import { freePort } from "../../../rehearsal/shared/ports";
-import { MySqlServers } from "../../../rehearsal/operators/vitess/mysql";
-import type { Workplace } from "../../../rehearsal/operators/vitess/workplace";
-import { projectRoot } from "../../../plan/shared/paths";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import { MySqlServers } from "../../../cli/rehearsal/operators/vitess/mysql";
+import type { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
+import { projectRoot } from "../../../cli/shared/paths";
 import { startPostgres } from "../data-plane/postgres";
 import type { Store } from "./store";
 

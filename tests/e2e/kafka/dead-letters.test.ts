@@ -1,9 +1,9 @@
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { type EventEnvelope, failureHeaders, type Subscription } from "../../../runtime/events";
 import { operatorName } from "../../../components/events/operator-rights";
-import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
+import type { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
 import { declare } from "./declared";
-import { startStrimzi } from "../../../rehearsal/operators/kafka/operators";
+import { startStrimzi } from "../../../cli/rehearsal/operators/kafka/operators";
 import { OperatorProgram } from "./operator-program";
 import { orderCreated, recordsOf, Services } from "./services";
 

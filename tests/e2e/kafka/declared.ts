@@ -9,9 +9,9 @@ import {
 } from "../../../components";
 import { type EventContract, eventPlan, eventsVariable } from "../../../components/events/event-plan";
 import { operatorName, operatorPlan } from "../../../components/events/operator-rights";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 import type { EventRoutes } from "../../../runtime/events";
-import type { DeclaredObject } from "../../../rehearsal/operators/kafka/operators";
+import type { DeclaredObject } from "../../../cli/rehearsal/operators/kafka/operators";
 
 const shopTopics: TopicDeclaration[] = [
   { name: "orders", events: ["order.*"] },

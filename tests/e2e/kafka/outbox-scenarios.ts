@@ -4,14 +4,14 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { type EventEnvelope, EventInbox, EventOutbox, type SqlPool } from "../../../runtime/events";
 import { Database } from "../../../runtime/events/database";
-import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
-import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
+import { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
+import type { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
 import { documentedTables, serviceTables, startMySql, startPostgreSql } from "./databases";
 import { declare } from "./declared";
-import { startStrimzi } from "../../../rehearsal/operators/kafka/operators";
+import { startStrimzi } from "../../../cli/rehearsal/operators/kafka/operators";
 import { orderCreated, recordsOf, Services } from "./services";
 import { poolOf, type Store } from "./store";
 

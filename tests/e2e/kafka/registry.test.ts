@@ -6,13 +6,13 @@ import { packagedSchemas, eventSchemasFolder, type EventSchema } from "../../../
 import { registrations, registrationScript } from "../../../components/events/registry/registrations";
 import { SchemaRegistry } from "../../../components/events/registry/schema-registry";
 import { RegistryTopics } from "../../../components/events/registry/storage";
-import { planProgram } from "../../../plan/plan";
+import { planProgram } from "../../../cli/plan/plan";
 import { provideTools } from "../../harness/tools";
-import { freePort } from "../../../rehearsal/shared/ports";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { run } from "../support";
-import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
-import { type DeclaredObject, startStrimzi } from "../../../rehearsal/operators/kafka/operators";
+import type { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
+import { type DeclaredObject, startStrimzi } from "../../../cli/rehearsal/operators/kafka/operators";
 
 jest.setTimeout(600_000);
 

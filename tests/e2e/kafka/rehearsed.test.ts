@@ -1,4 +1,4 @@
-import { definitionsOf } from "../../../rehearsal/cluster/definitions";
+import { definitionsOf } from "../../../cli/rehearsal/cluster/definitions";
 import { SharedCluster } from "../../harness/shared-cluster";
 
 jest.setTimeout(600_000);

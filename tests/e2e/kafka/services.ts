@@ -12,7 +12,7 @@ import {
   type Subscription,
 } from "../../../runtime/events";
 import { kafkaClient } from "../../../runtime/events/kafka";
-import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
+import type { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
 
 /** Those that the platform registers. */
 export const schemas = readEventSchemas(join(__dirname, "../../../components/events/schemas"));

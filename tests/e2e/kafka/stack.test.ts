@@ -5,10 +5,10 @@ import {
   ConfigResourceTypes,
   ResourcePatternTypes,
 } from "kafkajs";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { planStack } from "../../../plan/plan";
-import { projectRoot } from "../../../plan/shared/paths";
-import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import { planStack } from "../../../cli/plan/plan";
+import { projectRoot } from "../../../cli/shared/paths";
+import type { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
 import {
   brokerConfigurationIn,
   type DeclaredObject,
@@ -16,7 +16,7 @@ import {
   startStrimzi,
   topicsIn,
   usersIn,
-} from "../../../rehearsal/operators/kafka/operators";
+} from "../../../cli/rehearsal/operators/kafka/operators";
 
 jest.setTimeout(600_000);
 

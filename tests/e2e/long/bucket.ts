@@ -1,10 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { startInside } from "../../../rehearsal/cluster/nodes/inside";
-import { Network, nodeAddress } from "../../../rehearsal/cluster/nodes/network";
-import { isReachable } from "../../../rehearsal/cluster/nodes/nodes";
-import { provideNodeTools } from "../../../rehearsal/cluster/nodes/tools";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import { startInside } from "../../../cli/rehearsal/cluster/nodes/inside";
+import { Network, nodeAddress } from "../../../cli/rehearsal/cluster/nodes/network";
+import { isReachable } from "../../../cli/rehearsal/cluster/nodes/nodes";
+import { provideNodeTools } from "../../../cli/rehearsal/cluster/nodes/tools";
 import { provideTools } from "../../harness/tools";
 
 const server = { address: nodeAddress(0), port: 8333 };

@@ -5,13 +5,13 @@ import { Bulkhead } from "../../../components";
 import { ChaosExperiments, type ChaosExperimentsArgs } from "../../../components/chaos/chaos-experiments";
 import type { ScheduleSpec } from "../../../components/chaos/chaos-mesh";
 import { Experiment } from "../../../components/chaos/experiment";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { definitionsOf } from "../../../rehearsal/cluster/definitions";
-import { planProgram } from "../../../plan/plan";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import { definitionsOf } from "../../../cli/rehearsal/cluster/definitions";
+import { planProgram } from "../../../cli/plan/plan";
 import { startController } from "../chaos/controller";
 import { good, limits, type Measured, Prometheus, type State } from "../chaos/prometheus";
-import { freePort } from "../../../rehearsal/shared/ports";
-import type { RunningProgram } from "../../../rehearsal/shared/processes";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import type { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { TestRehearsal } from "../support";
 
 jest.setTimeout(600_000);

@@ -1,9 +1,9 @@
 import { createHash, randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import type { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
-import { startStrimzi } from "../../../rehearsal/operators/kafka/operators";
-import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import type { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
+import { startStrimzi } from "../../../cli/rehearsal/operators/kafka/operators";
+import { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
 import type { Library } from "../../harness/libraries";
 import { declare } from "../kafka/declared";
 import { recordsOf, Services } from "../kafka/services";

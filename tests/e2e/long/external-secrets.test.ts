@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { provideTools } from "../../harness/tools";
 import { ProjectCopy, succeeded } from "../support";
 

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { stringify } from "yaml";
-import { type Fault, readFaults } from "../../../rehearsal/providers/faults";
+import { type Fault, readFaults } from "../../../cli/rehearsal/providers/faults";
 import { engine, InterruptedProject, kill, type KubernetesObject, until } from "../interrupted-project";
 
 jest.setTimeout(900_000);

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
+import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { builderOf, builderWithBaseImage, startRegistry } from "../../harness/images";
 import { ProjectCopy, succeeded } from "../support";
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { KafkaCluster } from "../../../rehearsal/operators/kafka/cluster";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
 import { EventConsumer, EventPublisher, type EventRoutes, type Subscription } from "../../../runtime/events";
 import type { TokenProvider } from "../../../runtime/events/aws-token";
 import { DeadLetterTask } from "../../../runtime/events/dead-letters";

@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { stringify } from "yaml";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { withLoadBalancers } from "../../../rehearsal/cluster/nodes/addresses";
-import { startKind } from "../../../rehearsal/cluster/nodes/kind";
-import { rehearsalPaths } from "../../../rehearsal/shared/paths";
-import { kindNodeImage } from "../../../rehearsal/toolchain/catalog";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import { withLoadBalancers } from "../../../cli/rehearsal/cluster/nodes/addresses";
+import { startKind } from "../../../cli/rehearsal/cluster/nodes/kind";
+import { rehearsalPaths } from "../../../cli/rehearsal/shared/paths";
+import { kindNodeImage } from "../../../cli/rehearsal/toolchain/catalog";
 import { LocalClusters } from "../../harness/clusters";
 import { provideTools } from "../../harness/tools";
 import { ProjectCopy, run, succeeded } from "../support";

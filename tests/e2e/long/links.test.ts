@@ -3,10 +3,10 @@ import { once } from "node:events";
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { Network, nodeAddress, podRange } from "../../../rehearsal/cluster/nodes/network";
-import { importImages, realCluster } from "../../../rehearsal/cluster/nodes/nodes";
-import { provideNodeTools } from "../../../rehearsal/cluster/nodes/tools";
-import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
+import { Network, nodeAddress, podRange } from "../../../cli/rehearsal/cluster/nodes/network";
+import { importImages, realCluster } from "../../../cli/rehearsal/cluster/nodes/nodes";
+import { provideNodeTools } from "../../../cli/rehearsal/cluster/nodes/tools";
+import { CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
 import { ProjectCopy, succeeded } from "../support";
 
 // Links and public egress in real pods, without a mesh and with one. Every host is an address of one server, in a network namespace
@@ -127,7 +127,7 @@ beforeAll(async () => {
     (host) =>
       `    ${nameOf(host)} {\n      template IN A {\n        answer "{{ .Name }} 5 IN A ${addresses[host]}"\n      }\n      template ANY ANY {\n        rcode NOERROR\n      }\n    }\n`,
   );
-  project.edit("rehearsal/cluster/nodes/system.yaml", "    . {\n", `${zones.join("")}    . {\n`);
+  project.edit("cli/rehearsal/cluster/nodes/system.yaml", "    . {\n", `${zones.join("")}    . {\n`);
   // Nodes must exist before they can get an image.
   await up([{ name: "first", image: "ghcr.io/stefanprodan/podinfo:6.7.1", port: 9898, replicas: 1 }]);
   const files = { "/usr/local/bin/node": process.execPath };

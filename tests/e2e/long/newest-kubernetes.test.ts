@@ -1,4 +1,4 @@
-import { allDefinitions } from "../../../rehearsal/cluster/definitions";
+import { allDefinitions } from "../../../cli/rehearsal/cluster/definitions";
 import { catalog, provideTools } from "../../harness/tools";
 import { TestRehearsal } from "../support";
 import { type Manifest, manifestsOf } from "../validators/manifests";

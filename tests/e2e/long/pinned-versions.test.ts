@@ -1,5 +1,5 @@
-import type { PlannedResource } from "../../../plan/plan";
-import { engineVersions } from "../../../rehearsal/providers/refusals/ends-of-support";
+import type { PlannedResource } from "../../../cli/plan/plan";
+import { engineVersions } from "../../../cli/rehearsal/providers/refusals/ends-of-support";
 import { planned } from "../../stacks/planned";
 
 /**

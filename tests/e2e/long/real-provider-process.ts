@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { createInterface } from "node:readline";
 import * as grpc from "@grpc/grpc-js";
 import { ResourceProviderService } from "@pulumi/pulumi/proto/provider_grpc_pb";
-import { createStandIn } from "../../../rehearsal/providers/kubernetes";
-import { releaseType } from "../../../rehearsal/providers/kubernetes/helm";
-import { ProviderServer } from "../../../rehearsal/providers/server";
+import { createStandIn } from "../../../cli/rehearsal/providers/kubernetes";
+import { releaseType } from "../../../cli/rehearsal/providers/kubernetes/helm";
+import { ProviderServer } from "../../../cli/rehearsal/providers/server";
 
 /**
  * Runs Pulumi's real Kubernetes provider, and passes it each call of the engine but those about Helm releases: it would download

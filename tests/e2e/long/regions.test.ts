@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { createServer, type Server } from "node:net";
 import { join } from "node:path";
-import { isRunning, type ProcessIdentity } from "../../../rehearsal/cluster/control-plane/processes";
+import { isRunning, type ProcessIdentity } from "../../../cli/rehearsal/cluster/control-plane/processes";
 import { reducedProduction } from "./regions-project";
 import type { Outcome } from "../support";
 

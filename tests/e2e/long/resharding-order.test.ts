@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import type { VitessClusterArgs } from "../../../components";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { type Outcome, ProjectCopy, succeeded } from "../support";
 
 // The updates of a resharding, on real Pulumi and a real API server. Pods and Vitess' operator are simulated.

@@ -4,8 +4,8 @@ import { type Keyspace, ReshardStep, TenantIsolation } from "../../../components
 import { shardRanges } from "../../../components/database/shards";
 import { refusalCode } from "../../../components/database/vitess/control-script";
 import { get } from "../../../examples/shop/run/http";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import type { MySqlServer } from "../../../rehearsal/operators/vitess/mysql";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import type { MySqlServer } from "../../../cli/rehearsal/operators/vitess/mysql";
 import { keyspace, printed, type RunningJob, Updates } from "./resharding/updates";
 import { Writers } from "./resharding/writers";
 

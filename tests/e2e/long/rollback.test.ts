@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { stringify } from "yaml";
-import { forwardService, realCluster, stopForwarding } from "../../../rehearsal/cluster/nodes/nodes";
-import { provideNodeTools } from "../../../rehearsal/cluster/nodes/tools";
+import { forwardService, realCluster, stopForwarding } from "../../../cli/rehearsal/cluster/nodes/nodes";
+import { provideNodeTools } from "../../../cli/rehearsal/cluster/nodes/tools";
 import { provideTools } from "../../harness/tools";
 import { ProjectCopy } from "../support";
 

@@ -8,8 +8,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { stringify } from "yaml";
 import { runLabel } from "../../../components/kubernetes/names";
 import { images } from "../../../components/shared/images";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { ProjectCopy, succeeded } from "../support";
 
 // `run` in real pods, through the real kubectl, API server, kubelet and containerd.

@@ -1,6 +1,6 @@
 import { createHash, randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { Customer } from "../shop/customer";
 import { testPurge } from "../shop/releases";
 import { RunningShop } from "../shop/running-shop";

@@ -5,13 +5,13 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { types } from "@pulumi/kubernetes";
 import { stringify } from "yaml";
 import { waitContainerName } from "../../../components/service/startup-wait";
-import { startControlPlanes } from "../../../rehearsal/cluster";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
-import { importImages, realCluster } from "../../../rehearsal/cluster/nodes/nodes";
-import { provideNodeTools } from "../../../rehearsal/cluster/nodes/tools";
-import { controlPlaneOptions } from "../../../rehearsal/environment";
-import { rehearsalPaths } from "../../../rehearsal/shared/paths";
+import { startControlPlanes } from "../../../cli/rehearsal/cluster";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
+import { importImages, realCluster } from "../../../cli/rehearsal/cluster/nodes/nodes";
+import { provideNodeTools } from "../../../cli/rehearsal/cluster/nodes/tools";
+import { controlPlaneOptions } from "../../../cli/rehearsal/environment";
+import { rehearsalPaths } from "../../../cli/rehearsal/shared/paths";
 import { ProjectCopy, succeeded } from "../support";
 
 // A static program without a shell, which connects at once and never retries: in real pods, with Istio, CloudNativePG and enforced

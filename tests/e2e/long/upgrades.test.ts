@@ -3,10 +3,10 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { parse, stringify } from "yaml";
-import { regionalStacks } from "../../../plan/regions";
-import { storedResources } from "../../../plan/stored-state";
-import { projectRoot } from "../../../plan/shared/paths";
-import { rehearsalPaths } from "../../../rehearsal/shared/paths";
+import { regionalStacks } from "../../../cli/plan/regions";
+import { storedResources } from "../../../cli/plan/stored-state";
+import { projectRoot } from "../../../cli/shared/paths";
+import { rehearsalPaths } from "../../../cli/rehearsal/shared/paths";
 import { releases } from "../../../scripts/upgrades/releases";
 import { catalog, provideTools } from "../../harness/tools";
 import { commandLineOf, ProjectCopy, run, succeeded } from "../support";

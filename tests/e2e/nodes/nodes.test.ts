@@ -3,10 +3,10 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
-import { isPortFree } from "../../../rehearsal/shared/ports";
-import { obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
-import { Network } from "../../../rehearsal/cluster/nodes/network";
-import { realCluster } from "../../../rehearsal/cluster/nodes/nodes";
+import { isPortFree } from "../../../cli/rehearsal/shared/ports";
+import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
+import { Network } from "../../../cli/rehearsal/cluster/nodes/network";
+import { realCluster } from "../../../cli/rehearsal/cluster/nodes/nodes";
 import { ProjectCopy, succeeded } from "../support";
 
 // The life of a node that `make up` makes for a small stack. Tests of the platform on real nodes share the shop's cluster.

@@ -1,5 +1,5 @@
 import { runInNewContext } from "node:vm";
-import { isRecord } from "../../../plan/shared/records";
+import { isRecord } from "../../../cli/shared/records";
 
 /** By name: `github`, `vars`, `secrets` and so on. */
 export type Contexts = Record<string, unknown>;

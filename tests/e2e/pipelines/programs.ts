@@ -3,11 +3,11 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { provideBuilder } from "../../../rehearsal/builder/programs";
-import { definitionsFolder } from "../../../rehearsal/cluster/definitions";
-import { installPlugins, pluginExecutable } from "../../../rehearsal/providers/install";
-import type { RehearsalPaths } from "../../../rehearsal/shared/paths";
-import { findOnPath } from "../../../rehearsal/toolchain/command";
+import { provideBuilder } from "../../../cli/rehearsal/builder/programs";
+import { definitionsFolder } from "../../../cli/rehearsal/cluster/definitions";
+import { installPlugins, pluginExecutable } from "../../../cli/rehearsal/providers/install";
+import type { RehearsalPaths } from "../../../cli/rehearsal/shared/paths";
+import { findOnPath } from "../../../cli/rehearsal/toolchain/command";
 import { provideTools } from "../../harness/tools";
 
 const quoted = (...words: string[]): string => words.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(" ");

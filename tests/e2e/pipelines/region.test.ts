@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
+import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { documentedRole, readOnlyAccess, type Statement } from "../long/account";
 import { Repository, type Settings } from "./repository";
 import { Site } from "./site";

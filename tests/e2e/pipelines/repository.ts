@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { projectRoot } from "../../../plan/shared/paths";
+import { projectRoot } from "../../../cli/shared/paths";
 import type { Workflow } from "../../workflows/of-templates";
 import { administrator } from "../long/account";
 import { installedModules, pack } from "../packed";

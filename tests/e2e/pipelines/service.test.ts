@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../../../plan/shared/paths";
-import { obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
+import { projectRoot } from "../../../cli/shared/paths";
+import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { builderWithBaseImage } from "../../harness/images";
 import { Repository } from "./repository";
 import { Site } from "./site";

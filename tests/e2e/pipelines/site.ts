@@ -2,7 +2,7 @@ import { mkdtempSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { controlPlaneOptions } from "../../../rehearsal/environment";
+import { controlPlaneOptions } from "../../../cli/rehearsal/environment";
 import { LocalClusters } from "../../harness/clusters";
 import { startRegistry } from "../../harness/images";
 import { Account } from "../long/account";

@@ -5,8 +5,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
 import { connectStore, ServiceCache } from "../../../runtime/service/cache";
 import type { CacheSettings } from "../../../runtime/service/settings";
-import { freePort } from "../../../rehearsal/shared/ports";
-import type { RunningProgram } from "../../../rehearsal/shared/processes";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import type { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { startRedis } from "./redis";
 
 jest.setTimeout(120_000);

@@ -9,8 +9,8 @@ import { openDump } from "../../../cli/operate/database/dump-format";
 import { loadDump } from "../../../cli/operate/database/load";
 import { pipe, type Streams } from "../../../cli/operate/pipe";
 import { shellOf } from "../../../cli/operate/run-pod";
-import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
-import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
+import { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
+import { CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
 import { provideTools } from "../../harness/tools";
 import { startPostgres } from "../data-plane/postgres";
 

@@ -1,9 +1,9 @@
 import { fork } from "node:child_process";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { join } from "node:path";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
-import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import { CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
+import { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
 import type { SqlConnection } from "../../../runtime/events";
 import { ServiceDatabase } from "../../../runtime/service/database";
 import { withScope } from "../../../runtime/service/scope";

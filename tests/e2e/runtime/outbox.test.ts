@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import fc from "fast-check";
 import { Pool } from "pg";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
-import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
+import { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
 import {
   type EventEnvelope,
   EventInbox,

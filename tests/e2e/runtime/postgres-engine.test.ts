@@ -5,9 +5,9 @@ import { Bulkhead, ColumnType, type Keyspace, KeyspaceIsolation, TenantIsolation
 import { withDefaults } from "../../../components/database/database-args";
 import { caFile } from "../../../components/database/engine";
 import { PostgresEngine } from "../../../components/database/postgres/engine";
-import { planProgram } from "../../../plan/plan";
-import { Workplace } from "../../../rehearsal/operators/vitess/workplace";
-import { CertificateAuthority } from "../../../rehearsal/shared/certificates";
+import { planProgram } from "../../../cli/plan/plan";
+import { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
+import { CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
 import { provideTools } from "../../harness/tools";
 import { startPostgres } from "../data-plane/postgres";
 

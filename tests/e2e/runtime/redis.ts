@@ -1,5 +1,5 @@
-import { isListening } from "../../../rehearsal/shared/ports";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { isListening } from "../../../cli/rehearsal/shared/ports";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { provideTools } from "../../harness/tools";
 
 /** Real Redis on a port of loopback, without snapshots. */

@@ -1,10 +1,10 @@
 import { chmodSync } from "node:fs";
 import { createConnection } from "mysql2/promise";
 import { Pool } from "pg";
-import { freePort } from "../../../rehearsal/shared/ports";
-import { MySqlServers } from "../../../rehearsal/operators/vitess/mysql";
-import type { Workplace } from "../../../rehearsal/operators/vitess/workplace";
-import type { Certificate } from "../../../rehearsal/shared/certificates";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import { MySqlServers } from "../../../cli/rehearsal/operators/vitess/mysql";
+import type { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
+import type { Certificate } from "../../../cli/rehearsal/shared/certificates";
 import { startPostgres } from "../data-plane/postgres";
 
 /** A database server with TLS, as a service and its administrator see it. */

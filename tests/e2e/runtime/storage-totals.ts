@@ -1,9 +1,9 @@
 import { dirname, join } from "node:path";
 import { storageGroups, storageSeries } from "../../../components/tenancy/storage";
 import { totalsBootstrap } from "../../../components/tenancy/storage-totals";
-import type { Workplace } from "../../../rehearsal/operators/vitess/workplace";
-import { freePort } from "../../../rehearsal/shared/ports";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import type { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { provideTools } from "../../harness/tools";
 
 /** Prometheus with the stack's rules, which scrapes these ports, and Envoy with the stack's bootstrap before it. */

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { operatorsFolder } from "../../../rehearsal/operators/start";
-import { administratorIn } from "../../../rehearsal/operators/strimzi";
+import { operatorsFolder } from "../../../cli/rehearsal/operators/start";
+import { administratorIn } from "../../../cli/rehearsal/operators/strimzi";
 import { recordsOf } from "../kafka/services";
 
 /**

@@ -1,4 +1,4 @@
-import { Network } from "../../../rehearsal/cluster/nodes/network";
+import { Network } from "../../../cli/rehearsal/cluster/nodes/network";
 import { run } from "../support";
 import type { RunningShop } from "./running-shop";
 

@@ -1,4 +1,4 @@
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import type { RunningShop } from "./running-shop";
 
 const getterOf = (shop: RunningShop) => async (path: string) => {

@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { Network } from "../../../rehearsal/cluster/nodes/network";
-import { realCluster } from "../../../rehearsal/cluster/nodes/nodes";
-import { insideCluster } from "../../../rehearsal/cluster/nodes/inside";
+import { Network } from "../../../cli/rehearsal/cluster/nodes/network";
+import { realCluster } from "../../../cli/rehearsal/cluster/nodes/nodes";
+import { insideCluster } from "../../../cli/rehearsal/cluster/nodes/inside";
 import { provideTools } from "../../harness/tools";
 import { ProjectCopy, run, succeeded } from "../support";
 

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { objectiveGroups } from "../../../components/observability/recording-rules";
-import { definitionsOf } from "../../../rehearsal/cluster/definitions";
-import type { PlannedResource } from "../../../plan/plan";
-import { kubectlCommand } from "../../../rehearsal/cluster";
+import { definitionsOf } from "../../../cli/rehearsal/cluster/definitions";
+import type { PlannedResource } from "../../../cli/plan/plan";
+import { kubectlCommand } from "../../../cli/rehearsal/cluster";
 import { LocalClusters } from "../../harness/clusters";
 import { assortment, ordering, region } from "../../stacks/teams/sections";
 import { Town } from "../../stacks/teams/town";

@@ -1,5 +1,5 @@
-import { loadProgram } from "../../../plan/program";
-import { projectRoot } from "../../../plan/shared/paths";
+import { loadProgram } from "../../../cli/plan/program";
+import { projectRoot } from "../../../cli/shared/paths";
 import { assortment, region } from "../../stacks/teams/sections";
 import { Town } from "../../stacks/teams/town";
 import { TestRehearsal } from "../support";

@@ -1,7 +1,7 @@
 import type { Connection, RowDataPacket } from "mysql2/promise";
 import { shopDatabase } from "./database";
-import { type DeclaredDatabase, declaredDatabase } from "../../../rehearsal/operators/vitess/declared";
-import { waitFor } from "../../../rehearsal/cluster/api/wait";
+import { type DeclaredDatabase, declaredDatabase } from "../../../cli/rehearsal/operators/vitess/declared";
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { ordinaryReads, readsOverTenants, writesOverTenants } from "./statements";
 import { healthy } from "../../components/database/alert-scenarios";
 import { notExported } from "../exported";

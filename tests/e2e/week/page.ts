@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../../../plan/shared/paths";
+import { projectRoot } from "../../../cli/shared/paths";
 
 const page = readFileSync(join(projectRoot, "docs/getting-started.md"), "utf8");
 const week = page.slice(page.indexOf("## Monday"), page.indexOf("## In a real cluster"));

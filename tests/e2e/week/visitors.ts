@@ -1,8 +1,8 @@
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { text } from "node:stream/consumers";
-import { forwardService } from "../../../rehearsal/cluster/nodes/nodes";
-import { provideNodeTools } from "../../../rehearsal/cluster/nodes/tools";
+import { forwardService } from "../../../cli/rehearsal/cluster/nodes/nodes";
+import { provideNodeTools } from "../../../cli/rehearsal/cluster/nodes/tools";
 import { eventually, type Project } from "./project";
 
 interface Page {

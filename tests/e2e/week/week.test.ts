@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { obstacleOfMachine } from "../../../rehearsal/cluster/nodes/choice";
-import { rehearsalPaths } from "../../../rehearsal/shared/paths";
-import { storedResources } from "../../../plan/stored-state";
+import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
+import { rehearsalPaths } from "../../../cli/rehearsal/shared/paths";
+import { storedResources } from "../../../cli/plan/stored-state";
 import { fileOfPage } from "./page";
 import { eventually, Project } from "./project";
 import { Site, Visitors } from "./visitors";

@@ -2,8 +2,8 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { publishedDefinitions } from "../../../scripts/definitions/published";
 import { type Answer, type Call, get, send } from "../../../examples/shop/run/http";
-import { freePort } from "../../../rehearsal/shared/ports";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 
 export interface EnvoyOptions {
   /** Name of the workload: its `app.kubernetes.io/name` and its ServiceAccount. */

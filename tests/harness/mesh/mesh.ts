@@ -2,14 +2,14 @@ import { randomInt } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { definitionsOf } from "../../../rehearsal/cluster/definitions";
+import { definitionsOf } from "../../../cli/rehearsal/cluster/definitions";
 import { provideTools } from "../tools";
 import { SharedCluster } from "../shared-cluster";
 import { type MeshObject, withoutIdentities } from "./adapt";
 import { Envoy, type EnvoyOptions } from "./envoy";
 import { get } from "../../../examples/shop/run/http";
-import { freePort } from "../../../rehearsal/shared/ports";
-import { RunningProgram } from "../../../rehearsal/shared/processes";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
+import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { Upstream, type UpstreamProtocol } from "./upstream";
 
 export type { MeshObject };

@@ -1,6 +1,6 @@
 import { Server, ServerCredentials, type ServerDuplexStream } from "@grpc/grpc-js";
 import { BinaryReader, BinaryWriter } from "google-protobuf";
-import type { CertificateAuthority } from "../../../rehearsal/shared/certificates";
+import type { CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
 
 /** PEM texts that Envoy knows by a name. */
 type Secret = { authority: string } | { certificate: string; key: string };

@@ -7,7 +7,7 @@ import {
 import { createServer as createHttp2, type Http2ServerRequest, type Http2ServerResponse } from "node:http2";
 import type { Server, Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { freePort } from "../../../rehearsal/shared/ports";
+import { freePort } from "../../../cli/rehearsal/shared/ports";
 
 export type UpstreamProtocol = "http1" | "http2";
 

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Properties } from "../../../plan/shared/properties";
+import type { Properties } from "../../../cli/shared/properties";
 import { provideTools } from "../tools";
 import { filled, isSame, proposal, terraformType, toTerraform } from "./fields";
 import { type Block, type Diagnostic, pack, type Plugin, startPlugin, unpack } from "./plugin";

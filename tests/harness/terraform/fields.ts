@@ -1,4 +1,4 @@
-import { isObject, type Properties, UNKNOWN } from "../../../plan/shared/properties";
+import { isObject, type Properties, UNKNOWN } from "../../../cli/shared/properties";
 import type { Block } from "./plugin";
 
 /** Modules of Pulumi's SDK that have another prefix in Terraform. */

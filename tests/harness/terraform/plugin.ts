@@ -4,7 +4,7 @@ import { createInterface } from "node:readline";
 import * as grpc from "@grpc/grpc-js";
 import { decode, encode, ExtData } from "@msgpack/msgpack";
 import { parse } from "protobufjs";
-import { isObject, UNKNOWN } from "../../../plan/shared/properties";
+import { isObject, UNKNOWN } from "../../../cli/shared/properties";
 
 /** The part of version 5 of Terraform's plug-in protocol that validates and plans. Only the numbers of fields count. */
 const { root } = parse(`syntax = "proto3";

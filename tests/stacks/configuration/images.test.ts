@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { imageVersion, repositoryOf, resolveImage } from "../../../stack-file/image-names";
-import { planProgram } from "../../../plan/plan";
-import { projectRoot } from "../../../plan/shared/paths";
+import { planProgram } from "../../../cli/plan/plan";
+import { projectRoot } from "../../../cli/shared/paths";
 import { platform } from "../../../stacks";
 import { resolveLikes } from "../../../stack-file/like";
 import { joinedSectionErrors } from "../../../stacks/teams/sections";

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { configurationLines, stackIn } from "../../../plan/stack-file";
+import { configurationLines, stackIn } from "../../../cli/plan/stack-file";
 import { mergePatch, resolveChain } from "../../../stack-file/overrides";
 import { sharedNamespaceWarnings } from "../../../stacks/configuration/shared-namespaces";
 import { project } from "../project";

@@ -1,5 +1,5 @@
-import { readStackFile } from "../../../plan/stack-file";
-import { projectRoot } from "../../../plan/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
 import { layerOf } from "../../../stack-file/inheritance";
 import { sampleWarnings } from "../../../stacks/configuration/sample-values";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { parse } from "yaml";
 import { evaluate } from "../../policies/evaluate";
-import type { PlannedResource } from "../../../plan/plan";
+import type { PlannedResource } from "../../../cli/plan/plan";
 import { operatorReasons } from "../../../stacks/configuration/operator-needs";
 import { dnsLabelOf, withSmallDefaults } from "../../../stacks/configuration/small-stack";
 import { validate } from "../../../stacks/validation";

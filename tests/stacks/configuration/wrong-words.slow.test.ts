@@ -1,5 +1,5 @@
-import { projectRoot } from "../../../plan/shared/paths";
-import { readStackFile } from "../../../plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
 import { platformSchema } from "../../../stacks/schema";
 import { formatPath, validate } from "../../../stacks/validation";
 

@@ -1,9 +1,9 @@
-import { awaitedSecrets } from "../../../plan/awaited-secrets";
-import { manifestsOf } from "../../../plan/manifests";
-import type { PlannedResource } from "../../../plan/plan";
-import { imagesOf, nodesFor } from "../../../rehearsal/cluster/nodes/choice";
-import { builtImage } from "../../../rehearsal/cluster/nodes/own-images";
-import { needBeyondNode } from "../../../rehearsal/cluster/nodes/small-stack";
+import { awaitedSecrets } from "../../../cli/plan/awaited-secrets";
+import { manifestsOf } from "../../../cli/plan/manifests";
+import type { PlannedResource } from "../../../cli/plan/plan";
+import { imagesOf, nodesFor } from "../../../cli/rehearsal/cluster/nodes/choice";
+import { builtImage } from "../../../cli/rehearsal/cluster/nodes/own-images";
+import { needBeyondNode } from "../../../cli/rehearsal/cluster/nodes/small-stack";
 import { withSmallDefaults } from "../../../stacks/configuration/small-stack";
 import { backupWarnings, postgresInStack } from "../../../stacks/database/postgres";
 import { Scope, type SecretKey } from "../../../stacks/schema";

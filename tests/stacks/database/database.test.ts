@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { DatabaseEngine, Durability, ExternalProduct, InternalAuthority } from "../../../components";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 import type { RegionCloud } from "../../../stacks/foundation/cluster";
 import { buildDatabases } from "../../../stacks/database/database";
 import { emptyLayout } from "../../../stacks/configuration/previous";

@@ -1,11 +1,11 @@
-import type { PlannedResource } from "../../../plan/plan";
+import type { PlannedResource } from "../../../cli/plan/plan";
 import { productionOf } from "../../../policies/pack/production";
 import { withSmallDefaults } from "../../../stacks/configuration/small-stack";
 import { operatorReasons } from "../../../stacks/configuration/operator-needs";
 import { isProduction } from "../../../stacks/protection";
 import { platformSchema, Scope } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";
-import { assessState } from "../../assess/fixture";
+import { assessState } from "../../cli/assess/fixture";
 import { evaluate } from "../../policies/evaluate";
 import { plannedFile } from "../planned";
 

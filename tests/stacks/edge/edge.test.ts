@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
-import { readStackFile } from "../../../plan/stack-file";
-import { projectRoot } from "../../../plan/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
 import { behaviourOf, edgeWarnings } from "../../../stacks/edge/plan";
 import type { SecretKey } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";

@@ -2,12 +2,12 @@ import { createHash } from "node:crypto";
 import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
-import { projectRoot } from "../../../plan/shared/paths";
+import { projectRoot } from "../../../cli/shared/paths";
 import { unreadTypes } from "../../../policies/rules";
 import { isBundled } from "../../../stacks/edge/bundled-files";
 import { readStaticFiles } from "../../../stacks/edge/file-folder";
 import { evaluate } from "../../policies/evaluate";
-import { readStackFile } from "../../../plan/stack-file";
+import { readStackFile } from "../../../cli/plan/stack-file";
 import { plannedFile } from "../planned";
 import { planTown, serviceAt, Site, withOrder } from "./site";
 

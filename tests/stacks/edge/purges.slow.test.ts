@@ -1,5 +1,5 @@
-import { projectRoot } from "../../../plan/shared/paths";
-import { readStackFile } from "../../../plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
 import { plannedFile } from "../planned";
 
 test("a region writes to the shared stack's store, and passes it on to its teams", async () => {

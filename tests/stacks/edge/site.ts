@@ -1,10 +1,10 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { Monitor } from "../../../plan/monitor";
-import type { Plan } from "../../../plan/plan";
-import { projectRoot } from "../../../plan/shared/paths";
-import { readStackFile } from "../../../plan/stack-file";
+import { Monitor } from "../../../cli/plan/monitor";
+import type { Plan } from "../../../cli/plan/plan";
+import { projectRoot } from "../../../cli/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
 import { plannedFile } from "../planned";
 
 /** A frontend's output, removed after the file's tests. */

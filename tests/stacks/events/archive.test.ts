@@ -1,7 +1,7 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { EventBusEngine } from "../../../components";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 import { buildEventArchive, type RegionArchive } from "../../../stacks/events/archive";
 import type { EventArchiveSection, EventsSection } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";

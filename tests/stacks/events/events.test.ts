@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { EventBusEngine, IssuerKind, type StoreConnection } from "../../../components";
-import { type PlannedResource, planProgram } from "../../../plan/plan";
+import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
 import type { RegionCloud } from "../../../stacks/foundation/cluster";
 import { buildEvents, type Events } from "../../../stacks/events/events";
 import { type DataLayout, emptyLayout } from "../../../stacks/configuration/previous";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Plan, planProgram } from "../../../plan/plan";
-import { projectRoot } from "../../../plan/shared/paths";
+import { type Plan, planProgram } from "../../../cli/plan/plan";
+import { projectRoot } from "../../../cli/shared/paths";
 import { platform } from "../../../stacks";
 import { evaluate } from "../../policies/evaluate";
 import { quietly } from "../planned";

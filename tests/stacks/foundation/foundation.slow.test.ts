@@ -1,5 +1,5 @@
-import { readStackFile } from "../../../plan/stack-file";
-import { projectRoot } from "../../../plan/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
 import { planned } from "../planned";
 
 const { config: prod } = readStackFile(projectRoot, "prod");

@@ -1,4 +1,4 @@
-import type { Plan } from "../../../plan/plan";
+import type { Plan } from "../../../cli/plan/plan";
 import { plannedSections } from "../planned";
 
 export const cheap = { name: "cheap", capacity: "spot", architecture: "arm64" };

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Plan } from "../../../plan/plan";
-import { valueAtPath } from "../../../plan/shared/property-path";
-import { stackIn } from "../../../plan/stack-file";
+import type { Plan } from "../../../cli/plan/plan";
+import { valueAtPath } from "../../../cli/shared/property-path";
+import { stackIn } from "../../../cli/plan/stack-file";
 import { buildsOf } from "../../../stack-file/builds";
 import { evaluate } from "../../policies/evaluate";
 import { plannedSections } from "../planned";

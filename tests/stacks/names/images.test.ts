@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { imageReference } from "../../../components/kubernetes/image-reference";
 import { isLabelValue, shortened } from "../../../components/kubernetes/names";
-import { objectProblems } from "../../../plan/object-checks";
+import { objectProblems } from "../../../cli/plan/object-checks";
 import { versionOfImage } from "../../../stacks/service/image-version";
 import { errorsOf, image, planOf } from "../extended";
 

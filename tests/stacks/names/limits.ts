@@ -1,6 +1,6 @@
 import { isRecord } from "../../../components/shared/records";
-import type { Plan } from "../../../plan/plan";
-import { namedObject } from "../../../plan/tables/mocks";
+import type { Plan } from "../../../cli/plan/plan";
+import { namedObject } from "../../../cli/plan/tables/mocks";
 
 /* eslint-disable @typescript-eslint/no-explicit-any -- it reads any field */
 

@@ -1,4 +1,4 @@
-import { assertObjects } from "../../../plan/object-checks";
+import { assertObjects } from "../../../cli/plan/object-checks";
 import { writtenStack } from "../project";
 import { excesses } from "./limits";
 import { longestPlans, templateNames } from "./longest";

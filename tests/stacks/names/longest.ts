@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import type { Plan } from "../../../plan/plan";
+import type { Plan } from "../../../cli/plan/plan";
 import { withSmallDefaults } from "../../../stacks/configuration/small-stack";
 import { validate } from "../../../stacks/validation";
 import { project } from "../project";

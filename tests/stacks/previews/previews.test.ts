@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { isHost, isLabel } from "../../../components/gateway/route-problems";
-import { loadPureRules } from "../../../plan/policy-pack";
+import { loadPureRules } from "../../../cli/plan/policy-pack";
 import type { PreviewParent } from "../../../stacks/configuration/platform-config";
 import { previewHost, previewNamespace } from "../../../stacks/previews/names";
 import { project } from "../project";

@@ -1,4 +1,4 @@
-import { awaitedSecrets } from "../../../plan/awaited-secrets";
+import { awaitedSecrets } from "../../../cli/plan/awaited-secrets";
 import { evaluate } from "../../policies/evaluate";
 import { objectsOf } from "../extended";
 import { project } from "../project";

@@ -1,5 +1,5 @@
-import { awaitedSecrets } from "../../../plan/awaited-secrets";
-import { assertObjects } from "../../../plan/object-checks";
+import { awaitedSecrets } from "../../../cli/plan/awaited-secrets";
+import { assertObjects } from "../../../cli/plan/object-checks";
 import { errorsOf, image, objectsOf, planOf } from "../extended";
 import { writtenStack } from "../project";
 

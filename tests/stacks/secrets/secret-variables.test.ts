@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { manifestsOf } from "../../../plan/manifests";
-import { type Plan, planProgram } from "../../../plan/plan";
-import { readStackFile } from "../../../plan/stack-file";
+import { manifestsOf } from "../../../cli/plan/manifests";
+import { type Plan, planProgram } from "../../../cli/plan/plan";
+import { readStackFile } from "../../../cli/plan/stack-file";
 import { platform } from "../../../stacks";
 
 jest.setTimeout(60_000);

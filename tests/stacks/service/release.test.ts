@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { Protocol } from "../../../components";
 import { type ReleaseArgs, releaseProblems } from "../../../components/service/release";
-import type { Plan, PlannedResource } from "../../../plan/plan";
+import type { Plan, PlannedResource } from "../../../cli/plan/plan";
 import { evaluate } from "../../policies/evaluate";
 import { plannedFile } from "../planned";
 

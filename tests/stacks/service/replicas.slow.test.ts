@@ -1,5 +1,5 @@
-import { readStackFile } from "../../../plan/stack-file";
-import { projectRoot } from "../../../plan/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
 import { evaluate } from "../../policies/evaluate";
 import { planned } from "../planned";
 

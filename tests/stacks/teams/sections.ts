@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { readStackFile } from "../../../plan/stack-file";
-import { projectRoot } from "../../../plan/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
 
 /** The example of docs/teams.md: a region with a service of its own, and two teams. */
 const folder = join(projectRoot, "examples/teams");

@@ -1,4 +1,4 @@
-import type { PlannedResource } from "../../../plan/plan";
+import type { PlannedResource } from "../../../cli/plan/plan";
 import { evaluate } from "../../policies/evaluate";
 import { assortment, ordering, region } from "./sections";
 import { Town } from "./town";

@@ -1,4 +1,4 @@
-import type { Plan } from "../../../plan/plan";
+import type { Plan } from "../../../cli/plan/plan";
 import { plannedFile } from "../planned";
 
 type Sections = Record<string, unknown>;

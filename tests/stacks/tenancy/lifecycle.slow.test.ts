@@ -1,7 +1,7 @@
 import { TenantIsolation } from "../../../components";
-import { type Plan, planProgram } from "../../../plan/plan";
-import { readStackFile } from "../../../plan/stack-file";
-import { projectRoot } from "../../../plan/shared/paths";
+import { type Plan, planProgram } from "../../../cli/plan/plan";
+import { readStackFile } from "../../../cli/plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
 import { currentStack, readConfiguration } from "../../../stacks/read";
 import { hostKey, partKey, tenantKey } from "../../../components/tenancy/tenant";
 import { buildPlatform } from "../../../stacks/platform";

@@ -1,5 +1,5 @@
-import { projectRoot } from "../../../plan/shared/paths";
-import { readStackFile } from "../../../plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
 import { lenient } from "../../../stacks/configuration/lenient";
 import { platformSchema } from "../../../stacks/schema";
 import { storageErrors, storageFiles, withStorageTables } from "../../../stacks/tenancy/storage";

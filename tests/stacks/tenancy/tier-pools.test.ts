@@ -1,5 +1,5 @@
-import { readStackFile } from "../../../plan/stack-file";
-import { projectRoot } from "../../../plan/shared/paths";
+import { readStackFile } from "../../../cli/plan/stack-file";
+import { projectRoot } from "../../../cli/shared/paths";
 import { eventDeclarations } from "../../../stacks/entities";
 import { emptyLayout } from "../../../stacks/configuration/previous";
 import { validate } from "../../../stacks/validation";

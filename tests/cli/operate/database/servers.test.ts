@@ -1,7 +1,7 @@
 import { databaseNamed, serversIn } from "../../../../cli/operate/database/servers";
 import { DatabaseEngine, KeyspaceIsolation, RdsPostgres, ShardedDatabase } from "../../../../components";
-import { planProgram } from "../../../../plan/plan";
-import type { StoredResource } from "../../../../plan/stored-state";
+import { planProgram } from "../../../../cli/plan/plan";
+import type { StoredResource } from "../../../../cli/plan/stored-state";
 
 async function stateOf(further: () => object): Promise<StoredResource[]> {
   const program = async () => {

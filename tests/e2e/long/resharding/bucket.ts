@@ -1,9 +1,9 @@
 import { chmodSync } from "node:fs";
 import type { BackupArgs } from "../../../../components";
-import { waitFor } from "../../../../rehearsal/cluster/api/wait";
-import { Workplace } from "../../../../rehearsal/operators/vitess/workplace";
-import { run } from "../../../../rehearsal/shared/outcome";
-import { freePort, isListening } from "../../../../rehearsal/shared/ports";
+import { waitFor } from "../../../../cli/rehearsal/cluster/api/wait";
+import { Workplace } from "../../../../cli/rehearsal/operators/vitess/workplace";
+import { run } from "../../../../cli/rehearsal/shared/outcome";
+import { freePort, isListening } from "../../../../cli/rehearsal/shared/ports";
 import { provideTools } from "../../../harness/tools";
 
 const [name, folder] = ["backups", "staging"];

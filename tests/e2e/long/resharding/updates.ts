@@ -14,9 +14,9 @@ import {
 import { IssuerKind } from "../../../../components/certificates/certificates";
 import { ReshardStep, shardRanges } from "../../../../components/database/shards";
 import type { VitessClusterArgs } from "../../../../components/database/vitess/vitess-cluster";
-import { type PlannedResource, planProgram } from "../../../../plan/plan";
-import { declaredDatabase } from "../../../../rehearsal/operators/vitess/declared";
-import type { Outcome } from "../../../../rehearsal/shared/outcome";
+import { type PlannedResource, planProgram } from "../../../../cli/plan/plan";
+import { declaredDatabase } from "../../../../cli/rehearsal/operators/vitess/declared";
+import type { Outcome } from "../../../../cli/rehearsal/shared/outcome";
 import { Vitess } from "../../../harness/vitess";
 import { documentedTables, serviceTables } from "../../kafka/databases";
 import { Bucket } from "./bucket";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { createPool, type Pool } from "mysql2/promise";
-import { waitFor } from "../../../../rehearsal/cluster/api/wait";
+import { waitFor } from "../../../../cli/rehearsal/cluster/api/wait";
 import { EventInbox, EventOutbox, EventPublisher } from "../../../../runtime/events";
 import type { Vitess } from "../../../harness/vitess";
 import { orderCreated, schemas } from "../../kafka/services";

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { readStackFile } from "../../../../plan/stack-file";
-import { imagesOf } from "../../../../rehearsal/cluster/nodes/choice";
-import { builtImage } from "../../../../rehearsal/cluster/nodes/own-images";
+import { readStackFile } from "../../../../cli/plan/stack-file";
+import { imagesOf } from "../../../../cli/rehearsal/cluster/nodes/choice";
+import { builtImage } from "../../../../cli/rehearsal/cluster/nodes/own-images";
 import { shopStack, writeProject } from "../../../../examples/shop/run/project";
 import { evaluate } from "../../../policies/evaluate";
 import { plannedFile } from "../../../stacks/planned";

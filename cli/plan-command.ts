@@ -1,0 +1,51 @@
+import { manifestsOf } from "./plan/manifests";
+import { writeManifests } from "./plan/manifest-folder";
+import { assertObjects } from "./plan/object-checks";
+import { planStack } from "./plan/plan";
+import { counted, isMandatory, planReport } from "./plan/report";
+import { checkStackFiles } from "./plan/stack-checks";
+import { configurationLines } from "./plan/stack-file";
+import { commandLine } from "./shared/command-line";
+import { warnAbout } from "./shared/errors";
+import { projectRoot } from "./shared/paths";
+import { loadPureRules, readPolicyConfig } from "./plan/policy-pack";
+import { buildsOf } from "../stack-file/builds";
+import { lineOf } from "../stack-file/errors";
+import { madeUpImages } from "../stack-file/images";
+
+/**
+ * Shows what a stack would create, in seconds and with only Node. Exit code 1 if the pack's rules find a mandatory violation.
+ *
+ * @param folder gets the Kubernetes objects as files
+ */
+export async function plan(stack: string, folder: string | undefined): Promise<void> {
+  const { stack: written, warnings } = checkStackFiles(projectRoot, stack);
+  warnAbout(warnings);
+  // No file may have a made-up address.
+  const planned = await planStack(projectRoot, stack, folder === undefined);
+  warnAbout(assertObjects(planned.resources, written));
+  const { errors } = buildsOf(written);
+  if (errors.length > 0) warnAbout([["These images can't be built:", ...errors.map(lineOf)].join("\n  ")]);
+  const rules = await loadPureRules();
+  const packConfig = await readPolicyConfig(projectRoot, rules);
+  const judged = rules.judge(planned.resources, packConfig);
+  const { verdicts } = judged;
+  const judgement = {
+    verdicts,
+    policies: rules.policies.length,
+    summary: rules.sumUp(planned.resources, judged),
+    unseen: rules.notChecked(planned.resources),
+    production: rules.describeStacks(planned.resources, packConfig),
+  };
+  console.log(planReport(stack, planned, configurationLines(written), judgement));
+  const unbuilt = Object.keys(madeUpImages(written.images));
+  if (unbuilt.length > 0)
+    console.log(`\nNot built yet: ${unbuilt.join(", ")}. Before pulumi up: ${commandLine("build", { stack })}`);
+  if (verdicts.some(isMandatory)) process.exitCode = 1;
+  if (folder === undefined) return;
+  const manifests = manifestsOf(planned.resources);
+  const notes = writeManifests(folder, manifests);
+  console.log([`\n${counted(manifests.files.size, "file")} in ${folder}`, ...notes].join("\n"));
+  if (verdicts.some(isMandatory))
+    console.error("\nThe plan has policy violations, listed above. Fix them before you apply these files.");
+}

@@ -1,0 +1,26 @@
+import * as http from "node:http";
+import * as https from "node:https";
+import { isOnLoopback } from "../../../../stack-file/image-names";
+
+export { ownRegistry } from "../../../../stack-file/image-names";
+
+/** Host of the registry that an image's name stands for. */
+export function registryOf(image: string): string {
+  const [first = "", ...rest] = image.split("/");
+  const isHost = rest.length > 0 && first !== "docker.io" && /[.:]|^localhost$/.test(first);
+  return isHost ? first : "registry-1.docker.io";
+}
+
+/** Whatever it answers: most registries first ask for a login. */
+export function answers(host: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const [{ request }, scheme] = isOnLoopback(host) ? [http, "http"] : [https, "https"];
+    const sent = request(`${scheme}://${host}/v2/`, { method: "HEAD", timeout: 5_000 }, (response) => {
+      response.resume();
+      resolve(true);
+    });
+    sent.on("timeout", () => sent.destroy());
+    sent.on("error", () => resolve(false));
+    sent.end();
+  });
+}

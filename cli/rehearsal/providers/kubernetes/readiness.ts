@@ -1,0 +1,187 @@
+import { errorLine } from "../../../shared/error-line";
+import { condition, isObject, listAt, numberAt, objectAt, stringAt, valueAt } from "./objects";
+import type { Properties } from "../../../shared/properties";
+
+export interface Readiness {
+  ready: boolean;
+  /** Shown beside the resource while it isn't ready. */
+  progress: string;
+  /** Why not, as the object itself tells. */
+  reasons: string[];
+  /** It never will be: don't wait for the time to run out. */
+  failed?: boolean;
+}
+
+export const ready: Readiness = { ready: true, progress: "", reasons: [] };
+
+function notReady(progress: string, reasons: string[] = []): Readiness {
+  return { ready: false, progress, reasons };
+}
+
+function isTrue(object: Properties, type: string): boolean {
+  return condition(object, type)?.status === "True";
+}
+
+function conditionMessages(object: Properties, wanted: Record<string, string>): string[] {
+  return Object.entries(wanted).flatMap(([type, status]) => {
+    const found = condition(object, type);
+    return found?.status === status ? [`[${String(found.reason)}] ${String(found.message)}`] : [];
+  });
+}
+
+function isObserved(object: Properties): boolean {
+  return numberAt(object, "status", "observedGeneration") >= numberAt(object, "metadata", "generation");
+}
+
+function deployment(object: Properties): Readiness {
+  const wanted = numberAt(object, "spec", "replicas");
+  const updated = numberAt(object, "status", "updatedReplicas");
+  const available = numberAt(object, "status", "availableReplicas");
+  const rolledOut = updated === wanted && available === wanted && numberAt(object, "status", "replicas") === wanted;
+  if (isObserved(object) && isTrue(object, "Available") && rolledOut) return ready;
+  return notReady(`Waiting for Deployment: ${Math.min(updated, available)}/${wanted} pods available`, [
+    ...conditionMessages(object, { Progressing: "False", Available: "False", ReplicaFailure: "True" }),
+    isTrue(object, "Available")
+      ? "Minimum number of Pods to consider the application live was not attained"
+      : "Minimum number of live Pods was not attained",
+  ]);
+}
+
+function statefulSet(object: Properties): Readiness {
+  const wanted = numberAt(object, "spec", "replicas");
+  const status = (key: string): number => numberAt(object, "status", key);
+  const current = stringAt(object, "status", "currentRevision");
+  const update = stringAt(object, "status", "updateRevision");
+  const onDelete =
+    stringAt(object, "spec", "updateStrategy", "type") === "OnDelete" && numberAt(object, "metadata", "generation") > 1;
+  const allReady = status("replicas") === wanted && status("readyReplicas") === wanted;
+  const rolledOut = onDelete || (current !== "" && current === update && status("currentReplicas") === wanted);
+  if (isObserved(object) && allReady && rolledOut) return ready;
+  const reasons = [`${status("readyReplicas")} out of ${wanted} replicas succeeded readiness checks`];
+  if (!onDelete && current !== update) {
+    reasons.push(`StatefulSet controller failed to advance from revision "${current}" to revision "${update}"`);
+  }
+  return notReady(`Waiting for StatefulSet: ${status("readyReplicas")}/${wanted} pods ready`, reasons);
+}
+
+function job(object: Properties): Readiness {
+  if (isTrue(object, "Complete")) return ready;
+  const counts = ["active", "succeeded", "failed"]
+    .map((key) => `${key}: ${numberAt(object, "status", key)}`)
+    .join(", ");
+  const failed = ["BackoffLimitExceeded", "DeadlineExceeded"].includes(String(condition(object, "Failed")?.reason));
+  return { ...notReady(`Waiting for Job (${counts})`, conditionMessages(object, { Failed: "True" })), failed };
+}
+
+function phase(...wanted: string[]): (object: Properties) => Readiness {
+  return (object) => {
+    const found = stringAt(object, "status", "phase");
+    const message = `phase is ${found || "not set"}, expected ${wanted.join(" or ")}`;
+    return wanted.includes(found) ? ready : notReady(`Waiting: ${message}`, [message]);
+  };
+}
+
+export function loadBalancer(object: Properties): Readiness {
+  return listAt(object, "status", "loadBalancer", "ingress").length > 0
+    ? ready
+    : notReady("Waiting for an address of the load balancer", [
+        "Service was not allocated an IP address; does your cloud provider support this?",
+      ]);
+}
+
+/** Kinds that tell their readiness themselves; Service and PersistentVolumeClaim need other objects too. */
+export const readiness: Record<string, (object: Properties) => Readiness> = {
+  "apps/Deployment": deployment,
+  "apps/StatefulSet": statefulSet,
+  "batch/Job": job,
+  "/PersistentVolume": phase("Available", "Bound"),
+};
+
+export const claimBound = phase("Bound");
+export const claimPending = phase("Bound", "Pending");
+
+/** Needs no endpoints: nothing selects pods for it, or it has no address of its own. */
+export function targetsNoPods(service: Properties): boolean {
+  return (
+    stringAt(service, "spec", "type") === "ExternalName" ||
+    stringAt(service, "spec", "clusterIP") === "None" ||
+    Object.keys(objectAt(service, "spec", "selector")).length === 0
+  );
+}
+
+export function endpoints(slices: Properties[]): { all: number; ready: number } {
+  const found = slices.flatMap((slice) => listAt(slice, "endpoints"));
+  return { all: found.length, ready: found.filter((each) => valueAt(each, "conditions", "ready") !== false).length };
+}
+
+/**
+ * Why pods are not ready, in the scheduler's and the kubelet's own words, each once. If a program has failed, the last one is the
+ * command that shows its log.
+ */
+export function podMessages(pods: Properties[]): string[] {
+  const current = pods.filter((each) => stringAt(each, "metadata", "deletionTimestamp") === "");
+  const messages = current.flatMap((each) => {
+    const scheduled = condition(each, "PodScheduled");
+    const unscheduled =
+      scheduled?.status === "False" ? [`[${String(scheduled.reason)}] ${String(scheduled.message)}`] : [];
+    return [...unscheduled, ...containersOf(each).flatMap(containerMessages)];
+  });
+  const [log] = current.flatMap((each) =>
+    containersOf(each)
+      .filter((status) => status.ready !== true && failureOf(status) !== undefined)
+      .map((status) => {
+        const { name, namespace } = objectAt(each, "metadata");
+        // A container that waits or runs again has its error in the log before.
+        const previous = objectAt(status, "state", "terminated").reason === undefined ? " --previous" : "";
+        return `Its log: kubectl -n ${String(namespace)} logs ${String(name)} -c ${stringAt(status, "name")}${previous}`;
+      }),
+  );
+  return [...new Set(messages), ...(log === undefined ? [] : [log])];
+}
+
+/** The last failed probe of a pod that isn't ready, such as a refused connection or a 404. Only events have it. */
+export function probeMessages(pods: Properties[], events: Properties[]): string[] {
+  const unready = pods
+    .filter((each) => !isTrue(each, "Ready") && stringAt(each, "metadata", "deletionTimestamp") === "")
+    .map((each) => stringAt(each, "metadata", "uid"));
+  return events
+    .filter((each) => unready.includes(stringAt(each, "involvedObject", "uid")))
+    .filter((each) => stringAt(each, "involvedObject", "fieldPath").startsWith("spec.containers"))
+    .sort((one, other) => stringAt(one, "lastTimestamp").localeCompare(stringAt(other, "lastTimestamp")))
+    .slice(-1)
+    .map((each) => `[Unhealthy] ${stringAt(each, "message")}`);
+}
+
+const containersOf = (pod: Properties): Properties[] =>
+  [...listAt(pod, "status", "initContainerStatuses"), ...listAt(pod, "status", "containerStatuses")].filter(isObject);
+
+function containerMessages(status: Properties): string[] {
+  if (status.ready === true) return [];
+  const waiting = objectAt(status, "state", "waiting");
+  const failure = failureOf(status);
+  const isStarting = ["ContainerCreating", "PodInitializing", undefined].some((reason) => reason === waiting.reason);
+  // The kubelet's own message has the pod's name and the time until the next try, and not the reason.
+  if (failure !== undefined && (isStarting || waiting.reason === "CrashLoopBackOff")) return [failure];
+  return isStarting ? [] : [`[${String(waiting.reason)}] ${stringAt(waiting, "message")}`];
+}
+
+/** How a container's program ended, now or before its restart. Undefined if it didn't fail. */
+function failureOf(status: Properties): string | undefined {
+  const ended = ["state", "lastState"]
+    .map((state) => objectAt(status, state, "terminated"))
+    .find(({ reason }) => typeof reason === "string" && reason !== "Completed");
+  if (ended === undefined) return undefined;
+  const line = errorLine(stringAt(ended, "message"));
+  return `[${String(ended.reason)}] exit code ${numberAt(ended, "exitCode")}${line === "" ? "" : `: ${line}`}`;
+}
+
+/** `condition=Ready` and `condition=Ready=False` of `pulumi.com/waitFor`. */
+export function meetsCondition(object: Properties, expression: string): boolean {
+  const [type = "", status = "True"] = expression.split("=");
+  const found = listAt(object, "status", "conditions")
+    .filter(isObject)
+    .find((each) => stringAt(each, "type").toLowerCase() === type.toLowerCase());
+  const observed = found?.observedGeneration ?? valueAt(object, "status", "observedGeneration");
+  const stale = typeof observed === "number" && observed < numberAt(object, "metadata", "generation");
+  return found !== undefined && !stale && stringAt(found, "status").toLowerCase() === status.toLowerCase();
+}
