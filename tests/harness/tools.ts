@@ -196,6 +196,15 @@ export const catalog = {
         versionVariable: "github.com/pulumi/pulumi-kubernetes/provider/v4/pkg/version.Version",
         // renovate: datasource=go depName=github.com/pulumi/pulumi-kubernetes/sdk/v4
         replacements: { "github.com/pulumi/pulumi-kubernetes/sdk/v4": "v4.22.2" },
+        // Without the provider's own components, which the platform doesn't use. They need the whole Go SDK: half of the build.
+        changes: {
+          "pkg/provider/provider_construct.go": {
+            "\tproviderhelmv4 ": "\t// ",
+            "\tproviderkustomizev2 ": "\t// ",
+            "\tprovideryamlv2 ": "\t// ",
+            '\t"kubernetes:': "\t// ",
+          },
+        },
       }),
     ],
     diskMegabytes: 162,
