@@ -1,5 +1,6 @@
 // Runs tests: `node tests/run.js <names, with commas between them> [options for jest]`. A name is a project of jest.config.js, a part
-// of parts.ts, or `long` for all long parts. Ends with the times, the names of failed tests and one line that counts all tests.
+// of parts.ts, or `long` for all long parts. Ends with the times, the names of skipped and failed tests, and one line that counts all
+// tests. A project or part that runs no test fails.
 const { spawnSync } = require("node:child_process");
 const { existsSync, mkdtempSync, readFileSync, rmSync } = require("node:fs");
 const { tmpdir } = require("node:os");
@@ -17,9 +18,12 @@ const fewerThreads = ["--no-turbo-inlining", "--single-threaded-gc"];
 
 const [names = "unit,slow,engines,week", ...further] = process.argv.slice(2);
 const runs = names.split(",").flatMap(runsOf);
+// Jest reports the tests that such a filter leaves out as skipped.
+const filtersTitles = further.some((option) => /^(-t|--testNamePattern)(=|$)/.test(option));
 const times = [];
 const durations = [];
 const failures = [];
+const skips = [];
 let passed = 0;
 let failed = 0;
 
@@ -67,18 +71,25 @@ function jest({ name, project, options, variables }, folder) {
     stdio: ["inherit", "ignore", "inherit"],
     env: { ...process.env, ...ownBuilder, ...variables, OMEGA_TEST_FOLDER: folder },
   });
-  if (existsSync(file)) return count(JSON.parse(readFileSync(file, "utf8")), status);
+  if (existsSync(file)) return count(name, JSON.parse(readFileSync(file, "utf8")), status);
   failures.push(`${name}: jest ended before its tests did, with ${signal ?? `exit code ${status}`}`);
   failed += 1;
 }
 
-function count({ numPassedTests, numFailedTests, numFailedTestSuites, testResults }, exitCode) {
+function count(run, { numPassedTests, numFailedTests, numFailedTestSuites, testResults }, exitCode) {
   passed += numPassedTests;
   // A file that doesn't load has no tests that could fail.
   failed += Math.max(numFailedTests, numFailedTestSuites, exitCode === 0 ? 0 : 1);
+  if (exitCode === 0 && numPassedTests === 0) {
+    const advice = filtersTitles ? "Check the pattern of titles" : "The skipped tests say what this machine lacks";
+    failures.push(`${run}: no test ran. ${advice}`);
+    failed += 1;
+  }
   for (const { name, startTime, endTime, status: result, assertionResults, message } of testResults) {
     const file = relative(__dirname, name);
     times.push([Math.max(0, endTime - startTime) / 1000, file]);
+    const notRun = assertionResults.filter(({ status }) => status !== "passed" && status !== "failed");
+    skips.push(...notRun.map(({ fullName }) => `${file}: ${fullName}`));
     const titles = assertionResults.filter(({ status }) => status === "failed").map(({ fullName }) => fullName);
     const outside = /Test suite failed to run\s+(.*)/.exec(stripVTControlCharacters(message))?.[1];
     if (outside !== undefined || titles.length === 0) titles.push(`outside its tests: ${outside ?? "no reason given"}`);
@@ -97,6 +108,7 @@ rmSync(folder, { recursive: true });
 times.sort(([one], [other]) => other - one);
 for (const [seconds, name] of times) console.log(`${seconds.toFixed(1).padStart(7)} s  ${name}`);
 console.log(`Time: ${durations.join(", ")}`);
+if (!filtersTitles) for (const skip of skips) console.log(`skipped: ${skip}`);
 for (const failure of failures) console.log(`failed: ${failure}`);
-console.log(`${passed} passed, ${failed} failed`);
+console.log(`${passed} passed, ${failed} failed, ${skips.length} skipped`);
 process.exitCode = failed === 0 ? 0 : 1;

@@ -7,6 +7,8 @@ on:
   # Pull requests can read only their own caches and those of main.
   push:
     branches: [main]
+  # For a release.
+  workflow_call:
 
 permissions:
   contents: read

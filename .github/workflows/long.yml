@@ -5,6 +5,13 @@ on:
   schedule:
     - cron: "23 2 * * *"
   workflow_dispatch:
+  # For a release.
+  workflow_call:
+    inputs:
+      prefix:
+        description: Only the parts whose names begin with it run.
+        type: string
+        required: true
 
 permissions:
   contents: read
@@ -28,8 +35,11 @@ jobs:
       - id: list
         name: List the parts
         run: |
-          names="$(node --require tsx/cjs --print 'JSON.stringify(Object.keys(require("./tests/parts").longParts))')"
+          parts='Object.keys(require("./tests/parts").longParts).filter((name) => name.startsWith(process.env.PREFIX ?? ""))'
+          names="$(node --require tsx/cjs --print "JSON.stringify($parts)")"
           echo "names=$names" >> "$GITHUB_OUTPUT"
+        env:
+          PREFIX: ${{ inputs.prefix }}
 
   test-long:
     needs: parts

@@ -10,17 +10,15 @@ permissions:
 
 jobs:
   test:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: 24.x
-      - run: make test test-slow
+    uses: ./.github/workflows/ci.yml
+
+  upgrades:
+    uses: ./.github/workflows/long.yml
+    with:
+      prefix: upgrade-
 
   publish:
-    needs: test
+    needs: [test, upgrades]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     environment: npm

@@ -20,13 +20,44 @@ function runCi(commands: Record<string, [code: number, output: string]>): { stat
 }
 
 test.each<[what: string, test: [number, string], engines: [number, string], status: number, last: string]>([
-  ["all pass", [0, "20 passed, 0 failed"], [0, "  1.0 s  e2e/up\n3 passed, 0 failed"], 0, "123 passed, 0 failed"],
-  ["a quick test fails", [2, "19 passed, 1 failed"], [0, "3 passed, 0 failed"], 1, "122 passed, 1 failed"],
-  ["an engine test fails", [0, "20 passed, 0 failed"], [2, "1 passed, 2 failed"], 1, "121 passed, 2 failed"],
-  ["the types are wrong", [2, "error TS2322"], [0, "3 passed, 0 failed"], 1, "103 passed, 1 failed"],
-  ["a tool can't be built", [0, "20 passed, 0 failed"], [2, "no Go"], 1, "120 passed, 1 failed"],
+  [
+    "all pass",
+    [0, "20 passed, 0 failed, 0 skipped"],
+    [0, "  1.0 s  e2e/up\n3 passed, 0 failed, 0 skipped"],
+    0,
+    "123 passed, 0 failed, 2 skipped",
+  ],
+  [
+    "a quick test fails",
+    [2, "19 passed, 1 failed, 0 skipped"],
+    [0, "3 passed, 0 failed, 0 skipped"],
+    1,
+    "122 passed, 1 failed, 2 skipped",
+  ],
+  [
+    "an engine test fails",
+    [0, "20 passed, 0 failed, 0 skipped"],
+    [2, "1 passed, 2 failed, 0 skipped"],
+    1,
+    "121 passed, 2 failed, 2 skipped",
+  ],
+  [
+    "an engine test is skipped",
+    [0, "20 passed, 0 failed, 0 skipped"],
+    [0, "2 passed, 0 failed, 1 skipped"],
+    0,
+    "122 passed, 0 failed, 3 skipped",
+  ],
+  [
+    "the types are wrong",
+    [2, "error TS2322"],
+    [0, "3 passed, 0 failed, 0 skipped"],
+    1,
+    "103 passed, 1 failed, 2 skipped",
+  ],
+  ["a tool can't be built", [0, "20 passed, 0 failed, 0 skipped"], [2, "no Go"], 1, "120 passed, 1 failed, 2 skipped"],
 ])("CI runs all commands when %s, and ends with one count", (_what, quick, engines, status, last) => {
-  const ran = runCi({ test: quick, "test-slow": [0, "100 passed, 0 failed"], "test-engines": engines });
+  const ran = runCi({ test: quick, "test-slow": [0, "100 passed, 0 failed, 2 skipped"], "test-engines": engines });
   expect(readFileSync(called, "utf8")).toBe("test\ntest-slow\ntest-engines\n");
   expect(ran.lines.at(-1)).toBe(last);
   expect(ran.lines.filter((line) => /^\d+ passed/.test(line))).toHaveLength(1);

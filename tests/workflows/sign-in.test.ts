@@ -6,7 +6,7 @@ import { allWorkflows } from "./of-repository";
 
 interface Job {
   environment?: string;
-  steps: { uses?: string; with?: Record<string, string | number> }[];
+  steps?: { uses?: string; with?: Record<string, string | number> }[];
 }
 interface Workflow {
   on: Record<string, unknown>;
@@ -33,7 +33,7 @@ function valueFor(event: string, text: string): string {
 function signIns(path: string): SignIn[] {
   const workflow = basename(path);
   const { on, jobs } = parse(readFileSync(path, "utf8")) as Workflow;
-  return Object.values(jobs).flatMap(({ environment, steps }) =>
+  return Object.values(jobs).flatMap(({ environment, steps = [] }) =>
     steps
       .filter(({ uses }) => uses?.startsWith("aws-actions/configure-aws-credentials@"))
       .flatMap(({ with: inputs = {} }) =>

@@ -3,7 +3,9 @@ import { basename, join } from "node:path";
 import { parse } from "yaml";
 import { readStackFile, stackNames } from "../../cli/plan/stack-file";
 import { projectRoot } from "../../cli/shared/paths";
+import { releases } from "../../scripts/upgrades/releases";
 import { catalog } from "../harness/tools";
+import { longParts } from "../parts";
 import { activeWorkflows, allWorkflows, workflowPath } from "./of-repository";
 import { actionFiles, templates, workflowFiles } from "./of-templates";
 
@@ -26,7 +28,7 @@ interface Step {
 interface Workflow {
   on: { push?: { paths: string[] } };
   permissions: Record<string, string>;
-  jobs: Record<string, { strategy?: { matrix: { stack: string[] } }; steps: Step[] }>;
+  jobs: Record<string, { strategy?: { matrix: { stack: string[] } }; steps?: Step[] }>;
   /** Of an action, in place of the rest. */
   runs?: { steps: Step[] };
 }
@@ -49,7 +51,7 @@ const inputs: Record<string, string[]> = {
 
 function read(file: string): Workflow & { steps: Step[] } {
   const { runs, ...workflow } = parse(textOf(file)) as Workflow;
-  return { ...workflow, steps: runs?.steps ?? Object.values(workflow.jobs).flatMap((job) => job.steps) };
+  return { ...workflow, steps: runs?.steps ?? Object.values(workflow.jobs).flatMap((job) => job.steps ?? []) };
 }
 
 describe.each([...files, enginesAction, ...ofTemplates, "templates/region/production/production.yml"])("%s", (file) => {
@@ -135,6 +137,15 @@ test.each([
   const { permissions, steps } = read(file);
   expect(permissions).toEqual({ contents: "read" });
   expect(steps.flatMap((step) => step.with?.target ?? /^make (.*)/.exec(step.run ?? "")?.[1] ?? [])).toEqual(targets);
+});
+
+test("a tag is published only after the tests of CI and an upgrade from each release", () => {
+  expect(read("release.yml").jobs).toMatchObject({
+    test: { uses: "./.github/workflows/ci.yml" },
+    upgrades: { uses: "./.github/workflows/long.yml", with: { prefix: "upgrade-" } },
+    publish: { needs: ["test", "upgrades"] },
+  });
+  expect(Object.keys(longParts).filter((name) => name.startsWith("upgrade-"))).toHaveLength(releases.length);
 });
 
 describe.each([
