@@ -43,10 +43,18 @@ export function operateCommands(kind: "realTarget" | "rehearsedTarget", options:
         ...options,
         file: file("The dump. Default: standard input"),
         replace: flag("Drop all that the keyspace has, in the same transaction"),
+        "row-security": text(
+          "<force|bypass>",
+          "Whether the dump's policies apply to the services, which own the tables",
+        ),
       },
       further: "[keyspace]",
       run: async (values, further) => {
-        const flags = { file: values.file?.toString(), replace: values.replace === true };
+        const flags = {
+          file: values.file?.toString(),
+          replace: values.replace === true,
+          rowSecurity: values["row-security"]?.toString(),
+        };
         await (await data()).load(await targetOf(values), further, flags);
       },
     },

@@ -51,7 +51,12 @@ export interface PostgresCluster {
       parameters?: { barmanObjectName?: string; serverName?: string };
     }[];
   };
-  status?: { phase?: string; image?: string; conditions?: { type: string; status: string; message?: string }[] };
+  status?: {
+    phase?: string;
+    currentPrimary?: string;
+    image?: string;
+    conditions?: { type: string; status: string; message?: string }[];
+  };
 }
 
 /** The plug-in that archives its WAL. Undefined: it has no backups. */

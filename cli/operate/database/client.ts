@@ -42,6 +42,13 @@ export async function clusterOf({ kubectl }: Target, { store, job }: Server): Pr
   throw new UserError(`the Cluster ${store.name} is gone from the namespace ${job.namespace}`);
 }
 
+/** Runs a command in the pod of CloudNativePG's primary, where psql is the superuser. */
+export async function onPrimary(target: Target, server: Server, command: readonly string[]): Promise<void> {
+  const primary = (await clusterOf(target, server)).status?.currentPrimary;
+  if (primary === undefined) throw new UserError(`the Cluster ${server.store.name} has no primary: status says why`);
+  await target.kubectl.in(server.job.namespace).ask(["exec", primary, "--container=postgres", "--", ...command]);
+}
+
 /** @throws UserError if the server is only simulated */
 export function requireRunning(target: Target, { store }: Server): void {
   if (target.isRehearsed && store.engine === "RDS") throw new UserError("a rehearsal simulates RDS: no database runs");

@@ -4,9 +4,11 @@ import { messageOf, UserError } from "../../shared/errors";
 import { ownOutput, sinkOf } from "../pipe";
 import { hasTerminal } from "../session";
 import type { Target } from "../targets";
-import { connected, withClient } from "./client";
+import { connected, onPrimary, withClient } from "./client";
 import { openDump } from "./dump-format";
+import { psqlCommand, roleForDump } from "./dump-role";
 import { loadDump } from "./load";
+import { rowSecurityChoices } from "./row-security";
 import { databaseNamed, serversIn } from "./servers";
 
 /** The keyspace may be left out before the client's options, which begin with a dash. */
@@ -27,7 +29,7 @@ export async function shell(target: Target, further: string[]): Promise<void> {
 
 /** @param file undefined: standard output */
 export async function dump(target: Target, further: string[], file: string | undefined): Promise<void> {
-  const { server, name, options } = chosen(target, further);
+  const { server, options, ...database } = chosen(target, further);
   if (options.some((option) => /^(-f|--file\b|-Fd|--format=d)/.test(option))) {
     throw new UserError(
       "pg_dump would write into its pod, which is deleted: put --file before --, and use no directory format",
@@ -37,11 +39,16 @@ export async function dump(target: Target, further: string[], file: string | und
   if (file === undefined && process.stdout.isTTY && !hasFormat) {
     throw new UserError("a dump is binary: name a file with --file, or redirect the output");
   }
-  const command = connected({ database: name }, ["pg_dump", "--format=custom", ...options]);
+  const needsAllRows = !options.some((option) => /^(--role\b|--enable-row-security$|--schema-only$|-s$)/.test(option));
+  const asSuperuser =
+    server.store.engine === "RDS" ? undefined : (sql: string) => onPrimary(target, server, psqlCommand(sql));
   const into = file === undefined ? undefined : partialFile(file);
   try {
     await withClient(target, server, async (session) => {
       const { output, errors } = ownOutput();
+      const role = needsAllRows ? await roleForDump(session, { database, asSuperuser, errors }) : undefined;
+      if (role !== undefined) console.error(`Row-level security is forced, so the role ${role} reads the rows.`);
+      const command = connected({ database: database.name, role }, ["pg_dump", "--format=custom", ...options]);
       const code = await session.pipe(command, { output: into?.write ?? output, errors });
       if (code !== 0)
         throw new UserError(`pg_dump failed: ${into ? `${file} wasn't written` : "the output is no whole dump"}`);
@@ -76,11 +83,18 @@ function opened(file: string, flags: string): number {
   }
 }
 
-export async function load(
-  target: Target,
-  further: string[],
-  { file, replace }: { file: string | undefined; replace: boolean },
-): Promise<void> {
+export interface LoadFlags {
+  file: string | undefined;
+  replace: boolean;
+  rowSecurity?: string | undefined;
+}
+
+export async function load(target: Target, further: string[], flags: LoadFlags): Promise<void> {
+  const { file, replace } = flags;
+  const rowSecurity = rowSecurityChoices.find((choice) => choice === flags.rowSecurity);
+  if (rowSecurity !== flags.rowSecurity) {
+    throw new UserError(`--row-security is "${flags.rowSecurity}", must be ${rowSecurityChoices.join(" or ")}`);
+  }
   const { server, name, owner, options } = chosen(target, further);
   if (options.length > 0) throw new UserError(`unexpected argument "${options[0]}": a dump is named with --file`);
   if (owner === undefined) {
@@ -120,9 +134,15 @@ export async function load(
       async (session) => {
         console.error(`Loading into ${name}, in one transaction`);
         timer = setInterval(progress, 5000);
-        const leftOut = await loadDump(session, given, { database: name, owner, replace, errors: ownOutput().errors });
+        const leftOut = await loadDump(session, given, {
+          database: name,
+          owner,
+          replace,
+          rowSecurity,
+          errors: ownOutput().errors,
+        });
         clearInterval(timer);
-        for (const statement of leftOut) console.error(`Left out, because it needs a superuser: ${statement}`);
+        for (const line of leftOut) console.error(line);
         console.error(`Loaded ${megabytes(read)} into ${name}. All objects belong to ${owner}.`);
       },
       given.leastVersion,

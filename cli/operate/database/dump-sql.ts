@@ -1,8 +1,9 @@
 import { UserError } from "../../shared/errors";
+import { LeftOut, privileged } from "./left-out";
 
-/** Statements about the old server, its roles or its session. Nothing of the application is lost with them. */
+/** Statements about the old server, its roles or its session. */
 const foreign = [
-  /^(GRANT|REVOKE|ALTER DEFAULT PRIVILEGES|SECURITY LABEL) /,
+  /^(GRANT|REVOKE|ALTER DEFAULT PRIVILEGES) /,
   /^ALTER [^]* OWNER TO ("([^"]|"")+"|[^\s"';]+);$/,
   /^(RE)?SET (SESSION AUTHORIZATION|ROLE|default_tablespace|transaction_timeout)\b/,
   /^(CREATE|ALTER) (DATABASE|ROLE) /,
@@ -15,9 +16,10 @@ const foreign = [
   /^SELECT \* FROM pg_catalog\.pg_restore_\w+_stats\(/,
 ];
 
-/** Statements for operating the old server, which need a superuser. `load` skips and reports each. */
-const privileged =
-  /^CREATE (?:EXTENSION (?:IF NOT EXISTS )?(?="?pg_stat_statements\b)|EVENT TRIGGER |PUBLICATION |SUBSCRIPTION )[^\s;]+/;
+/** Everybody may call a new function, also one that runs with its owner's rights. */
+const closedRoutine = /^REVOKE ALL ON (FUNCTION|PROCEDURE) [^]* FROM PUBLIC;$/;
+
+const forcedSecurity = /^ALTER TABLE [^]* FORCE ROW LEVEL SECURITY;$/;
 
 /** Begins a comment, a string or a quoted name. pg_dump writes a quote in a string twice, never with a backslash. */
 const opening = /--|\/\*|['"]|(?<![\w$\u0080-\u00FF])\$(?:[A-Za-z_\u0080-\u00FF][\w\u0080-\u00FF]*)?\$/g;
@@ -29,8 +31,9 @@ const endOfRows = "\\.\n";
  * so that each byte is one character, whatever the dump's encoding is.
  */
 export class DumpSql {
-  /** Beginnings of the privileged statements that were left out. */
-  readonly leftOut: string[] = [];
+  readonly leftOut = new LeftOut();
+  /** Statements that come last: forced policies would keep the owner from filling materialized views. */
+  private deferred = "";
   /** A line's beginning. */
   private rest = "";
   private statement = "";
@@ -55,10 +58,13 @@ export class DumpSql {
     return Buffer.from(this.takeLines(this.hasCarriageReturns ? lines.replaceAll("\r\n", "\n") : lines), "latin1");
   }
 
-  /** @throws UserError unless the dump had its last line */
-  end(): void {
+  /**
+   * @returns the last statements
+   * @throws UserError unless the dump had its last line
+   */
+  end(): Buffer {
     this.take(Buffer.from("\n"));
-    if (this.isComplete) return;
+    if (this.isComplete) return Buffer.from(this.deferred, "latin1");
     throw new UserError('the dump is cut short: it doesn\'t end with "PostgreSQL database dump complete"');
   }
 
@@ -115,19 +121,34 @@ export class DumpSql {
   /** Empty: it is left out. */
   private adapted(given: string): string {
     if (given.startsWith("INSERT INTO ")) return given;
-    const [left] = privileged.exec(given) ?? [];
-    if (left !== undefined) this.leftOut.push(Buffer.from(left, "latin1").toString());
+    if (closedRoutine.test(given)) return ifOwned(withoutHeroku(given));
+    if (forcedSecurity.test(given)) {
+      this.deferred += `${given}\n`;
+      return "";
+    }
     // --clean also begins with ALTER TABLE … DROP CONSTRAINT.
     const isCleaning = !this.hasCreated && /^ALTER TABLE [^]* DROP /.test(given);
-    if (left !== undefined || isCleaning || foreign.some((pattern) => pattern.test(given))) return "";
+    if (isCleaning || privileged.test(given) || foreign.some((pattern) => pattern.test(given))) {
+      this.leftOut.add(Buffer.from(given, "latin1").toString());
+      return "";
+    }
     this.hasCreated ||= given.startsWith("CREATE ");
-    // Heroku keeps extensions in a schema of its own, which is in each session's search_path there.
-    const statement = given.replace(/(?<![\w"])("?)heroku_ext\1(?=\.|;$)/g, "public");
+    const statement = withoutHeroku(given);
     // The schema of an extension that the stack declares is there already.
     if (statement.startsWith("CREATE SCHEMA ")) return statement.replace("SCHEMA", "SCHEMA IF NOT EXISTS");
     return statement.startsWith("CREATE EXTENSION ") ? withAdvice(statement) : statement;
   }
 }
+
+/** Heroku keeps extensions in a schema of its own, which is in each session's search_path there. */
+const withoutHeroku = (statement: string): string =>
+  statement.replace(/(?<![\w"])("?)heroku_ext\1(?=\.|;$)/g, "public");
+
+/** The function may be left out, or be an extension's. */
+const ifOwned = (statement: string): string => `DO $load$ BEGIN
+  ${statement}
+EXCEPTION WHEN insufficient_privilege OR undefined_function OR undefined_object OR invalid_schema_name THEN NULL;
+END $load$;`;
 
 const withAdvice = (statement: string): string => `DO $load$ BEGIN
   ${statement}

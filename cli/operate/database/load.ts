@@ -6,6 +6,7 @@ import type { Session } from "../session";
 import { connected } from "./client";
 import type { Dump } from "./dump-format";
 import { DumpSql } from "./dump-sql";
+import { accessChecks, type RowSecurity } from "./row-security";
 
 export interface LoadArgs {
   database: string;
@@ -13,6 +14,7 @@ export interface LoadArgs {
   owner: string;
   /** Whether what the database has is dropped first. Otherwise it must be empty. */
   replace: boolean;
+  rowSecurity?: RowSecurity | undefined;
   /** For the messages of psql and pg_restore. */
   errors: Sink;
 }
@@ -71,7 +73,7 @@ const psql = [
  * Loads a dump in one transaction. COMMIT is sent last, and only after the dump's last line. So whatever ends the input early, the
  * server rolls back. psql's own --single-transaction would commit at any end of its input.
  *
- * @returns the privileged statements that were left out
+ * @returns lines that say what was left out
  */
 export async function loadDump(session: Pick<Session, "pipe">, dump: Dump, args: LoadArgs): Promise<string[]> {
   const { database, owner, replace, errors } = args;
@@ -89,7 +91,10 @@ export async function loadDump(session: Pick<Session, "pipe">, dump: Dump, args:
       ].join("\n"),
     );
     for await (const chunk of dump.isArchive ? restored(session, dump, errors) : dump.bytes) yield sql.take(chunk);
-    sql.end();
+    yield sql.end();
+    // With the same owner as before, the services see the same rows.
+    const rowSecurity = args.rowSecurity ?? (sql.leftOut.wasOwner(owner) ? "bypass" : undefined);
+    yield Buffer.from(`${accessChecks(rowSecurity).join("\n")}\n`);
     mayHaveCommitted = true;
     // ANALYZE would warn of each catalog that isn't the owner's.
     yield Buffer.from("SET client_min_messages = error;\nANALYZE;\nCOMMIT;\n");
@@ -101,7 +106,7 @@ export async function loadDump(session: Pick<Session, "pipe">, dump: Dump, args:
       if (!(error instanceof UserError)) throw error;
       throw new UserError(`${error.message}\n${mayHaveCommitted ? unsure(database) : unchanged}`);
     });
-  if (code === 0 && mayHaveCommitted) return sql.leftOut;
+  if (code === 0 && mayHaveCommitted) return sql.leftOut.report;
   // 3 is a statement's error. A connection may have been lost during COMMIT.
   throw new UserError(code === 3 || !mayHaveCommitted ? unchanged : unsure(database));
 }
@@ -113,7 +118,8 @@ const unsure = (database: string): string =>
 async function* restored(session: Pick<Session, "pipe">, dump: Dump, errors: Sink): AsyncIterable<Buffer> {
   const sql = new PassThrough();
   const streams = { input: dump.bytes, output: sinkOf(sql, "the load"), errors };
-  session.pipe(["pg_restore", "--no-owner", "--no-privileges", "--no-tablespaces", "--file=-"], streams).then(
+  // Only with --create does it print the database's settings.
+  session.pipe(["pg_restore", "--create", "--no-tablespaces", "--file=-"], streams).then(
     (code) =>
       code === 0 ? sql.end() : sql.destroy(new UserError("pg_restore can't read the dump: it is cut short or damaged")),
     (error: Error) => sql.destroy(error),

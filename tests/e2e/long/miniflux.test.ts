@@ -178,12 +178,15 @@ function onNodes(): void {
     expect(await sql("prod", owners)).toBe("owner_app");
   });
 
-  step("a dump of over 200 MB reaches a slow reader whole", async () => {
+  step("a dump of over 200 MB reaches a slow reader whole, also under forced row-level security", async () => {
     // Digests can't be compressed.
     const icons = `INSERT INTO icons (hash, mime_type, content)
       SELECT icon, 'image/png', (SELECT string_agg(sha512(int8send(icon * 100000 + part)), '') FROM generate_series(1, 16000) part)
       FROM generate_series(1::bigint, 200) icon`;
     await succeeded(omega("database", "shell", "--stack", "prod", "--", "-c", icons));
+    const hidden = `CREATE SCHEMA hidden; CREATE TABLE hidden.notes AS SELECT 1 AS id;
+      ALTER TABLE hidden.notes ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY`;
+    await succeeded(omega("database", "shell", "--stack", "prod", "--", "-c", hidden));
     const dump = start("database", "dump", "--stack", "prod");
     const [errors, exit] = [text(dump.stderr), once(dump, "exit")];
     /** Stops after each megabyte, and for long shortly before the end, where a closed connection would lose the rest. */

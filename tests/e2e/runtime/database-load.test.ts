@@ -5,8 +5,11 @@ import { Readable } from "node:stream";
 import { setImmediate as turn } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import { untilArchived } from "../../../cli/operate/database/backups";
+import { connected } from "../../../cli/operate/database/client";
 import { openDump } from "../../../cli/operate/database/dump-format";
+import { roleForDump } from "../../../cli/operate/database/dump-role";
 import { loadDump } from "../../../cli/operate/database/load";
+import type { RowSecurity } from "../../../cli/operate/database/row-security";
 import { pipe, type Streams } from "../../../cli/operate/pipe";
 import { shellOf } from "../../../cli/operate/run-pod";
 import { Workplace } from "../../../cli/rehearsal/operators/vitess/workplace";
@@ -107,6 +110,22 @@ INSERT INTO notes (mail, text) SELECT n || '@Example.com', E'é\\r\\n\\\\.\\nCOM
 UPDATE notes SET picture = lo_from_bytea(0, 'picture') WHERE id = 1;
 REFRESH MATERIALIZED VIEW counts;`;
 
+const secured = `
+CREATE TABLE invoices (tenant text, total int) PARTITION BY LIST (tenant);
+CREATE TABLE other_invoices PARTITION OF invoices DEFAULT;
+INSERT INTO invoices VALUES ('a', 1), ('b', 2), ('c', 3);
+ALTER TABLE invoices ENABLE ROW LEVEL SECURITY;
+CREATE POLICY own ON invoices USING (tenant = current_setting('app.tenant', true));
+CREATE VIEW listed WITH (security_barrier) AS TABLE invoices;
+CREATE MATERIALIZED VIEW totals AS SELECT sum(total) FROM listed;
+CREATE FUNCTION counted() RETURNS bigint SECURITY DEFINER RETURN (SELECT count(*) FROM invoices);
+REVOKE ALL ON FUNCTION counted FROM PUBLIC;
+GRANT SELECT ON invoices TO reader;
+SELECT lo_from_bytea(0, 'scan');
+ALTER DATABASE secured SET search_path = shop, public;
+ALTER DATABASE secured SET app.jwt_secret = 'made-up';
+ALTER ROLE reader IN DATABASE secured SET statement_timeout = '5s';`;
+
 describe("load", () => {
   let programs: string;
   let superuser: NodeJS.ProcessEnv;
@@ -139,21 +158,22 @@ describe("load", () => {
     ask("app", "CREATE EXTENSION cube; CREATE EXTENSION earthdistance");
   });
 
+  const session = {
+    pipe: async (command: readonly string[], streams: Streams) => (await piped(command, streams)) ?? -1,
+  };
+
   /** Returns what the user reads. */
-  async function load(dump: Buffer, replace = true): Promise<string> {
+  async function load(dump: Buffer, replace = true, rowSecurity?: RowSecurity): Promise<string> {
     const errors = collector();
-    const session = {
-      pipe: async (command: readonly string[], streams: Streams) => (await piped(command, streams)) ?? -1,
-    };
-    const args = { database: "app", owner: "owner_app", replace, errors: errors.sink };
+    const args = { database: "app", owner: "owner_app", replace, rowSecurity, errors: errors.sink };
     const end = await loadDump(session, await openDump(Readable.from([dump])), args).catch(String);
     return `${String(errors.bytes())}${String(end)}`;
   }
 
-  const leftOut = "CREATE EXTENSION IF NOT EXISTS pg_stat_statements,CREATE EVENT TRIGGER log_create_ext";
+  const leftOut = /^Left out.* pg_stat_statements,Left out.* log_create_ext,Left out: rights .*reader/;
 
   test("takes another server's dump into an empty database, and gives all to the keyspace's owner", async () => {
-    expect(await load(as("pg_dump", "-Fc", "old"), false)).toBe(leftOut);
+    expect(await load(as("pg_dump", "-Fc", "old"), false)).toMatch(leftOut);
     expect(ask("app", rows)).toBe(ask("old", rows));
     const owners = `SELECT DISTINCT relowner::regrole FROM pg_class WHERE relnamespace::regnamespace::text IN ('public', 'audit')`;
     expect(ask("app", owners)).toBe("owner_app");
@@ -186,9 +206,80 @@ describe("load", () => {
     ["--clean --if-exists --inserts --use-set-session-authorization"],
   ])("replaces all but extensions with a dump of %s, in gzip", async (options) => {
     ask("app", "SET ROLE omega_admin; CREATE TABLE declared (id int); SET ROLE owner_app; CREATE SCHEMA migrated");
-    expect((await load(gzipSync(as("pg_dump", ...options.split(" "), "old")))).replaceAll('"', "")).toBe(leftOut);
+    expect((await load(gzipSync(as("pg_dump", ...options.split(" "), "old")))).replaceAll('"', "")).toMatch(leftOut);
     expect(ask("app", rows)).toBe(ask("old", rows));
     expect(ask("app", "SELECT to_regclass('declared'), to_regnamespace('migrated'), earth() > 0")).toBe("||t");
+  });
+
+  describe("with row-level security", () => {
+    const dump = (format = "custom") => as("pg_dump", `--format=${format}`, "secured");
+    /** Rows that a service sees for one tenant: in the table, through the view, and through the function. */
+    const seen = () =>
+      ask(
+        "app",
+        "SET ROLE owner_app; SET app.tenant = a; SELECT count(*), (SELECT count(*) FROM listed), counted() FROM invoices",
+      );
+
+    beforeAll(() => {
+      ask("postgres", "CREATE DATABASE secured");
+      ask("secured", secured);
+    });
+
+    test.each(["custom", "plain"])("stops if the services would see all rows of a %s dump", async (format) => {
+      expect(await load(dump(format))).toMatch(
+        /services: public.invoices\n.*security force.*security bypass.*as it was/s,
+      );
+      expect(ask("app", "SELECT to_regclass('invoices')")).toBe("");
+    });
+
+    test("bypasses the policies on request, and for a dump with the same owner", async () => {
+      const warning = /^WARNING: +row-level security does not apply to the services: public.invoices/;
+      expect(await load(dump(), true, "bypass")).toMatch(warning);
+      expect(await load(as("pg_dump", "-Fc", "app"))).toMatch(warning);
+      expect(seen()).toBe("3|3|3");
+    });
+
+    test("forces them on request, and names all else that changes", async () => {
+      const said = await load(dump(), true, "force");
+      expect(seen()).toBe("1|1|1");
+      expect(ask("app", "SELECT has_function_privilege('reader', 'counted()', 'EXECUTE')")).toBe("f");
+      const parts = [
+        "may see: public.listed\n",
+        "without a policy: public.other_invoices, public.totals\n",
+        "barriers: public.listed\n",
+        "owner of all tables: public.counted()\n",
+        "revoked from reader.",
+        "SET search_path TO 'shop', 'public'",
+        'SET "app.jwt_secret" TO <its value>',
+        "SET statement_timeout TO '5s'",
+      ];
+      for (const part of parts) expect(said).toContain(part);
+    });
+
+    test("a dump under forced policies has all rows, and loads again", async () => {
+      const output = collector();
+      const args = {
+        database: { name: "app", owner: "owner_app" },
+        asSuperuser: async (sql: string) => ask("postgres", sql),
+        errors: collector().sink,
+      };
+      await load(dump(), true, "bypass");
+      expect(await roleForDump(session, args)).toBeUndefined();
+      ask("app", "ALTER TABLE other_invoices ENABLE ROW LEVEL SECURITY");
+      await load(as("pg_dump", "app"), true, "force");
+      const role = await roleForDump(session, args);
+      expect(await roleForDump(session, args)).toBe(role);
+      const command = connected({ database: "app", role }, ["pg_dump", "-Fc"]);
+      expect(await session.pipe(command, { output: output.sink, errors: args.errors })).toBe(0);
+      expect(await load(output.bytes())).not.toContain("as it was");
+      expect(ask("app", "SELECT count(*), (TABLE totals) FROM invoices")).toBe("3|6");
+      expect(seen()).toBe("1|1|1");
+    });
+
+    test("stops at a restrictive policy for another role, which forcing doesn't help", async () => {
+      ask("secured", "CREATE POLICY small ON invoices AS RESTRICTIVE TO reader USING (total < 2)");
+      expect(await load(dump(), true, "force")).toMatch(/services: small on public.invoices\n.*as it was/s);
+    });
   });
 
   test("a backup's last WAL segment is awaited", () => {
