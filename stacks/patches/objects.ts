@@ -13,7 +13,8 @@ import { suggestion } from "../../components/shared/suggestion";
 import type { Stack } from "../../stack-file/stack";
 import { type ConfigurationError, stackFileError } from "../configuration/configuration-error";
 import type { PatchSection } from "../schema/patches";
-import { withRestarts } from "./restarts";
+import { withPatchedName } from "./job-names";
+import { dataDigestOf, withRestarts } from "./restarts";
 
 type Fields = Record<string, unknown>;
 
@@ -36,7 +37,7 @@ export class ObjectPatches {
     private readonly stack: Stack,
   ) {}
 
-  applyTo(kind: string, object: Fields): Fields {
+  applyTo(kind: string, object: Fields, options: pulumi.ResourceOptions): Fields {
     const seen = { kind, name: nameOf(kind, object), namespace: fieldOf(object.metadata, "namespace") };
     this.seen.push(seen);
     const patched = this.patches.reduce((before, patch, index) => {
@@ -47,7 +48,7 @@ export class ObjectPatches {
       return isFields(after) ? after : before;
     }, object);
     const result =
-      kind === "Namespace" ? this.withEnvironmentOf(object, patched) : withRestarts(kind, patched, this.patches);
+      kind === "Namespace" ? this.withEnvironmentOf(object, patched) : this.withNewPods(patched, seen, options);
     return isFields(result) ? result : patched;
   }
 
@@ -75,6 +76,16 @@ export class ObjectPatches {
         ),
       object,
     );
+  }
+
+  /** Restarts the pods that read patched data, and runs a patched Job again. */
+  private withNewPods(patched: Fields, seen: Seen, { ignoreChanges = [] }: pulumi.ResourceOptions): unknown {
+    const { patches } = this;
+    const dataDigest = dataDigestOf(seen.kind, patched, patches);
+    const restarted = withRestarts(patched, dataDigest);
+    const runsOnce = ignoreChanges.includes("spec");
+    if (seen.kind !== "Job" || runsOnce) return restarted;
+    return withPatchedName(restarted, { patches, matches: patches.map((patch) => matches(patch, seen)), dataDigest });
   }
 
   /** The policies tell production by this label of any namespace, so it stays as the platform has set it. */
@@ -114,8 +125,9 @@ function mergeKeysOf(kind: string): MergeKeys {
 function nameOf(kind: string, { metadata }: Fields): unknown {
   const name = fieldOf(metadata, "name");
   if (kind !== "Job") return name;
-  if (typeof name === "string") return name.replace(/-[0-9a-f]{8,}$/, "");
-  return fieldOf(fieldOf(metadata, "labels"), "app.kubernetes.io/name") ?? name;
+  const withoutDigest = (known: unknown) => (typeof known === "string" ? known.replace(/-[0-9a-f]{8,}$/, "") : known);
+  if (typeof name === "string") return withoutDigest(name);
+  return fieldOf(fieldOf(metadata, "labels"), "app.kubernetes.io/name") ?? derived(name, withoutDigest);
 }
 
 function matches(patch: PatchSection, seen: Seen): boolean | pulumi.Output<boolean> {

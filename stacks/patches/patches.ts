@@ -21,7 +21,7 @@ export function withPatches<Built>(
   pulumi.runtime.registerStackTransformation(({ type, props, opts }) => {
     if (!isBuilding || !type.startsWith("kubernetes:")) return undefined;
     if (type === "kubernetes:helm.sh/v3:Release") return { props: charts.applyTo(props), opts };
-    return { props: objects.applyTo(type.slice(type.lastIndexOf(":") + 1), props), opts };
+    return { props: objects.applyTo(type.slice(type.lastIndexOf(":") + 1), props, opts), opts };
   });
   const built = build();
   isBuilding = false;

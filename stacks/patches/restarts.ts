@@ -1,3 +1,4 @@
+import type * as pulumi from "@pulumi/pulumi";
 import { textDigest } from "../../components/service/configuration-digest";
 import { derived, unwrapped } from "../../components/shared/inputs";
 import { fieldOf, merged, stepsOf } from "../../components/shared/patch";
@@ -15,20 +16,29 @@ type Sources = Readonly<Record<string, readonly unknown[]>>;
 export const dataChanges = (patches: readonly PatchSection[], sources: Sources, namespace: unknown): string[] =>
   patches.flatMap(({ kind, name, namespace: only = namespace, patch }) => {
     const isRead = only === namespace && sources[kind]?.some((each) => each === (name ?? each));
-    const changes = Array.isArray(patch)
-      ? patch.filter(({ path }) => dataFields.includes(stepsOf(path)[0] ?? ""))
-      : dataFields.flatMap((field) => (field in patch ? [{ [field]: patch[field] }] : []));
-    return isRead && changes.length > 0 ? [JSON.stringify(changes, inOrder)] : [];
+    return isRead ? changesOf(patch, dataFields) : [];
   });
+
+/** What a patch does to these fields of an object, as one text. Empty if it leaves them alone. */
+export function changesOf(patch: PatchSection["patch"], fields: readonly string[]): string[] {
+  const changes = Array.isArray(patch)
+    ? patch.filter(({ path }) => fields.includes(stepsOf(path)[0] ?? ""))
+    : fields.flatMap((field) => (field in patch ? [{ [field]: patch[field] }] : []));
+  return changes.length > 0 ? [JSON.stringify(changes, inOrder)] : [];
+}
 
 /** Pulumi sorts the keys of a stack file, and a plan doesn't. */
 const inOrder = (_: string, value: unknown): unknown =>
   isRecord(value) ? Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1)) : value;
 
-/** Gives the pods of a workload the digest, so that another patch restarts them. Each run of a CronJob reads its data anyway. */
-export function withRestarts(kind: string, workload: unknown, patches: readonly PatchSection[]): unknown {
-  if (!["DaemonSet", "Deployment", "Job", "StatefulSet"].includes(kind)) return workload;
-  if (!patches.some((patch) => patch.kind === "ConfigMap" || patch.kind === "Secret")) return workload;
+/** Digest of the patches of the data that a workload's pods read. Each run of a CronJob reads its data anyway. */
+export function dataDigestOf(
+  kind: string,
+  workload: unknown,
+  patches: readonly PatchSection[],
+): pulumi.Input<string | undefined> {
+  if (!["DaemonSet", "Deployment", "Job", "StatefulSet"].includes(kind)) return undefined;
+  if (!patches.some((patch) => patch.kind === "ConfigMap" || patch.kind === "Secret")) return undefined;
   const pod = ["spec", "template", "spec"].reduce(fieldOf, workload);
   const names = (ofContainer: string[], ofVolume: string[]): unknown[] =>
     [
@@ -46,10 +56,14 @@ export function withRestarts(kind: string, workload: unknown, patches: readonly 
     ),
     namespace: ["metadata", "namespace"].reduce(fieldOf, workload),
   };
-  const digest = derived(references, ({ maps, secrets, namespace }) => {
+  return derived(references, ({ maps, secrets, namespace }) => {
     const changes = dataChanges(patches, { ConfigMap: maps.flat(Infinity), Secret: secrets.flat(Infinity) }, namespace);
     return changes.length === 0 ? undefined : textDigest(changes.join());
   });
+}
+
+/** Gives the pods of a workload the digest, so that another patch restarts them. */
+export function withRestarts(workload: unknown, digest: pulumi.Input<string | undefined>): unknown {
   if (digest === undefined) return workload;
   return merged(
     workload,

@@ -66,6 +66,44 @@ test("patches and charts change what they name, and the policies see the result"
   );
 });
 
+describe("a patched Job", () => {
+  const sections = {
+    database: { engine: "postgres" },
+    services: [{ ...web, database: {} }],
+    jobs: [
+      { name: "migrate", like: "web", runs: "before-update" },
+      { name: "seed", image, runs: "once" },
+    ],
+  };
+  async function namesWith(...patches: object[]): Promise<string[]> {
+    const plan = await planOf({ ...sections, patches });
+    return objectsOf(plan, "Job").map(({ metadata }) => metadata.name);
+  }
+  const renamed = (before: string[], after: string[]) =>
+    after.filter((name) => !before.includes(name)).map((name) => name.replace(/-(\w{10}|\w{16})$/, ""));
+  const retries = (backoffLimit: number) => ({ spec: { backoffLimit } });
+  let unpatched: string[];
+  beforeAll(async () => {
+    unpatched = await namesWith();
+  });
+
+  test.each([
+    [{ kind: "Job", name: "migrate", namespace: "own" }, retries, ["migrate"]],
+    [
+      { kind: "Job", name: "database-setup" },
+      (value: number) => [{ op: "replace", path: "/spec/backoffLimit", value }],
+      ["database-setup"],
+    ],
+    [{ kind: "ConfigMap", name: "migrate" }, (value: number) => ({ data: { HOST: String(value) } }), ["migrate"]],
+    [{ kind: "Job" }, (value: number) => ({ metadata: { labels: { team: String(value) } } }), []],
+    [{ kind: "Job", name: "seed" }, retries, []],
+  ])("gets a new name if a patch of %j must run it again", async (target, patchWith, expected) => {
+    const first = await namesWith({ ...target, patch: patchWith(7) });
+    expect(renamed(unpatched, first)).toEqual(expected);
+    expect(renamed(first, await namesWith({ ...target, patch: patchWith(8) }))).toEqual(expected);
+  });
+});
+
 describe("patched data", () => {
   const files = [{ path: "/etc/web.conf", text: "a" }];
   const sections = {
