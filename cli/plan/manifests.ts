@@ -46,6 +46,7 @@ export function manifestsOf(resources: PlannedResource[]): Manifests {
   const components = new Set(resources.filter(({ type }) => type.startsWith("omega:")).map(({ urn }) => urn));
   const ofKubernetes = resources
     .filter(({ type }) => type.startsWith("kubernetes:"))
+    .filter((resource) => !(components.has(resource.parent ?? "") && isVersion(resource)))
     .map((resource) => ({ ...resource, props: withoutUnknownOwners(withoutTriggers(resource.props)) }));
   const planned = ofKubernetes
     .filter(hasFile)
@@ -85,6 +86,10 @@ export function manifestsOf(resources: PlannedResource[]): Manifests {
   }
   return { files: new Map([...files].sort(byName)), leftOut: leftOut.sort(), jobs, large: large.sort() };
 }
+
+/** Pods have only the name of such a Secret, so nobody needs to create it. */
+const isVersion = ({ type, name, props }: PlannedResource): boolean =>
+  kindOf(type) === "Secret" && props.immutable === true && name.endsWith("-version");
 
 function withoutTriggers(props: PlannedResource["props"]): PlannedResource["props"] {
   const kept = Object.entries(props).filter(([key]) => key !== triggerAnnotation);

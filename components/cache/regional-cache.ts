@@ -8,6 +8,7 @@ import type { AddressValues, RedisAddress } from "../gateway/rate-limiter-pod";
 import { derived, text } from "../shared/inputs";
 import { asResult, type Inferring, type Result, type Unstated } from "../shared/results";
 import type { WithLiterals } from "../shared/literals";
+import { passwordVersion } from "../shared/secret-version";
 import { tierEnvironment } from "./answers";
 import { DragonflyEngine } from "./dragonfly/engine";
 import { ElastiCacheEngine } from "./elasticache/engine";
@@ -51,6 +52,7 @@ export class RegionalCache<Given = Unstated> extends pulumi.ComponentResource {
   private readonly args: RegionalCacheArgs;
   private readonly server: CacheServer;
   private readonly accessSecretName: pulumi.Output<string>;
+  private readonly credentialsVersion: pulumi.Output<string>;
 
   constructor(
     name: string,
@@ -98,9 +100,16 @@ export class RegionalCache<Given = Unstated> extends pulumi.ComponentResource {
           stringData: { password, credentials: pulumi.interpolate`${userName}:${password}` },
         },
         { parent: this },
-      ).metadata.name;
-    this.accessSecretName = accessIn(args.clientsNamespace);
-    for (const namespace of new Set(Object.values(args.clientNamespaces ?? {}))) accessIn(namespace, `-${namespace}`);
+      );
+    const secret = accessIn(args.clientsNamespace);
+    const otherNamespaces = new Set(Object.values(args.clientNamespaces ?? {}));
+    const otherSecrets = [...otherNamespaces].map((other) => accessIn(other, `-${other}`));
+    this.accessSecretName = secret.metadata.name;
+    this.credentialsVersion = passwordVersion(
+      { name: `${name}-password`, password, namespace: args.clientsNamespace, secret },
+      [made instanceof ElastiCacheEngine ? made.cache : made.dragonfly, ...otherSecrets],
+      { parent: this },
+    );
     this.registerOutputs({ host: this.server.endpoint.host });
   }
 
@@ -134,6 +143,7 @@ export class RegionalCache<Given = Unstated> extends pulumi.ComponentResource {
         ),
       },
       secrets: [{ variable: "CACHE_PASSWORD", secretName: this.accessSecretName, key: "password" }],
+      credentialsVersion: this.credentialsVersion,
       authoritySecretName,
       clientImage: this.server.clientImage,
     });
@@ -148,6 +158,7 @@ export class RegionalCache<Given = Unstated> extends pulumi.ComponentResource {
       port,
       tls: true,
       passwordSecret: { secretName: this.accessSecretName, key: "credentials" },
+      credentialsVersion: this.credentialsVersion,
       authoritySecretName,
       podNamespace: pods?.namespace,
       podLabels: pods?.labels,

@@ -85,6 +85,7 @@ export interface ClientAccess {
   /** Variables beside those of every engine. */
   environment?: Record<string, pulumi.Input<string>>;
   secrets: SecretVariable[];
+  credentialsVersion?: pulumi.Input<string>;
   authoritySecretName?: pulumi.Input<string>;
   /** The same as `authoritySecretName`, in a ConfigMap. */
   authorityConfigMapName?: pulumi.Input<string>;

@@ -133,6 +133,7 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
         ...access.environment,
       },
       secrets: access.secrets,
+      credentialsVersion: access.credentialsVersion,
       authoritySecretName,
       configMapName: authorityConfigMapName,
       awsStatements: access.awsStatements,

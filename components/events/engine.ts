@@ -29,6 +29,7 @@ export interface EventAccess {
   endpoints: StoreEndpoint[];
   environment: Record<string, pulumi.Input<string>>;
   secrets: SecretVariable[];
+  credentialsVersion?: pulumi.Input<string>;
   authoritySecretName?: string;
   awsStatements?: AwsStatement[];
 }

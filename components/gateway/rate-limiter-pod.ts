@@ -18,6 +18,8 @@ export interface RedisAddress {
   tls?: pulumi.Input<boolean>;
   /** Secret with its password. Default: no password. */
   passwordSecret?: SecretKey;
+  /** A text that changes with the password, and isn't secret. A change restarts the rate limiter. Default none. */
+  credentialsVersion?: pulumi.Input<string>;
   /** Secret whose key `ca.crt` has the CA of its certificate. Default: public CAs. */
   authoritySecretName?: pulumi.Input<string>;
   /** Labels of its pods, if they are in the cluster. Then no other address is reachable at its port. */

@@ -24,6 +24,7 @@ import { rollingUpdate } from "../service/availability";
 import { proxyAnnotations } from "../service/pod";
 import { limitDisruption, podAccount } from "../service/platform-pods";
 import { type DeepInput, derived, unwrapped } from "../shared/inputs";
+import { credentialsAnnotations } from "../service/credentials";
 import { rateLimitPatches } from "./rate-limit-filters";
 import { type GatewayWorkload, limiterAccess } from "./rate-limiter-access";
 import {
@@ -114,13 +115,14 @@ export class RateLimiter extends pulumi.ComponentResource {
           template: {
             metadata: {
               labels: selector,
-              annotations: {
+              annotations: unwrapped(redis, (store) => ({
                 "prometheus.io/scrape": "true",
                 "prometheus.io/port": String(limiterPorts.metrics),
                 "prometheus.io/path": "/metrics",
                 ...proxyAnnotations,
                 "omega-platform/configuration": configurationDigest(configuration),
-              },
+                ...credentialsAnnotations([store]),
+              })),
             },
             spec: unwrapped(redis, (store) =>
               limiterPodSpec({

@@ -30,6 +30,7 @@ import { needsCredentials, withRoleHosts } from "./aws-role";
 import { contractAnnotations, healthBounds, metricsPath } from "./contract";
 import { filledContract } from "./contract-args";
 import { calledServices } from "./contract-graph";
+import { credentialsAnnotations, credentialsChangedAt } from "./credentials";
 import { probes } from "./health";
 import { Isolation, isolationLabel } from "./isolation";
 import { networkPolicySpec } from "./network-policy";
@@ -149,6 +150,7 @@ function podTemplate(service: ServiceObjects, pod: PodParts, settings: PodSettin
         ...(metricsPort === noPort ? {} : scraping),
         ...(service.inMesh ? proxyAnnotations : {}),
         ...pod.annotations,
+        ...credentialsAnnotations(service.stores),
       },
     },
     spec: podSpec({
@@ -219,8 +221,9 @@ export function createRollout(service: ServiceObjects, deployment: kubernetes.ap
   const { uid } = deployment.metadata;
   // It is deleted with the Deployment. If only `release` is removed, it stays, because it has the pods.
   const ownerReferences = [{ apiVersion: "apps/v1", kind: "Deployment", name: metadata.name, uid }];
+  const restartAt = credentialsChangedAt(name, service.stores, namespace, child);
   const spec = derived({ rolloutSeconds, minReadySeconds, release }, (known) =>
-    rolloutSpec({ ...known, name: metadata.name, namespace, replicas }),
+    rolloutSpec({ ...known, name: metadata.name, namespace, replicas, restartAt }),
   );
   const { annotations: ofFixed, ignoreChanges } = replicaOwnership(!isAutoscaled);
   const annotations = ofFixed ?? { "omega-policies/initial-replicas": "Pulumi ignores its changes" };

@@ -59,13 +59,16 @@ interface RolloutSpecArgs {
   rolloutSeconds: number;
   minReadySeconds?: number;
   release: ReleaseArgs;
+  /** Pods that are older than this time are restarted. */
+  restartAt?: pulumi.Input<string>;
 }
 
 /**
  * Shares are counted in replicas, not in the mesh's routes. So the gateway's requests count too, and no controller changes
  * resources that Pulumi manages.
  */
-export function rolloutSpec({ name, namespace, replicas, rolloutSeconds, minReadySeconds, release }: RolloutSpecArgs) {
+export function rolloutSpec(args: RolloutSpecArgs) {
+  const { name, namespace, replicas, rolloutSeconds, minReadySeconds, release, restartAt } = args;
   const { steps = releaseDefaults.steps, minutes = releaseDefaults.minutes } = release;
   return {
     replicas: replicas.min,
@@ -73,6 +76,7 @@ export function rolloutSpec({ name, namespace, replicas, rolloutSeconds, minRead
     minReadySeconds,
     progressDeadlineSeconds: rolloutSeconds + (minReadySeconds ?? 0),
     progressDeadlineAbort: true,
+    restartAt,
     strategy: {
       canary: {
         ...rollingUpdate.rollingUpdate,

@@ -1,7 +1,7 @@
-import { createHash } from "node:crypto";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { ArgumentProblem } from "../shared/arguments";
+import { createVersion } from "../shared/secret-version";
 
 export interface SecretArgs {
   /**
@@ -47,27 +47,8 @@ export function secretParts(
           },
           child,
         );
-  const version = versionOf(name, [variables, restartTriggers], metadata, child);
+  const version = createVersion(`${name}-secrets`, [variables, restartTriggers], metadata, child).metadata.name;
   return { secretName: secret?.metadata.name, annotations: { "omega-platform/secrets": version } };
-}
-
-/**
- * A random text that changes whenever the values do. A digest in the pods would let everybody who may list them guess a weak value.
- * So the digest is in an immutable Secret, which Pulumi must replace, and the text is the name that Pulumi draws for it.
- */
-function versionOf(
-  name: string,
-  values: unknown,
-  { namespace, labels }: Metadata,
-  child: pulumi.CustomResourceOptions,
-): pulumi.Output<string> {
-  const digest = pulumi.jsonStringify(values).apply((text) => createHash("sha256").update(text).digest("hex"));
-  return new kubernetes.core.v1.Secret(
-    // The object's name begins with it.
-    `${name}-secrets-version`.toLowerCase().replace(/[^a-z0-9]+/g, "-"),
-    { metadata: { namespace, labels }, immutable: true, stringData: pulumi.secret({ digest }) },
-    child,
-  ).metadata.name;
 }
 
 /** @param others names of the variables from stores and from other Secrets, which would win */

@@ -44,6 +44,8 @@ export interface StoreConnection {
   /** Environment variables. No secrets. */
   environment: Record<string, pulumi.Input<string>>;
   secrets: SecretVariable[];
+  /** A text that changes with the values of `secrets`, and isn't secret. A change restarts the services' replicas. Default none. */
+  credentialsVersion?: pulumi.Input<string>;
   /** Secret whose key `ca.crt` has the CA of the store's certificate. Default: public CAs. */
   authoritySecretName?: pulumi.Input<string>;
   /** ConfigMap whose keys become files in `/etc/omega/<name>`. Running pods see changes. Default none. */

@@ -50,6 +50,7 @@ const connection = z.object({
   connectionsPerReplica: z.number(),
   environment: z.record(text, text),
   secrets: z.array(z.object({ variable: text, secretName: text, key: text })),
+  credentialsVersion: text.exactOptional(),
   authoritySecretName: text.exactOptional(),
   configMapName: text.exactOptional(),
   awsStatements: z.array(z.object({ actions: z.array(text), resources: z.array(text) })).exactOptional(),

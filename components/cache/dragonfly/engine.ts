@@ -17,6 +17,7 @@ import { snapshotSchedule } from "../snapshots";
 import { CertificateReload } from "./certificate-reload";
 import { type CacheEngineArgs, type CacheServer, type CacheSettings, EvictionPolicy } from "../engine";
 import { type DeepInput, derived, unwrappedFields } from "../../shared/inputs";
+import { createVersion, credentialsAnnotation } from "../../shared/secret-version";
 
 export interface DragonflyEngineArgs extends CacheEngineArgs {
   namespace: pulumi.Input<string>;
@@ -80,6 +81,7 @@ export class DragonflyEngine extends pulumi.ComponentResource {
       },
       child,
     );
+    const podMetadata = restartForPassword(name, args, child);
     const dragonfly = new Dragonfly(
       `${name}-dragonfly`,
       {
@@ -94,6 +96,7 @@ export class DragonflyEngine extends pulumi.ComponentResource {
         spec: derived(settings, (known) =>
           dragonflySpec(known, {
             pods,
+            podMetadata,
             certificateSecretName,
             passwordSecretName: secret.metadata.name,
             serviceAccountName: account.metadata.name,
@@ -184,6 +187,26 @@ export class DragonflyEngine extends pulumi.ComponentResource {
 /** The operator reports by a phase, not by a condition, that there is a primary. Replicas may follow later. */
 const whenReady = { "pulumi.com/waitFor": "jsonpath={.status.phase}=Ready" };
 
+/**
+ * Dragonfly reads its password when it starts. Its pods get an annotation only from the second password on: adding one to a
+ * running cache restarts it, which empties a single replica.
+ */
+function restartForPassword(
+  name: string,
+  { namespace, password }: DragonflyEngineArgs,
+  child: pulumi.CustomResourceOptions,
+): DragonflySpec["podMetadata"] {
+  const version = createVersion(`${name}-server-password`, password, { namespace }, child).metadata.name;
+  const first = new kubernetes.core.v1.ConfigMap(
+    `${name}-first-password-version`,
+    { metadata: { name: `${name}-first-password-version`, namespace }, data: { version } },
+    { ...child, ignoreChanges: ["data"] },
+  );
+  return derived({ version, first: first.data }, (known) =>
+    known.version === known.first?.version ? undefined : { annotations: { [credentialsAnnotation]: known.version } },
+  );
+}
+
 function evictionAnnotations({ evictionPolicy }: CacheSettings): Record<string, string> {
   if (evictionPolicy !== EvictionPolicy.Never) return {};
   return { "omega-policies/refuses-when-full": "what is in it must stay until its own time is over" };
@@ -191,6 +214,7 @@ function evictionAnnotations({ evictionPolicy }: CacheSettings): Record<string, 
 
 interface DragonflyReferences {
   pods: Record<string, string>;
+  podMetadata: DragonflySpec["podMetadata"];
   certificateSecretName: string;
   passwordSecretName: pulumi.Input<string>;
   serviceAccountName: pulumi.Input<string>;
@@ -223,6 +247,7 @@ function dragonflySpec(args: CacheSettings, references: DragonflyReferences): Dr
     containerSecurityContext: restricted,
     topologySpreadConstraints: zoneSpread(references.pods),
     authentication: { passwordFromSecret: { name: references.passwordSecretName, key: "password" } },
+    podMetadata: references.podMetadata,
     tlsSecretRef: { name: references.certificateSecretName },
     snapshot: snapshots && {
       cron: snapshotSchedule(snapshots.everyMinutes),

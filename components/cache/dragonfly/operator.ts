@@ -17,6 +17,7 @@ export interface DragonflySpec {
   containerSecurityContext: kubernetes.types.input.core.v1.SecurityContext;
   topologySpreadConstraints: kubernetes.types.input.core.v1.TopologySpreadConstraint[];
   authentication: { passwordFromSecret: { name: pulumi.Input<string>; key: string } };
+  podMetadata?: pulumi.Input<{ annotations: Record<string, string> } | undefined>;
   tlsSecretRef: { name: string };
   snapshot?: { cron: string; persistentVolumeClaimSpec: kubernetes.types.input.core.v1.PersistentVolumeClaimSpec };
   pdb: { maxUnavailable: number };

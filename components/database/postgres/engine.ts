@@ -3,6 +3,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import type { StoreEndpoint } from "../../shared/store-connection";
+import { type ClientPassword, passwordVersion } from "../../shared/secret-version";
 import { administrationBy, type DatabaseAdministration } from "../administration";
 import { Dialect } from "../dialect";
 import {
@@ -39,6 +40,7 @@ export class PostgresEngine implements DatabaseEngineAccess {
   readonly clientImage: pulumi.Input<string> | undefined;
   /** By service. */
   private readonly secretNames = new Map<string, pulumi.Output<string>>();
+  private readonly passwordVersions = new Map<string, pulumi.Output<string>>();
 
   constructor(
     private readonly name: string,
@@ -53,10 +55,10 @@ export class PostgresEngine implements DatabaseEngineAccess {
     const { host, port } = server.writer;
     const admin = { secretName: server.adminSecretName, authority: server.adminAuthority };
     this.administration = administrationBy({ dialect: this.dialect, namespace, image, host, port, ...admin });
-    const verifiers = clients.map(
-      (client) => [client.service, this.createPassword(client).apply(scramVerifier)] as const,
-    );
-    this.createMigration(Object.fromEntries(verifiers));
+    const logins = clients.map((client) => [client.service, this.createPassword(client)] as const);
+    const verifiers = logins.map(([service, { password }]) => [service, password.apply(scramVerifier)] as const);
+    const setup = this.createMigration(Object.fromEntries(verifiers));
+    for (const [service, login] of logins) this.passwordVersions.set(service, passwordVersion(login, [setup], options));
   }
 
   accessOf({ service, keyspace, connectionsPerReplica }: Required<DatabaseClient>): ClientAccess {
@@ -70,6 +72,7 @@ export class PostgresEngine implements DatabaseEngineAccess {
       username: service,
       ...databaseNames(keyspaces, keyspace),
       secrets: [secret("DATABASE_PASSWORD", "password")],
+      credentialsVersion: this.passwordVersions.get(service),
       authoritySecretName: server.authority.secretName,
       authorityConfigMapName: server.authority.configMapName,
     };
@@ -97,26 +100,27 @@ export class PostgresEngine implements DatabaseEngineAccess {
   }
 
   /** Also creates the service's Secret. */
-  private createPassword({ service, keyspace }: DatabaseClient): pulumi.Output<string> {
+  private createPassword({ service, keyspace }: DatabaseClient): ClientPassword {
     const { clientNamespaces, clientsNamespace } = this.args;
     const name = `${this.name}-login-${service}`;
     const password = new random.RandomPassword(name, { length: 32, special: false }, this.options).result;
     const login = pulumi
       .all([this.placeOf(keyspace), password])
       .apply(([place, text]) => ({ ...place, username: service, password: text }));
-    const { metadata } = new kubernetes.core.v1.Secret(
+    const namespace = clientNamespaces[service] ?? clientsNamespace;
+    const secret = new kubernetes.core.v1.Secret(
       name,
       {
-        metadata: { name: `database-login-${service}`, namespace: clientNamespaces[service] ?? clientsNamespace },
+        metadata: { name: `database-login-${service}`, namespace },
         stringData: { password, url: login.apply(databaseUrl), "jdbc-url": login.apply(jdbcUrlWithLogin) },
       },
       this.options,
     );
-    this.secretNames.set(service, metadata.name);
-    return password;
+    this.secretNames.set(service, secret.metadata.name);
+    return { name, password, namespace, secret };
   }
 
-  private createMigration(verifiers: Record<string, pulumi.Output<string>>): void {
+  private createMigration(verifiers: Record<string, pulumi.Output<string>>): DatabaseMigration {
     const { namespace, server, keyspaces, tenants, tenantIsolations, clients } = this.args;
     const { image, run, env, volumes, volumeMounts } = this.administration;
     const name = `${this.name}-setup`;
@@ -153,5 +157,6 @@ export class PostgresEngine implements DatabaseEngineAccess {
       pulumi.mergeOptions(this.options, { dependsOn: [...server.ready, ...path] }),
     );
     server.createExtensions?.(extensions, setup);
+    return setup;
   }
 }

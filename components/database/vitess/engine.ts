@@ -63,6 +63,7 @@ export class VitessEngine implements DatabaseEngineAccess {
   readonly writer: StoreEndpoint;
   readonly reader: StoreEndpoint;
   private secretNames: ReadonlyMap<string, pulumi.Output<string>> = new Map();
+  private passwordVersions: ReadonlyMap<string, pulumi.Output<string>> = new Map();
 
   constructor(
     private readonly name: string,
@@ -111,6 +112,7 @@ export class VitessEngine implements DatabaseEngineAccess {
           key: "password",
         },
       ],
+      credentialsVersion: this.passwordVersions.get(service),
       authoritySecretName,
     };
   }
@@ -120,6 +122,7 @@ export class VitessEngine implements DatabaseEngineAccess {
     const { namespace } = args;
     const users = createUsers(name, args, options);
     this.secretNames = users.secretNames;
+    this.passwordVersions = users.passwordVersions;
     const initScript = new kubernetes.core.v1.Secret(
       `${name}-init-script`,
       { metadata: { name: `${name}-init-script`, namespace }, stringData: { "init_db.sql": initDatabaseScript } },

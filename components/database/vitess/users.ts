@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { type ClientPassword, passwordVersion } from "../../shared/secret-version";
 import { type EngineArgs, usersOf, type WithInputs } from "../engine";
 import { userNames } from "./access";
 import type { SecretSource } from "./vitess-cluster";
@@ -10,6 +11,7 @@ interface VitessUsers {
   secret: SecretSource;
   /** By service. The password has the key `password`. */
   secretNames: ReadonlyMap<string, pulumi.Output<string>>;
+  passwordVersions: ReadonlyMap<string, pulumi.Output<string>>;
 }
 
 /** Gateways don't start without an account. No password has this hash. */
@@ -22,17 +24,13 @@ export function createUsers(
   options: pulumi.CustomResourceOptions,
 ): VitessUsers {
   const secretNames = new Map<string, pulumi.Output<string>>();
+  const logins = new Map<string, ClientPassword>();
   const entries = usersOf(clients).map((user) => {
-    const password = new random.RandomPassword(`${name}-password-${user.name}`, { length: 32, special: false }, options)
-      .result;
-    const secret = new kubernetes.core.v1.Secret(
-      `${name}-password-${user.name}`,
-      {
-        metadata: { name: `database-${user.name}`, namespace: clientNamespaces[user.name] ?? clientsNamespace },
-        stringData: { password },
-      },
-      options,
-    );
+    const passwordName = `${name}-password-${user.name}`;
+    const password = new random.RandomPassword(passwordName, { length: 32, special: false }, options).result;
+    const metadata = { name: `database-${user.name}`, namespace: clientNamespaces[user.name] ?? clientsNamespace };
+    const secret = new kubernetes.core.v1.Secret(passwordName, { metadata, stringData: { password } }, options);
+    logins.set(user.name, { name: passwordName, password, namespace: metadata.namespace, secret });
     secretNames.set(user.name, secret.metadata.name);
     const keyspace = keyspaces.find((each) => each.name === user.keyspace);
     const names = keyspace === undefined ? [] : userNames(user, keyspace, tenants);
@@ -43,10 +41,13 @@ export function createUsers(
     return JSON.stringify(accounts.length > 0 ? Object.fromEntries(accounts) : nobody);
   });
   const key = "users.json";
-  const { metadata } = new kubernetes.core.v1.Secret(
+  const ofGateways = new kubernetes.core.v1.Secret(
     `${name}-users`,
     { metadata: { name: `${name}-users`, namespace }, stringData: { [key]: pulumi.secret(users) } },
     options,
   );
-  return { secret: { name: metadata.name, key }, secretNames };
+  const passwordVersions = new Map(
+    [...logins].map(([service, login]) => [service, passwordVersion(login, [ofGateways], options)]),
+  );
+  return { secret: { name: ofGateways.metadata.name, key }, secretNames, passwordVersions };
 }

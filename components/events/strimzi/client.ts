@@ -6,6 +6,7 @@ import type { ClientQuotas, ClientRequest } from "../engine";
 import { type EventClientPlan, TopicRight } from "../event-plan";
 import { TriggerAuthentication } from "../trigger-authentication";
 import { type DeepInput, derived } from "../../shared/inputs";
+import { passwordVersion } from "../../shared/secret-version";
 import { clusterLabel, secretPrefix, whenReady } from "./cluster";
 import { type Acl, type AclOperation, KafkaUser } from "./resources";
 
@@ -25,6 +26,8 @@ export interface StrimziClientArgs extends ClientRequest {
  */
 export class StrimziClient extends pulumi.ComponentResource {
   readonly user: KafkaUser;
+  /** Undefined if the operator generates the password. */
+  readonly credentialsVersion: pulumi.Output<string> | undefined;
   triggerAuthentication: TriggerAuthentication | undefined;
   private readonly createLogin: () => TriggerAuthentication;
 
@@ -54,6 +57,7 @@ export class StrimziClient extends pulumi.ComponentResource {
       },
       { ...child, dependsOn: password?.secrets ?? [] },
     );
+    this.credentialsVersion = password && passwordVersion(password.ofClient, [this.user], child);
     this.createLogin = () => login(name, { ...args, secretName }, this.user, child);
     if (isMeasured) this.measure();
     this.registerOutputs({});
@@ -103,14 +107,15 @@ function passwordIn(
   options: pulumi.CustomResourceOptions,
 ) {
   const { result: password } = new random.RandomPassword(`${name}-password`, { length: 32, special: false }, options);
-  const secrets = [
-    { metadata: { name: given, namespace: usersNamespace }, suffix: "given" },
-    { metadata: { name: secretName, namespace }, suffix: "own" },
-  ].map(
-    ({ metadata, suffix }) =>
-      new kubernetes.core.v1.Secret(`${name}-password-${suffix}`, { metadata, stringData: { password } }, options),
-  );
-  return { secrets, authentication: { password: { valueFrom: { secretKeyRef: { name: given, key: "password" } } } } };
+  const createSecret = (suffix: string, metadata: kubernetes.types.input.meta.v1.ObjectMeta) =>
+    new kubernetes.core.v1.Secret(`${name}-password-${suffix}`, { metadata, stringData: { password } }, options);
+  const ofOperator = createSecret("given", { name: given, namespace: usersNamespace });
+  const secret = createSecret("own", { name: secretName, namespace });
+  return {
+    secrets: [ofOperator, secret],
+    ofClient: { name: `${name}-password`, password, namespace, secret },
+    authentication: { password: { valueFrom: { secretKeyRef: { name: given, key: "password" } } } },
+  };
 }
 
 export const quotaDefaults = { producerBytesPerSecond: 10_485_760, consumerBytesPerSecond: 20_971_520 };

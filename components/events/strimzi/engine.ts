@@ -70,6 +70,8 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
   readonly kafka: Kafka;
   private readonly bootstrapHost: pulumi.Input<string>;
   private readonly brokersHost: pulumi.Input<string>;
+  /** By service. */
+  private readonly clients = new Map<string, StrimziClient>();
 
   constructor(
     name: string,
@@ -207,11 +209,13 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
   createClient(name: string, request: ClientRequest, options: pulumi.ComponentResourceOptions): CreatedClient {
     const { clientsNamespace, clientNamespaces = {}, quotas = {} } = this.args;
     const namespace = clientNamespaces[request.client.service] ?? clientsNamespace;
-    return new StrimziClient(
+    const created = new StrimziClient(
       name,
       { ...request, namespace, usersNamespace: clientsNamespace, quotas, authoritySecretName },
       { ...options, dependsOn: [this.kafka] },
     );
+    this.clients.set(request.client.service, created);
+    return created;
   }
 
   createMonitor(name: string, options: pulumi.ComponentResourceOptions): void {
@@ -265,6 +269,7 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
         KAFKA_USERNAME: service,
       },
       secrets: [{ variable: "KAFKA_PASSWORD", secretName: `${secretPrefix}${service}`, key: "password" }],
+      credentialsVersion: this.clients.get(service)?.credentialsVersion,
       authoritySecretName,
     };
   }

@@ -19,6 +19,7 @@ export const store = (mark: Mark): omega.StoreConnection => ({
   connectionsPerReplica: 5,
   environment: { DATABASE_HOST: mark("db.example.com") },
   secrets: [{ variable: "DATABASE_PASSWORD", secretName: mark("database"), key: mark("password") }],
+  credentialsVersion: mark("1"),
   clientImage: mark("registry.example.com/client:1"),
 });
 
