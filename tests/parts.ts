@@ -127,7 +127,7 @@ export const longParts: Record<string, Part> = {
   },
   pods: {
     files: ["nodes/", "long/links", "long/rollback", "long/images"],
-    nodeTools: [...toolsOfNodes, ...builder],
+    nodeTools: [...toolsOfNodes, ...builder, "containerd-2"],
     isSerial: true,
   },
   stores: {

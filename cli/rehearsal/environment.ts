@@ -15,14 +15,25 @@ import { UserError } from "../shared/errors";
 import { readFileIfExists, writePrivateFile } from "../shared/files";
 import { projectRoot } from "../shared/paths";
 import { type RehearsalPaths, rehearsalPlaces, stackKubeconfig, workFolder } from "./shared/paths";
+import { type AddOn, allAddOns, withEarlierAddOns } from "./cluster/nodes/add-ons";
 import { chartsFolder, helmIn } from "./cluster/nodes/charts";
-import { chosenNodes, type IsLocal, nodesFor, obstacleInStack, reasonToSimulate } from "./cluster/nodes/choice";
+import {
+  chosenNodes,
+  imagesOf,
+  type IsLocal,
+  nodesFor,
+  obstacleInStack,
+  obstacleOfImages,
+  obstacleOfKind,
+  obstacleOfSimulation,
+  reasonToSimulate,
+} from "./cluster/nodes/choice";
 import { type KindCluster, kindEngine, startKind } from "./cluster/nodes/kind";
 import { realCluster, type RealNodes } from "./cluster/nodes/nodes";
 import { provideImages } from "./cluster/nodes/own-images";
-import { provideNodeTools, toolsOfEachNode } from "./cluster/nodes/tools";
+import { clusterTools, controlPlaneTools, provideNodeTools, toolsOfEachNode, toolsOfKind } from "./cluster/nodes/tools";
 import type { Screen } from "./shared/screen";
-import { provideTools, type ToolName } from "./toolchain";
+import { examineTools, provideTools, type ToolName } from "./toolchain";
 
 type Log = (line: string) => void;
 
@@ -45,17 +56,6 @@ export interface ClusterChoice {
   charts?: string | undefined;
 }
 
-export const clusterTools = [
-  "etcd",
-  "kube-apiserver",
-  "kube-controller-manager",
-  "kube-scheduler",
-  "kwok",
-  "kubectl",
-] as const satisfies ToolName[];
-
-export const toolsOfKind = ["kind", "kubectl", "helm"] as const satisfies ToolName[];
-
 /** Tools that `rehearse up` needs. The language host is for the CLI in the user's shell. */
 export const allTools: ToolName[] = ["pulumi", ...clusterTools, "pulumi-language-nodejs"];
 
@@ -64,24 +64,27 @@ export const allTools: ToolName[] = ["pulumi", ...clusterTools, "pulumi-language
  * wait for builds. Later steps find them in the cache.
  *
  * @param nodes how many run containers
+ * @param addOns what the stacks need on such nodes
  */
 export async function prepareTools(
   stacks: readonly string[],
   choice: ClusterChoice,
   { log, during }: Screen,
   nodes = 0,
+  addOns: readonly AddOn[] = allAddOns,
 ): Promise<void> {
   // Refuses a mistyped value before those minutes.
   chosenNodes(choice.nodes);
-  const hasClusters = stacks.some((stack) => rehearsedClusters(projectRoot, stack).length > 0);
-  const forClusters: ToolName[] = choice.kubeconfig !== undefined ? ["kubectl"] : hasClusters ? [...clusterTools] : [];
-  // Only a stack with charts has several nodes.
-  const forNodes: ToolName[] = [...(nodes > 0 ? toolsOfEachNode : []), ...(nodes > 1 ? ["helm" as const] : [])];
-  const onKind = stacks.some((stack) => isOnKind(rehearsalPlaces(), stack, choice));
-  await provideTools(["pulumi", ...(onKind ? toolsOfKind : [...forClusters, ...forNodes])], {
-    log: unlessCached(log),
-    during,
-  });
+  const ofClusters = (): readonly ToolName[] => {
+    if (choice.kubeconfig !== undefined) return ["kubectl"];
+    if (stacks.every((stack) => rehearsedClusters(projectRoot, stack).length === 0)) return [];
+    if (stacks.some((stack) => isOnKind(rehearsalPlaces(), stack, choice))) return toolsOfKind;
+    if (nodes === 0) return clusterTools;
+    const ofNodes = [...controlPlaneTools, ...toolsOfEachNode, ...addOns];
+    // Only a stack with charts has several nodes.
+    return nodes > 1 ? [...ofNodes, "helm"] : ofNodes;
+  };
+  await provideTools(["pulumi", ...ofClusters()], { log: unlessCached(log), during });
 }
 
 export interface Environment extends EngineTools {
@@ -100,6 +103,7 @@ export interface Environment extends EngineTools {
  * a cluster.
  *
  * @param nodes how many run containers
+ * @param neededAddOns what the stack needs on such nodes. Default: all, because the user's own `pulumi` can create anything
  */
 export async function provideEnvironment(
   paths: RehearsalPaths,
@@ -107,6 +111,7 @@ export async function provideEnvironment(
   choice: ClusterChoice,
   log: Log = silent,
   nodes = hasRealNodes(paths, stack) ? 1 : 0,
+  neededAddOns: readonly AddOn[] = allAddOns,
 ): Promise<Environment> {
   const own = choice.kubeconfig;
   const isReal = nodes > 0;
@@ -128,10 +133,13 @@ export async function provideEnvironment(
     const charts = { helm: (await provideTools(["helm"])).helm, except: "metrics-server" };
     return { ...common, kubeconfig, cluster: `the kind cluster ${kind.name}`, hasSimulatedNodes: false, charts, kind };
   }
-  const realNodes = isReal ? { count: nodes, tools: await provideNodeTools() } : undefined;
-  const charts = chartsFolder(join(paths.controlPlanes, realCluster));
+  const folder = join(paths.controlPlanes, realCluster);
+  const addOns = isReal ? withEarlierAddOns(folder, neededAddOns) : allAddOns;
+  if (isReal) await announceInstallation(addOns);
+  const realNodes = isReal ? { count: nodes, tools: await provideNodeTools(undefined, addOns) } : undefined;
+  const charts = chartsFolder(folder);
   if (clusters.length > 0) {
-    const options = await controlPlaneOptions(paths);
+    const options = await controlPlaneOptions(paths, silent, addOns);
     const started = await startControlPlanes(clusters, { ...options, ...(realNodes && { nodes: realNodes }) });
     for (const { region, started: components } of started) {
       log(`control plane ${region}: ${components.length === 0 ? "running" : `started ${components.join(", ")}`}`);
@@ -151,14 +159,27 @@ export async function provideEnvironment(
   };
 }
 
+/** It writes to standard error, because a shell evaluates the output of `rehearse env`. */
+async function announceInstallation(addOns: readonly AddOn[]): Promise<void> {
+  const { tools } = await examineTools(addOns);
+  const missing = tools.filter(({ from }) => from === "release" || from === "registry").map(({ name }) => name);
+  if (missing.length > 0) console.error(`Installing ${missing.join(" and ")}, once. A build takes some minutes.`);
+}
+
 /** Contexts of a stack's clusters in the rehearsal's kubeconfig. */
 export function clustersOf(paths: RehearsalPaths, stack: string, isReal = hasRealNodes(paths, stack)): string[] {
   return isReal ? [realCluster] : rehearsedClusters(projectRoot, stack);
 }
 
+interface NodeChoice {
+  /** How many nodes run the stack's pods in containers here. None: the pods are simulated. */
+  nodes: number;
+  /** The user's choice, with `nodes: "kind"` if that was chosen for them. */
+  choice: ClusterChoice;
+}
+
 /**
- * How many nodes run a stack's pods in containers here. None: the pods are simulated. A stack that exists stays where it is, and a preview
- * goes where its parent is.
+ * Chooses where a stack's pods run. A stack that exists stays where it is, and a preview goes where its parent is.
  *
  * @param resources of its plan, for a stack that may be new
  */
@@ -169,29 +190,46 @@ export async function chooseNodes(
   resources: PlannedResource[],
   isLocal: IsLocal,
   log: Log,
-): Promise<number> {
-  if (choice.kubeconfig !== undefined || rehearsedClusters(projectRoot, stack).length === 0) return 0;
+): Promise<NodeChoice> {
+  const none = { nodes: 0, choice };
+  const running = { nodes: nodesFor(resources), choice };
+  if (choice.kubeconfig !== undefined || rehearsedClusters(projectRoot, stack).length === 0) return none;
   if (isOnKind(paths, stack, choice)) {
     const obstacle = existsSync(clusterFile(paths, stack)) ? undefined : obstacleInStack(resources);
     if (obstacle !== undefined) throw new UserError(`${option("nodes", "kind")}: ${obstacle}`);
     // Before any tool is downloaded.
     await kindEngine(paths);
-    return nodesFor(resources);
+    return running;
   }
   const ofParent = clusterOfParent(paths, stack);
-  if (ofParent !== undefined) return ofParent === realNodesHere ? nodesFor(resources) : 0;
+  if (ofParent !== undefined) return ofParent === realNodesHere ? running : none;
   const chosen = chosenNodes(choice.nodes);
   const exists = existsSync(clusterFile(paths, stack)) || storedResources(paths, stack).length > 0;
-  if (exists && chosen === undefined) return hasRealNodes(paths, stack) ? nodesFor(resources) : 0;
+  if (exists && chosen === undefined) return hasRealNodes(paths, stack) ? running : none;
   const reason = await reasonToSimulate(resources, isLocal, chosen);
-  if (reason !== undefined) {
+  if (reason === undefined) {
+    if (chosen === undefined) {
+      log(`nodes: real, because this machine can run the stack. ${option("nodes", "simulated")} needs no images`);
+    }
+    return running;
+  }
+  const againstSimulation = chosen === undefined ? await obstacleOfSimulation() : undefined;
+  if (againstSimulation === undefined) {
     log(`nodes: simulated, because ${reason}`);
-    return 0;
+    return none;
   }
-  if (chosen === undefined) {
-    log(`nodes: real, because this machine can run the stack. ${option("nodes", "simulated")} needs no images`);
+  const againstKind =
+    obstacleInStack(resources) ??
+    (await obstacleOfKind(paths)) ??
+    (await obstacleOfImages(imagesOf(resources), isLocal));
+  if (againstKind !== undefined) {
+    const obstacles = [`simulated: ${againstSimulation}`, `kind: ${againstKind}`, `real: ${reason}`];
+    throw new UserError(
+      ["this machine can't have nodes for the stack. Remove one of these obstacles:", ...obstacles].join("\n  "),
+    );
   }
-  return nodesFor(resources);
+  log(`nodes: kind, because ${againstSimulation}`);
+  return { ...running, choice: { ...choice, nodes: "kind" } };
 }
 
 function clusterOfParent(paths: RehearsalPaths, stack: string): string | undefined {
@@ -199,14 +237,14 @@ function clusterOfParent(paths: RehearsalPaths, stack: string): string | undefin
   return parent && readFileIfExists(clusterFile(paths, String(parent.sections.platform ?? parent.stack)));
 }
 
-/** Never by default. */
+/** A new stack is there only if the choice says so. */
 export function isOnKind(paths: RehearsalPaths, stack: string, { kubeconfig, nodes }: ClusterChoice = {}): boolean {
   if (kubeconfig !== undefined || rehearsedClusters(projectRoot, stack).length === 0) return false;
   const known = clusterOfParent(paths, stack) ?? (nodes ? undefined : readFileIfExists(clusterFile(paths, stack)));
   return known === undefined ? nodes === "kind" : known === kindHere;
 }
 
-const hasRealNodes = (paths: RehearsalPaths, stack: string): boolean =>
+export const hasRealNodes = (paths: RehearsalPaths, stack: string): boolean =>
   readFileIfExists(clusterFile(paths, stack)) === realNodesHere;
 
 function installsCharts(chosen = "recorded"): boolean {
@@ -254,7 +292,12 @@ export async function rehearsedCluster(
 /** Gives an image to the real nodes of a stack. Another cluster pulls it by itself. */
 export async function provideImage(paths: RehearsalPaths, stack: string, image: string): Promise<void> {
   if (!hasRealNodes(paths, stack)) return;
-  await provideImages(join(paths.controlPlanes, realCluster), [image], await provideNodeTools(), console.error);
+  await provideImages(
+    join(paths.controlPlanes, realCluster),
+    [image],
+    await provideNodeTools(undefined, []),
+    console.error,
+  );
 }
 
 /** Otherwise the engine would look for the state's objects in another cluster, and create them again. */
@@ -283,8 +326,13 @@ export function forgetCluster(paths: RehearsalPaths, stack: string): void {
   rmSync(clusterFile(paths, stack), { force: true });
 }
 
-export async function controlPlaneOptions(paths: RehearsalPaths, log: Log = silent): Promise<ControlPlaneOptions> {
-  const tools = await provideTools(clusterTools, { log: unlessCached(log) });
+export async function controlPlaneOptions(
+  paths: RehearsalPaths,
+  log: Log = silent,
+  addOns: readonly AddOn[] = allAddOns,
+): Promise<ControlPlaneOptions> {
+  const hasKwok = addOns.includes("kwok");
+  const tools = await provideTools(hasKwok ? clusterTools : controlPlaneTools, { log: unlessCached(log) });
   return {
     paths,
     tools: {
@@ -292,7 +340,7 @@ export async function controlPlaneOptions(paths: RehearsalPaths, log: Log = sile
       kubeApiserver: tools["kube-apiserver"],
       kubeControllerManager: tools["kube-controller-manager"],
       kubeScheduler: tools["kube-scheduler"],
-      kwok: tools.kwok,
+      kwok: hasKwok ? tools.kwok : undefined,
       kubectl: tools.kubectl,
       // Vitess' operator has no chart, so its definitions are always installed. Others come with their chart, as on a real
       // cluster. So what needs them too early fails here too.

@@ -8,37 +8,53 @@ import {
   type ClusterChoice,
   clustersOf,
   controlPlaneOptions,
+  hasRealNodes,
   isOnKind,
   provideEnvironment,
-  toolsOfKind,
 } from "../rehearsal/environment";
-import { messageOf, UserError } from "../shared/errors";
+import { UserError } from "../shared/errors";
 import { examinationReport } from "./examination-report";
-import { chosenNodes, obstacleOfMachine } from "../rehearsal/cluster/nodes/choice";
-import { endKind, kindEngine } from "../rehearsal/cluster/nodes/kind";
-import { toolsOfNodes } from "../rehearsal/cluster/nodes/tools";
+import {
+  chosenNodes,
+  obstacleOfKind,
+  obstacleOfMachine,
+  obstacleOfSimulation,
+} from "../rehearsal/cluster/nodes/choice";
+import { endKind } from "../rehearsal/cluster/nodes/kind";
+import { toolsOfKind, toolsOfNodes } from "../rehearsal/cluster/nodes/tools";
 import { projectRoot } from "../shared/paths";
 import { rehearsalPaths, rehearsalPlaces, stackKubeconfig } from "../rehearsal/shared/paths";
 import { policyPack } from "../plan/policy-pack";
 import { screen } from "../rehearsal/shared/screen";
 import { projectOfShop, removeShop } from "../rehearsal/shop-project";
-import { examineTools, provideTools, type ToolName } from "../rehearsal/toolchain";
+import { examineTools, obstacleOfTools, provideTools, type ToolName } from "../rehearsal/toolchain";
 
 const wantedTools = (nodes: string | undefined): ToolName[] =>
   nodes === "kind" ? ["pulumi", ...toolsOfKind] : [...allTools, ...(chosenNodes(nodes) === "real" ? toolsOfNodes : [])];
 
-export async function doctor(nodes: string | undefined): Promise<void> {
+/** As for `up`, a machine that can't have simulated nodes uses kind if it can. */
+async function defaultNodes(): Promise<string> {
+  if ((await obstacleOfSimulation()) === undefined) return "simulated";
+  return (await obstacleOfKind(rehearsalPlaces())) === undefined ? "kind" : "simulated";
+}
+
+async function obstacleOf(nodes: string): Promise<string | undefined> {
+  if (nodes === "kind") return obstacleOfKind(rehearsalPlaces());
+  return nodes === "real" ? (obstacleOfMachine() ?? obstacleOfTools(wantedTools(nodes))) : undefined;
+}
+
+export async function doctor(chosen: string | undefined): Promise<void> {
+  const nodes = chosen ?? (await defaultNodes());
   const examination = await examineTools(wantedTools(nodes));
   console.log(examinationReport(examination));
-  const obstacleOfKind = () => kindEngine(rehearsalPlaces()).then(() => undefined, messageOf);
-  const obstacle = nodes === "kind" ? await obstacleOfKind() : nodes === "real" ? obstacleOfMachine() : undefined;
+  const obstacle = await obstacleOf(nodes);
   if (nodes === "real" || nodes === "kind")
     console.log(`\nNodes that run containers: ${obstacle ?? "this machine can have them"}`);
   if (obstacle !== undefined || examination.tools.some(({ from }) => from === "nowhere")) process.exitCode = 1;
 }
 
 export async function setup(nodes: string | undefined): Promise<void> {
-  await provideTools(wantedTools(nodes), screen);
+  await provideTools(wantedTools(nodes ?? (await defaultNodes())), screen);
 }
 
 export async function stop(): Promise<void> {
@@ -60,16 +76,21 @@ export async function reset(): Promise<void> {
   console.log(`${root} is gone.`);
 }
 
+/** These commands of kubectl can create a NetworkPolicy, a volume or a load balancer, so the cluster gets all add-ons first. */
+const creatingVerbs = ["apply", "create", "edit", "expose", "patch", "replace"];
+
 /** @param given the kubeconfig of the user's own cluster */
 export async function kubectl(stack: string, argv: string[], given: string | undefined): Promise<void> {
   const paths = rehearsalPaths();
   const own = given ?? (isOnKind(paths, stack) ? stackKubeconfig(paths, stack) : undefined);
   const [cluster] = own ? [] : clustersOf(paths, stack);
   if (!own && cluster === undefined) throw new UserError(`stack ${stack} has no cluster`);
+  const mayCreate = argv.some((word) => creatingVerbs.includes(word));
+  if (!own && mayCreate && hasRealNodes(paths, stack)) await provideEnvironment(paths, stack, {});
   const [executable = "", ...parameters] =
     cluster === undefined
       ? [(await provideTools(["kubectl"])).kubectl, "--kubeconfig", own ?? "", ...argv]
-      : kubectlCommand(["--context", cluster, ...argv], await controlPlaneOptions(paths));
+      : kubectlCommand(["--context", cluster, ...argv], await controlPlaneOptions(paths, undefined, []));
   process.exitCode = spawnSync(executable, parameters, { stdio: "inherit" }).status ?? 1;
 }
 

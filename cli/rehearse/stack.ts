@@ -18,6 +18,7 @@ import { forgetOrphans, recover } from "../rehearsal/pulumi/recovery";
 import { openSession, removeStack, type Session } from "../rehearsal/pulumi/session";
 import { imagesOfOperators, startOperators } from "../rehearsal/operators/start";
 import { storedResources, storedState } from "../plan/stored-state";
+import { addOnsFor } from "../rehearsal/cluster/nodes/add-ons";
 import { addresses, closeAddresses, withLoadBalancers } from "../rehearsal/cluster/nodes/addresses";
 import { installedCharts, prepareCharts } from "../rehearsal/cluster/nodes/charts";
 import { imagesOf } from "../rehearsal/cluster/nodes/choice";
@@ -164,13 +165,14 @@ async function prepare(
   const { resources } = plan;
   step("Tools");
   const local = new LocalImages(stack, flags);
-  const nodes = await chooseNodes(paths, stack, flags, resources, local.has, log);
-  await times.measure("tools", () => prepareTools([stack], flags, screen, nodes));
+  const { nodes, choice } = await chooseNodes(paths, stack, flags, resources, local.has, log);
+  const addOns = addOnsFor(resources);
+  await times.measure("tools", () => prepareTools([stack], choice, screen, nodes, addOns));
   log("ready");
   step("Clusters");
   const folder = join(paths.controlPlanes, realCluster);
   const start = async (): Promise<Environment> => {
-    const environment = await provideEnvironment(paths, stack, flags, log, nodes);
+    const environment = await provideEnvironment(paths, stack, choice, log, nodes, addOns);
     log(environment.cluster === undefined ? "none" : `Kubernetes: ${environment.cluster}`);
     if (environment.realNodes) {
       const ofOperators = imagesOfOperators(resources);

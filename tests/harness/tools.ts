@@ -18,6 +18,7 @@ import { mavenArchive } from "../../cli/rehearsal/toolchain/maven";
 import { provideFrom, type ProvideOptions, type Tools } from "../../cli/rehearsal/toolchain/provide";
 import { wheels } from "../../cli/rehearsal/toolchain/pypi";
 import type { Tool } from "../../cli/rehearsal/toolchain/tool";
+import { containerd2 } from "./containerd";
 import { npmBrotli, npmLibrary, npmProgram } from "./npm";
 
 /** The newest that the platform supports: only for `make test-long`, because building it takes long. */
@@ -71,6 +72,7 @@ export const catalog = {
     program: "usr/bin/docker-registry",
     diskMegabytes: 25,
   },
+  "containerd-2": { version: "2", sources: [containerd2], files: true, diskMegabytes: 120 },
   actionlint: fromModule("1.7.7", "github.com/rhysd/actionlint", "cmd/actionlint", 6),
   "pulumi-language-yaml": fromModule("1.25.0", "github.com/pulumi/pulumi-yaml", "cmd/pulumi-language-yaml", 32),
   istioctl: fromModule(istioVersion, "istio.io/istio", "istioctl/cmd/istioctl", 106),

@@ -18,6 +18,7 @@ import { applyCustomResourceDefinitions } from "./api/custom-resource-definition
 import { definitionsOf } from "./definitions";
 import { readFileIfExists, writePrivateFile } from "../../shared/files";
 import { writeKubeconfig } from "./control-plane/kubeconfig";
+import { isKwokWorking } from "./control-plane/kwok-probe";
 import {
   forwarding,
   forwardPort,
@@ -147,12 +148,15 @@ async function startControlPlane(
     await applyCustomResourceDefinitions(api, definitions);
     const startKwok = async () => {
       // A new KWOK would ignore the nodes until the leases of the one before it expire.
-      await api.delete(nodeLeases);
+      if (!nodes) await api.delete(nodeLeases);
       await processes.start(components.kwok);
     };
-    await ensure("kwok", startKwok);
-    const stages = allStages(nodes !== undefined);
-    await removeOtherStages(api, stages);
+    const hasKwok = tools.kwok !== undefined;
+    const stages = hasKwok ? allStages(nodes !== undefined) : [];
+    if (hasKwok) {
+      await ensure("kwok", startKwok);
+      await removeOtherStages(api, stages);
+    }
     await api.createOrReplace("/apis/storage.k8s.io/v1/storageclasses", storageClass);
     const nodeObjects = nodes ? realNodesOf(region, nodes.count) : nodesOf(region);
     const createNodes = () => Promise.all(nodeObjects.map((node) => api.createIfMissing("/api/v1/nodes", node)));
@@ -168,12 +172,15 @@ async function startControlPlane(
     // Unless a node is missing on purpose, because its loss is being rehearsed.
     const areReady = async () => (await api.request<{ items: Node[] }>("/api/v1/nodes")).items.every(isReady);
     let isSecond = false;
-    await wait("ready nodes", areReady, async () => {
+    const restartKwok = async () => {
       // KWOK 0.8 sometimes crashes while its stages' controllers start at the same time.
-      if (isSecond || processes.isRunning("kwok")) return;
+      if (!hasKwok || isSecond || processes.isRunning("kwok")) return;
       isSecond = true;
       await startKwok();
-    });
+    };
+    await wait("ready nodes", areReady, restartKwok);
+    // Real nodes are ready without KWOK.
+    if (nodes && started.includes("kwok")) await wait("a working KWOK", () => isKwokWorking(api), restartKwok);
     return { region, started };
   } catch (error) {
     // The error of a process that has ended explains more than that of a request to it.

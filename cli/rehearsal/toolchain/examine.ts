@@ -47,6 +47,21 @@ export async function examineFrom<Name extends string>(
   };
 }
 
+/** Names the tools that this machine neither has nor can get from any source, with the reasons. Uses no network. */
+export async function obstacleOfTools(names: readonly ToolName[]): Promise<string | undefined> {
+  const lacking: ToolName[] = [];
+  const reasons = new Set<string>();
+  for (const name of new Set(names)) {
+    const { from, notes } = await locate(name, catalog[name], pinnedChecksums);
+    if (from !== "nowhere") continue;
+    lacking.push(name);
+    // The last source is the one that works on most machines.
+    reasons.add(notes.at(-1) ?? "");
+  }
+  if (lacking.length === 0) return undefined;
+  return `${lacking.join(", ")} can't be installed here (${[...reasons].join("; ")})`;
+}
+
 async function sizeOf(folder: string): Promise<number> {
   const sizes = (await readdir(folder)).map(async (name) => (await stat(join(folder, name))).size);
   return Math.ceil(sum(await Promise.all(sizes)) / 1_000_000);

@@ -1,3 +1,3 @@
 export type { ToolName } from "./catalog";
-export { examineTools, type Examination, type ExaminedTool } from "./examine";
+export { examineTools, type Examination, type ExaminedTool, obstacleOfTools } from "./examine";
 export { provideTools } from "./provide";

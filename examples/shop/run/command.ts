@@ -9,13 +9,13 @@ import { ProcessGroup } from "../../../cli/rehearsal/cluster/control-plane/proce
 import { planProgram } from "../../../cli/plan/plan";
 import { loadProgram } from "../../../cli/plan/program";
 import { readStackFile } from "../../../cli/plan/stack-file";
-import { clusterTools, controlPlaneOptions } from "../../../cli/rehearsal/environment";
+import { controlPlaneOptions } from "../../../cli/rehearsal/environment";
 import { fail, messageOf, UserError } from "../../../cli/shared/errors";
 import { readFileIfExists, writePrivateFile } from "../../../cli/shared/files";
 import { imagesOf, nodesFor, obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { insideName, startInside } from "../../../cli/rehearsal/cluster/nodes/inside";
 import { forwardService, importImages, type NodeTools, realCluster } from "../../../cli/rehearsal/cluster/nodes/nodes";
-import { provideNodeTools, toolsOfNodes } from "../../../cli/rehearsal/cluster/nodes/tools";
+import { clusterTools, provideNodeTools, toolsOfNodes } from "../../../cli/rehearsal/cluster/nodes/tools";
 import { commandFile, packageRoot } from "../../../cli/shared/paths";
 import { rehearsalPaths } from "../../../cli/rehearsal/shared/paths";
 import { screen } from "../../../cli/rehearsal/shared/screen";

@@ -7,7 +7,8 @@ export interface ComponentTools {
   kubeApiserver: string;
   kubeControllerManager: string;
   kubeScheduler: string;
-  kwok: string;
+  /** A cluster with real nodes can do without it. */
+  kwok: string | undefined;
 }
 
 /** They start in this order, and stop in the reverse one. */
@@ -96,7 +97,7 @@ export function componentsFor(
       "--kubeconfig=kube-scheduler.kubeconfig",
       ...controller,
     ]),
-    kwok: component("kwok", tools.kwok, [
+    kwok: component("kwok", tools.kwok ?? "", [
       "--kubeconfig=kwok.kubeconfig",
       ...(placement === undefined
         ? ["--manage-all-nodes=true"]

@@ -1,14 +1,19 @@
 import { spawnSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
-import { availableParallelism, platform, totalmem } from "node:os";
+import { availableParallelism, totalmem } from "node:os";
 import { option, optionName } from "../../../shared/command-line";
 import type { PlannedResource } from "../../../plan/plan";
-import { UserError } from "../../../shared/errors";
+import { messageOf, UserError } from "../../../shared/errors";
 import { valueAtPath } from "../../../shared/property-path";
+import type { RehearsalPaths } from "../../shared/paths";
+import { obstacleOfTools, type ToolName } from "../../toolchain";
 import { findOnPath } from "../../toolchain/command";
+import { allAddOns } from "./add-ons";
+import { kindEngine } from "./kind";
 import { builtImage } from "./own-images";
 import { answers, ownRegistry, registryOf } from "./registries";
 import { isLargeChart, needBeyondNode } from "./small-stack";
+import { clusterTools, controlPlaneTools, toolsOfEachNode, toolsOfKind, toolsOfNodes } from "./tools";
 
 export type IsLocal = (image: string) => Promise<boolean>;
 
@@ -38,9 +43,24 @@ export async function reasonToSimulate(
     obstacleInStack(resources) ??
     obstacleOfMachine() ??
     (chosen === undefined ? obstacleOfDefault(resources) : undefined) ??
+    (await obstacleOfTools(toolsToRun(resources))) ??
     (await obstacleOfImages(imagesOf(resources), isLocal));
   if (chosen === "real" && obstacle !== undefined) throw new UserError(`${option("nodes", "real")}: ${obstacle}`);
   return obstacle;
+}
+
+/** The add-ons always count, because a stack keeps its nodes when it grows. */
+function toolsToRun(resources: PlannedResource[]): ToolName[] {
+  const hasCharts = resources.some(({ type }) => type.startsWith("kubernetes:helm.sh/"));
+  return [...controlPlaneTools, ...allAddOns, ...(hasCharts ? toolsOfNodes : toolsOfEachNode)];
+}
+
+/** Why this machine can't have a control plane of its own, not even for simulated nodes. A Mac without Go can't. */
+export const obstacleOfSimulation = (): Promise<string | undefined> => obstacleOfTools(clusterTools);
+
+/** Why this machine can't have a kind cluster, if it can't. */
+export async function obstacleOfKind(paths: RehearsalPaths): Promise<string | undefined> {
+  return (await kindEngine(paths).then(() => undefined, messageOf)) ?? obstacleOfTools(toolsOfKind);
 }
 
 function obstacleOfDefault(resources: PlannedResource[]): string | undefined {
@@ -57,7 +77,7 @@ export function obstacleInStack(resources: PlannedResource[]): string | undefine
 
 /** Why this machine can't have nodes that run containers, if it can't. */
 export function obstacleOfMachine(): string | undefined {
-  if (platform() !== "linux") return "containers need Linux";
+  if (process.platform !== "linux") return "containers need Linux";
   if (process.getuid?.() !== 0) return "only root can make nodes that run containers";
   const missing = ["apt-get", "go", "micromamba", "ip", "nsenter", "openssl", "unshare"].filter(
     (name) => !findOnPath(name),
@@ -68,7 +88,10 @@ export function obstacleOfMachine(): string | undefined {
   } catch {
     return "/sys/fs/cgroup is read-only";
   }
-  const { status } = spawnSync("unshare", ["--mount", "--net", "--pid", "--fork", "true"], { stdio: "ignore" });
+  const { status } = spawnSync("unshare", ["--mount", "--net", "--pid", "--fork", "true"], {
+    stdio: "ignore",
+    env: process.env,
+  });
   return status === 0 ? undefined : "this machine doesn't let root make namespaces";
 }
 
@@ -86,7 +109,7 @@ export const nodesFor = (resources: PlannedResource[]): number =>
 const hasReplicas = ({ type, props }: PlannedResource): boolean =>
   type === "kubernetes:postgresql.cnpg.io/v1:Cluster" && valueAtPath(props, "spec.instances") !== 1;
 
-async function obstacleOfImages(images: string[], isLocal: IsLocal): Promise<string | undefined> {
+export async function obstacleOfImages(images: string[], isLocal: IsLocal): Promise<string | undefined> {
   const hosts = new Set<string>();
   for (const image of images) {
     if (builtImage(image) === undefined && !(await isLocal(image))) hosts.add(registryOf(image));

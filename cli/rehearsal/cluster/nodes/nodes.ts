@@ -22,7 +22,8 @@ export interface NodeTools {
   packages: string;
   kubelet: string;
   kubeProxy: string;
-  kubeRouter: string;
+  /** Without it, NetworkPolicies have no effect. */
+  kubeRouter: string | undefined;
   coredns: string;
   socat: string;
 }
@@ -260,7 +261,9 @@ export async function startNodes(cluster: Cluster, { count, tools }: RealNodes, 
     nodes.filter((_, index) => areNew[index]).map(({ settings }) => settings.name),
   );
   for (const { startProgram } of nodes) {
-    for (const program of ["kubelet", "kube-proxy", "kube-router"] as const) await startProgram(program);
+    await startProgram("kubelet");
+    await startProgram("kube-proxy");
+    if (tools.kubeRouter !== undefined) await startProgram("kube-router");
   }
 }
 

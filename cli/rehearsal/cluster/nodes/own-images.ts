@@ -9,7 +9,7 @@ import { provideTools } from "../../toolchain";
 import type { Image } from "./image-archive";
 import { containerdCommands, copyImages, importImages, type NodeTools } from "./nodes";
 import { postgresBuilders } from "./postgres-images";
-import { answers, ownRegistry, registryOf } from "./registries";
+import { answers, fullName, ownRegistry, registryOf } from "./registries";
 
 /** Images that can be made here, by name without a tag. Others than ours are only made if their registry can't be reached. */
 const builders: Record<string, (name: string) => Promise<Omit<Image, "name">>> = {
@@ -122,23 +122,25 @@ export async function provideImages(
       );
     }
     log(`pulling ${name}`);
-    for (const [command = "", ...args] of commands) {
-      try {
-        execFileSync(
-          command,
-          [...args, "images", "pull", ...(isOnLoopback(name) ? ["--plain-http"] : []), fullName(name)],
-          { stdio: "pipe" },
-        );
-      } catch (error) {
-        throw new UserError(`${name} can't be pulled: ${messageOf(error)}\n${withoutImages}`);
-      }
-    }
+    for (const ctr of commands) pull(ctr, name);
   }
   if (built.length > 0) importImages(folder, built, tools);
 }
 
-/** With the registry, which containerd needs. */
-function fullName(name: string): string {
-  if (registryOf(name) !== "registry-1.docker.io" || name.startsWith("docker.io/")) return name;
-  return `docker.io/${name.includes("/") ? name : `library/${name}`}`;
+function pull([command = "", ...args]: string[], name: string): void {
+  // ctr prints its progress ten times a second, which soon exceeds the default buffer.
+  const ctrPull = (...options: string[]): string =>
+    execFileSync(command, [...args, "images", "pull", ...options], {
+      encoding: "utf8",
+      stdio: "pipe",
+      maxBuffer: Infinity,
+    });
+  const options = isOnLoopback(name) ? ["--plain-http"] : [];
+  // Otherwise containerd 2 downloads in its daemon, whose network reaches no registry. Version 1.6 doesn't have the option.
+  if (ctrPull("--help").includes("--local ")) options.push("--local");
+  try {
+    ctrPull(...options, fullName(name));
+  } catch (error) {
+    throw new UserError(`${name} can't be pulled: ${messageOf(error)}\n${withoutImages}`);
+  }
 }

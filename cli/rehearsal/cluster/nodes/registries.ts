@@ -1,6 +1,6 @@
 import * as http from "node:http";
 import * as https from "node:https";
-import { isOnLoopback } from "../../../../stack-file/image-names";
+import { hasRegistry, isOnLoopback, repositoryOf } from "../../../../stack-file/image-names";
 
 export { ownRegistry } from "../../../../stack-file/image-names";
 
@@ -9,6 +9,17 @@ export function registryOf(image: string): string {
   const [first = "", ...rest] = image.split("/");
   const isHost = rest.length > 0 && first !== "docker.io" && /[.:]|^localhost$/.test(first);
   return isHost ? first : "registry-1.docker.io";
+}
+
+/** The name under which the kubelet asks containerd for an image: with its registry, and with either its digest or its tag. */
+export function fullName(image: string): string {
+  const written = repositoryOf(image);
+  const digest = /@.*$/.exec(image)?.[0];
+  const version = digest ?? (image.slice(written.length) || ":latest");
+  const repository = written.replace(/^(index\.)?docker\.io\//, "");
+  if (hasRegistry(repository) || repository.startsWith("localhost/")) return `${repository}${version}`;
+  const path = repository.includes("/") ? repository : `library/${repository}`;
+  return `docker.io/${path}${version}`;
 }
 
 /** Whatever it answers: most registries first ask for a login. */

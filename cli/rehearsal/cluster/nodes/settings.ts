@@ -94,7 +94,7 @@ export type NodeProgram = "containerd" | "kubelet" | "kube-proxy" | "kube-router
 /** Command lines on a node. */
 export function nodePrograms(
   { name, index }: NodeSettings,
-  tools: { packages: string; kubelet: string; kubeProxy: string; kubeRouter: string },
+  tools: { packages: string; kubelet: string; kubeProxy: string; kubeRouter: string | undefined },
 ): Record<NodeProgram, string[]> {
   return {
     containerd: [`${tools.packages}/usr/bin/containerd`, `--config=${folder}/containerd.toml`],
@@ -109,7 +109,7 @@ export function nodePrograms(
     "kube-proxy": [tools.kubeProxy, `--config=${folder}/kube-proxy.yaml`],
     // Only its enforcement of network policies.
     "kube-router": [
-      tools.kubeRouter,
+      tools.kubeRouter ?? "",
       `--kubeconfig=${folder}/kube-router.kubeconfig`,
       `--hostname-override=${name}`,
       "--run-firewall=true",

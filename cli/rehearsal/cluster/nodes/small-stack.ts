@@ -11,6 +11,9 @@ type Capacity = Record<"cpu" | "memory", number>;
 const builtIn =
   /^kubernetes:(core|apps|autoscaling|batch|policy|(networking|rbac\.authorization|scheduling)\.k8s\.io)\//;
 
+/** Whether an object is of one of Kubernetes' common kinds. */
+export const isBuiltIn = ({ type }: PlannedResource): boolean => builtIn.test(type);
+
 /** PostgreSQL's operator and cert-manager are a small pod each. */
 const smallCharts = ["cert-manager", "cloudnative-pg"];
 const ofSmallCharts = /^kubernetes:(cert-manager\.io|postgresql\.cnpg\.io)\//;
@@ -20,7 +23,7 @@ export const isLargeChart = ({ type, props }: PlannedResource): boolean =>
   type === release && !smallCharts.includes(chartName(String(props.chart)));
 
 const isSmall = (object: PlannedResource): boolean =>
-  object.type === release ? !isLargeChart(object) : builtIn.test(object.type) || ofSmallCharts.test(object.type);
+  object.type === release ? !isLargeChart(object) : isBuiltIn(object) || ofSmallCharts.test(object.type);
 
 /** What a stack needs that one bare node lacks, if anything. */
 export function needBeyondNode(resources: PlannedResource[], node: Capacity): string | undefined {
