@@ -1,11 +1,20 @@
 import { readFileSync } from "node:fs";
 import { relative, resolve } from "node:path";
 
-/** `place` is a file, a line and a path. `text` never quotes a value, which may be a secret. */
-export type Note = { kind: "Error" | "Left out" | "Changed" | "Guessed"; place: string; text: string };
+export interface Note {
+  kind: "Error" | "Left out" | "Changed" | "Guessed";
+  /** A file, a line and a path. */
+  place: string;
+  /** It never quotes a value, which may be a secret. */
+  text: string;
+}
 
-/** The file's relative paths start in `folder`. */
-export type Source = { file: string; folder: string; notes: Note[] };
+export interface Source {
+  file: string;
+  /** The file's relative paths start here. */
+  folder: string;
+  notes: Note[];
+}
 
 type Value = string | null | Item[] | Map<string, Item>;
 
@@ -33,18 +42,25 @@ export class Item {
 
   get text(): string | undefined {
     if (!this.isSet) return undefined;
-    return typeof this.value === "string" ? this.value : this.error("must be a text");
+    if (typeof this.value === "string") return this.value;
+    this.error("must be a text");
+    return undefined;
   }
 
   /** A single text counts as a list. */
   get list(): Item[] {
-    if (this.value instanceof Map && this.isSet) return this.error("must be a list") ?? [];
-    return (Array.isArray(this.value) && this.isSet ? this.value : [this]).filter(({ isSet }) => isSet);
+    if (!this.isSet) return [];
+    if (Array.isArray(this.value)) return this.value.filter(({ isSet }) => isSet);
+    if (typeof this.value === "string") return [this];
+    this.error("must be a list");
+    return [];
   }
 
   get entries(): [string, Item][] {
-    if (this.isSet && !(this.value instanceof Map)) this.error("must be a map");
-    return this.isSet && this.value instanceof Map ? [...this.value].filter(([, { tag }]) => tag !== "!reset") : [];
+    if (!this.isSet) return [];
+    if (this.value instanceof Map) return [...this.value].filter(([, { tag }]) => tag !== "!reset");
+    this.error("must be a map");
+    return [];
   }
 
   /** A missing key has the value null. */
@@ -56,22 +72,38 @@ export class Item {
   /** Another value at the same place. A mistyped key may contain a value, so the path has only its first word. */
   with(value: Value, key?: string, line = this.line): Item {
     const path = [this.path, key?.replace(/[^\w.-].*/s, "")].filter(Boolean).join(".");
-    return new Item(value, this.source, line, path, key === undefined ? this.tag : undefined, [...this.inserted]);
+    const tag = key === undefined ? this.tag : undefined;
+    return new Item(value, this.source, line, path, tag, [...this.inserted]);
   }
 
   /** The keys that nobody has asked for, in the maps that somebody has looked into. */
   unread(): Item[] {
     if (Array.isArray(this.value)) return this.value.flatMap((each) => each.unread());
-    const set = this.asked.size === 0 ? [] : this.entries.filter(([key, { isSet }]) => isSet && !key.startsWith("x-"));
+    if (this.asked.size === 0) return [];
+    const set = this.entries.filter(([key, { isSet }]) => isSet && !key.startsWith("x-"));
     return set.flatMap(([key, each]) => (this.asked.has(key) ? each.unread() : [each]));
   }
 
-  private readonly noting = (kind: Note["kind"]) => (text: string) =>
-    void this.source.notes.push({ kind, place: `${this.place} ${this.path.replace(/^services\./, "")}`.trim(), text });
-  readonly error = this.noting("Error");
-  readonly leftOut = this.noting("Left out");
-  readonly changed = this.noting("Changed");
-  readonly guessed = this.noting("Guessed");
+  note(kind: Note["kind"], text: string): void {
+    const path = this.path.replace(/^services\./, "");
+    this.source.notes.push({ kind, place: `${this.place} ${path}`.trim(), text });
+  }
+
+  error(text: string): void {
+    this.note("Error", text);
+  }
+
+  leftOut(text: string): void {
+    this.note("Left out", text);
+  }
+
+  changed(text: string): void {
+    this.note("Changed", text);
+  }
+
+  guessed(text: string): void {
+    this.note("Guessed", text);
+  }
 }
 
 export const pathOf = (item: Item, text = item.text ?? "."): string => resolve(item.source.folder, text);
@@ -82,13 +114,22 @@ export const longForm = (entry: Item, key: string): Item =>
 
 export const unreadable = "names a file that is missing, or is neither UTF-8 nor UTF-16";
 
-/** With the line ends of any system. Undefined if the file is `unreadable`. */
+/** Reads a file that an item names. If it is `unreadable`, that is the item's error, and the text is empty. */
+export function readNamedFile(file: string, at: Item): string {
+  const text = readText(file);
+  if (text === undefined) at.error(unreadable);
+  return text ?? "";
+}
+
+/** Reads a file with the line ends of any system. Undefined if the file is `unreadable`. */
 export function readText(file: string): string | undefined {
   try {
     const bytes = readFileSync(file);
-    if (bytes[0] === 0xfe || bytes[0] === 0) bytes.swap16();
-    const text = new TextDecoder(bytes[0] === 0xff || bytes[1] === 0 ? "utf-16le" : "utf-8", { fatal: true });
-    return text.decode(bytes).replace(/\r\n?/g, "\n");
+    const isBigEndian = bytes[0] === 0xfe || bytes[0] === 0;
+    if (isBigEndian) bytes.swap16();
+    const isUtf16 = bytes[0] === 0xff || bytes[1] === 0;
+    const decoder = new TextDecoder(isUtf16 ? "utf-16le" : "utf-8", { fatal: true });
+    return decoder.decode(bytes).replace(/\r\n?/g, "\n");
   } catch {
     return undefined;
   }

@@ -1,63 +1,89 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from "yaml";
 import { plainValue } from "../../stack-file/yaml";
-import { Item, longForm, readText, type Source, unreadable } from "./item";
-import { interpolate, type Variables } from "./syntax";
+import { interpolate, type Variables } from "./interpolation";
+import { Item, longForm, readNamedFile, type Source } from "./item";
+
+type Entry = [key: string, item: Item];
+
+/** Aliases of aliases can make a small file huge. */
+const mostItems = 100_000;
 
 /** A Compose file: interpolated, without aliases, and in the forms that can be merged. */
 export function parseFile(source: Source, variables: Variables, from: Item): Item {
   const lineCounter = new LineCounter();
-  const text = readText(source.file) ?? from.error(unreadable) ?? "";
-  const document = parseDocument(text, { schema: "failsafe", lineCounter });
-  const lineOf = (node: unknown): number => lineCounter.linePos((isNode(node) && node.range?.[0]) || 0).line;
+  const document = parseDocument(readNamedFile(source.file, from), { schema: "failsafe", lineCounter });
   let count = 0;
+
+  function lineOf(node: unknown): number {
+    const offset = isNode(node) ? node.range?.[0] : undefined;
+    return lineCounter.linePos(offset ?? 0).line;
+  }
 
   function itemOf(written: unknown, { line, path }: Item, above: unknown[]): Item {
     const node = isAlias(written) ? written.resolve(document) : written;
     const at = new Item(null, source, line, path, isNode(node) ? node.tag : undefined);
-    const isEndless = above.includes(node) || (count += 1) > 100_000;
-    if (node === undefined || isEndless) return at.error("has an alias without an anchor, or without an end") ?? at;
-    const inner = (child: unknown, start = child, key = ""): Item =>
-      itemOf(child, at.with(null, key, lineOf(start)), [...above, node]);
-    if (isSeq(node)) return at.with(node.items.map((each) => inner(each)));
-    if (isMap(node)) {
-      const pairs = node.items.filter(({ key }) => path !== "" || !String(key).startsWith("x-"));
-      const all = pairs.map(({ key, value }): [string, Item] => [String(key), inner(value, key, String(key))]);
-      const merged = all.flatMap(([key, item]) => (key !== "<<" ? [] : Array.isArray(item.value) ? item.list : item));
-      const taken = merged.reverse().flatMap(({ value, entries }) => (value instanceof Map ? [...value] : entries));
-      return at.with(new Map([...taken, ...all.filter(([key]) => key !== "<<")]));
+    count += 1;
+    if (node === undefined || above.includes(node) || count > mostItems) {
+      at.error("has an alias without an anchor, or without an end");
+      return at;
     }
-    const spelt = isScalar(node) ? String(node.value ?? "") : "";
-    const isText = isScalar(node) && (node.type !== "PLAIN" || node.tag === "tag:yaml.org,2002:str");
-    const value = isText ? spelt : plainValue(spelt);
-    if (value !== null && String(value) !== spelt) at.changed("YAML reads it as a number or the like: check its value");
-    return value === null ? at : at.with(interpolate(String(value), variables, at));
+    const childOf = (child: unknown, key: string, itsLine: number): Item =>
+      itemOf(child, at.with(null, key, itsLine), [...above, node]);
+    if (isSeq(node)) return at.with(node.items.map((each) => childOf(each, "", lineOf(each))));
+    if (!isMap(node)) return scalarOf(node, at, variables);
+    // Extensions at the top count only where an alias uses them.
+    const pairs = node.items.filter(({ key }) => path !== "" || !String(key).startsWith("x-"));
+    const entries = pairs.map(({ key, value }): Entry => [String(key), childOf(value, String(key), lineOf(key))]);
+    return at.with(withMergeKeys(entries));
   }
 
   const [error] = document.errors;
   const top = new Item(null, source, error?.linePos?.[0].line);
-  // The parser's messages quote the file.
-  if (error !== undefined) return top.error(`isn't YAML: ${error.code.toLowerCase().replaceAll("_", " ")}`) ?? top;
+  if (error !== undefined) {
+    // The parser's messages quote the file.
+    top.error(`isn't YAML: ${error.code.toLowerCase().replaceAll("_", " ")}`);
+    return top;
+  }
   return longForms(itemOf(document.contents, top, []), []);
 }
 
-function longForms(item: Item, keys: string[]): Item {
-  const [{ value }, key] = [item, keys[0] === "services" ? keys.slice(2).join(".") : ""];
-  if (value instanceof Map) return item.with(new Map([...value].map(([k, v]) => [k, longForms(v, [...keys, k])])));
-  if (Array.isArray(value) && /^(environment|labels|build\.args|depends_on|networks)$/.test(key)) {
-    const pairs = item.list.map((each) => [each, ...(each.text ?? "").split(/=(.*)/s)] as const);
-    return item.with(new Map(pairs.map(([each, name = "", text = null]) => [name, each.with(text, name)])));
-  }
-  if (typeof value === "string" && (key === "env_file" || key === "tmpfs")) return item.with(item.list);
-  return key === "build" ? longForm(item, "context") : item;
+function scalarOf(node: unknown, at: Item, variables: Variables): Item {
+  const spelt = isScalar(node) ? String(node.value ?? "") : "";
+  const isText = isScalar(node) && (node.type !== "PLAIN" || node.tag === "tag:yaml.org,2002:str");
+  const value = isText ? spelt : plainValue(spelt);
+  if (value === null) return at;
+  if (String(value) !== spelt) at.changed("YAML reads it as a number or the like: check its value");
+  return at.with(interpolate(String(value), variables, at));
 }
 
-/** https://compose-spec.github.io/compose-spec/13-merge.html. A list's readers take the last entry for each target. */
-export function merge(base: Item | undefined, over: Item): Item {
-  const replaces = /^services\..+\.(command|entrypoint|healthcheck\.test|(environment|args)\..*)$/.test(over.path);
-  if (base === undefined || !base.isSet || replaces || over.tag === "!reset" || over.tag === "!override") return over;
-  if (Array.isArray(base.value) && Array.isArray(over.value)) return over.with([...base.value, ...over.value]);
-  if (!(base.value instanceof Map && over.value instanceof Map)) return over.value === null ? base : over;
-  const merged = new Map(base.value);
-  for (const [key, item] of over.value) merged.set(key, merge(merged.get(key), item));
-  return base.with(merged);
+/** Applies YAML's `<<`. A map's own keys win, and then those of the first map that it names. */
+function withMergeKeys(all: Entry[]): Map<string, Item> {
+  const own = all.filter(([key]) => key !== "<<");
+  const merges = all.filter(([key]) => key === "<<");
+  const maps = merges.flatMap(([, item]) => (Array.isArray(item.value) ? item.list : item));
+  // `entries` would drop the keys with !reset. For another value than a map it notes the error.
+  const taken = maps.reverse().flatMap((map) => (map.value instanceof Map ? [...map.value] : map.entries));
+  return new Map([...taken, ...own]);
+}
+
+/** Keys of a service that may have a list in place of a map, or a text in place of a list. */
+const mapKeys = ["environment", "labels", "build.args", "depends_on", "networks"];
+const listKeys = ["env_file", "tmpfs"];
+
+function longForms(item: Item, keys: string[]): Item {
+  const { value } = item;
+  if (value instanceof Map) {
+    const entries = [...value].map(([key, child]): Entry => [key, longForms(child, [...keys, key])]);
+    return item.with(new Map(entries));
+  }
+  const inService = keys[0] === "services" ? keys.slice(2).join(".") : "";
+  if (Array.isArray(value) && mapKeys.includes(inService)) return item.with(new Map(item.list.map(entryOf)));
+  if (typeof value === "string" && listKeys.includes(inService)) return item.with(item.list);
+  return inService === "build" ? longForm(item, "context") : item;
+}
+
+/** Reads `NAME=value`, or `NAME` alone. */
+function entryOf(item: Item): Entry {
+  const [name = "", text = null] = (item.text ?? "").split(/=(.*)/s);
+  return [name, item.with(text, name)];
 }

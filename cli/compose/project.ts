@@ -1,45 +1,81 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { UserError } from "../../stack-file/errors";
-import { Item, longForm, type Note, pathOf, readText, unreadable } from "./item";
-import { merge, parseFile } from "./parse";
-import { readRawVariables, readVariables, type Variables } from "./syntax";
+import { readRawVariables, readVariables } from "./env-file";
+import type { Variables } from "./interpolation";
+import { Item, longForm, type Note, pathOf, readText, type Source, unreadable } from "./item";
+import { merge } from "./merge";
+import { parseFile } from "./parse";
 
-/** `variables` come from `env_file` and `environment`. */
-export type Service = { key: string; item: Item; variables: Map<string, Item> };
+export interface Service {
+  key: string;
+  item: Item;
+  /** They come from `env_file` and `environment`. */
+  variables: Map<string, Item>;
+}
 
 /** What `docker compose config` would print. */
-export type Project = { folder: string; top: Item; services: Service[]; variables: Variables };
+export interface Project {
+  folder: string;
+  top: Item;
+  services: Service[];
+  variables: Variables;
+}
 
 /** @param from files as for `docker compose -f` */
 export function readProject(from: string[], shell: NodeJS.ProcessEnv, notes: Note[]): Project {
   const missing = from.find((file) => readText(file) === undefined);
   if (missing !== undefined) throw new UserError(`--from ${missing} ${unreadable}`);
   const files = from.map((file) => resolve(file));
-  const [first = "", folder = dirname(first)] = files.slice(0, 1);
+  const [first = ""] = files;
+  const folder = dirname(first);
   const start = (file: string): Item => new Item(null, { file, folder, notes });
   const override = [".yaml", ".yml"].map((end) => first.replace(/(\.ya?ml)?$/, `.override${end}`)).find(existsSync);
   if (override && !files.includes(override)) start(override).leftOut("isn't read: add it to --from, after a comma");
 
-  const own = /^name: *["']?([\w-]+)/m.exec(readText(first) ?? "")?.[1] ?? basename(folder).toLowerCase();
-  const ofShell = (name: string, at: Item): string | undefined =>
-    Object.hasOwn(shell, name) ? (at.guessed(`${name} comes from your shell`) ?? shell[name]) : undefined;
-  const [outer, dotEnv] = [{ get: ofShell, inserted: [] }, join(folder, ".env")];
-  const { get, inserted } = existsSync(dotEnv) ? readVariables(dotEnv, start(dotEnv), outer) : outer;
-  const builtIn = new Map([["COMPOSE_PROJECT_NAME", own]]);
-  const variables: Variables = { inserted, get: (name, at) => get(name, at) ?? builtIn.get(name) };
-
+  const variables = variablesOf({ file: first, folder, notes }, shell);
   const top = files.map((file) => load(start(file), variables)).reduce(merge);
   if (top.get("include").isSet) top.get("include").error("isn't read: use what docker compose config prints");
-  const profiles = (variables.get("COMPOSE_PROFILES", top) ?? "").split(/\s*,\s*/);
-  const isNamed = ({ text = "" }: Item): boolean => profiles.includes(text) || profiles.includes("*");
-  const services = top.get("services").entries.flatMap(([key, item]) => {
-    const isActive = item.get("profiles").list.length === 0 || item.get("profiles").list.some(isNamed);
-    if (isActive) return { key, item, variables: environmentOf(item, variables) };
-    return item.leftOut("is in a profile that COMPOSE_PROFILES doesn't name") ?? [];
-  });
+  const services = activeServices(top, variables);
   if (services.length === 0 && !notes.some(({ kind }) => kind === "Error")) top.error("has no active service");
   return { folder, top, services, variables };
+}
+
+/** The variables for interpolation: the shell's, then those of `.env`, then Compose's own. */
+function variablesOf(source: Source, shell: NodeJS.ProcessEnv): Variables {
+  const ofShell: Variables = {
+    inserted: [],
+    get: (name, at) => {
+      if (!Object.hasOwn(shell, name)) return undefined;
+      at.guessed(`${name} comes from your shell`);
+      return shell[name];
+    },
+  };
+  const file = join(source.folder, ".env");
+  const given = existsSync(file) ? readVariables(file, new Item(null, { ...source, file }), ofShell) : ofShell;
+  const builtIn = new Map([["COMPOSE_PROJECT_NAME", projectName(source)]]);
+  return { ...given, get: (name, at) => given.get(name, at) ?? builtIn.get(name) };
+}
+
+/** It searches the text, because parsing needs the variables already. */
+function projectName({ file, folder }: Source): string {
+  const written = /^name: *["']?([\w-]+)/m.exec(readText(file) ?? "")?.[1];
+  return written ?? basename(folder).toLowerCase();
+}
+
+function activeServices(top: Item, variables: Variables): Service[] {
+  const active = (variables.get("COMPOSE_PROFILES", top) ?? "").split(/\s*,\s*/);
+  const isActive = ({ text = "" }: Item): boolean => active.includes(text) || active.includes("*");
+  const services: Service[] = [];
+  for (const [key, item] of top.get("services").entries) {
+    const profiles = item.get("profiles").list;
+    if (profiles.length === 0 || profiles.some(isActive)) {
+      services.push({ key, item, variables: environmentOf(item, variables) });
+    } else {
+      item.leftOut("is in a profile that COMPOSE_PROFILES doesn't name");
+    }
+  }
+  return services;
 }
 
 function load(start: Item, variables: Variables): Item {
@@ -54,13 +90,20 @@ function load(start: Item, variables: Variables): Item {
 function extended(service: Item, services: Item, variables: Variables, seen: string[]): Item {
   const link = longForm(service.get("extends"), "service");
   if (!link.isSet) return service;
-  if (seen.includes(link.place + link.path)) return link.error("extends itself") ?? service;
+  const place = link.place + link.path;
+  if (seen.includes(place)) {
+    link.error("extends itself");
+    return service;
+  }
   const file = link.get("file").text && pathOf(link.get("file"));
   const other = file ? parseFile({ ...link.source, file, folder: dirname(file) }, variables, link) : undefined;
   const all = other?.get("services") ?? services;
   const base = all.get(link.get("service").text ?? "");
-  if (!base.isSet) return link.error("names no service of that file") ?? service;
-  const { value } = merge(extended(base, all, variables, [...seen, link.place + link.path]), service);
+  if (!base.isSet) {
+    link.error("names no service of that file");
+    return service;
+  }
+  const { value } = merge(extended(base, all, variables, [...seen, place]), service);
   if (value instanceof Map) value.delete("extends");
   return service.with(value);
 }
@@ -75,15 +118,21 @@ export const valuesOf = (map: Item, variables: Variables): [string, Item][] =>
   });
 
 function environmentOf(service: Item, variables: Variables): Map<string, Item> {
-  const [own, found] = [new Map(valuesOf(service.get("environment"), variables)), new Map<string, Item>()];
+  const own = new Map(valuesOf(service.get("environment"), variables));
+  const found = new Map<string, Item>();
   const outer: Variables = { ...variables, get: (name, at) => variables.get(name, at) ?? own.get(name)?.text };
   for (const entry of service.get("env_file").list.map((each) => longForm(each, "path"))) {
-    const [file, format] = [pathOf(entry.get("path")), entry.get("format").text];
+    const file = pathOf(entry.get("path"));
+    const format = entry.get("format").text;
     if (format && format !== "raw") entry.get("format").error("must be raw, or be left out");
     if (entry.get("required").text === "false" && !existsSync(file)) entry.leftOut("is missing");
-    else (format ? readRawVariables : readVariables)(file, entry, outer, found);
+    else if (format) readRawVariables(file, entry, outer, found);
+    else readVariables(file, entry, outer, found);
   }
-  const isKept = ([name, { isSet, leftOut }]: [string, Item]): boolean | undefined =>
-    (isSet && /^[A-Za-z_][\w.-]*$/.test(name)) || leftOut("has no value, or a name that Kubernetes refuses");
-  return new Map([...new Map([...found, ...own])].filter(isKept));
+  const kept = new Map<string, Item>();
+  for (const [name, item] of new Map([...found, ...own])) {
+    if (item.isSet && /^[A-Za-z_][\w.-]*$/.test(name)) kept.set(name, item);
+    else item.leftOut("has no value, or a name that Kubernetes refuses");
+  }
+  return kept;
 }

@@ -1,11 +1,12 @@
 import { Document, parseDocument, Scalar, visit } from "yaml";
 import { UserError } from "../../stack-file/errors";
 import type { Note } from "./item";
-import { partsOf, portsOf } from "./parts";
-import { readProject } from "./project";
+import { type Part, partsOf } from "./parts";
+import { portsOf } from "./ports";
+import { type Project, readProject } from "./project";
 import { Secrets } from "./secrets";
 import { withStores } from "./stores";
-import { workloadOf } from "./workload";
+import { type Workload, workloadOf } from "./workload";
 
 export interface Translation {
   stackFile: string;
@@ -24,30 +25,64 @@ export function fromCompose(files: string[], template: string, folder: string, s
   const project = readProject(files, shell, notes);
   const { parts, database } = withStores(partsOf(project));
   const ports = new Map(parts.map((part) => [part, part.isJob ? [] : portsOf(part, parts)]));
-  const [secrets, unpinned] = [new Secrets(project), new Array<string>()];
-  const workloads = parts.map((part) => {
+  const secrets = new Secrets(project);
+  const unpinned: string[] = [];
+  const services: object[] = [];
+  const jobs: object[] = [];
+  for (const part of parts) {
     const workload = workloadOf(part, { project, parts, ports, secrets, folder });
-    if (!/@|:(?!latest$)[^/]+$/.test(workload.image ?? "@")) {
+    if (workload.image !== undefined && !hasVersion(workload.image)) {
       part.item.get("image").guessed("has NO VERSION: pin one. omega-policies.json allows that for 30 days");
       unpinned.push(`${part.name}-${part.isJob ? "run" : "deployment"}`);
     }
-    const isUsed = (value: unknown): boolean => typeof value !== "object" || Object.keys(value ?? {}).length > 0;
-    return Object.fromEntries(Object.entries(workload).filter(([key, value]) => key === "database" || isUsed(value)));
-  });
-  const volumes = project.top.get("volumes").entries.flatMap(([, volume]) => volume.entries.map(([, item]) => item));
-  const others = project.top.unread().filter(({ path }) => !/\.|^(version|name|configs|secrets)$/.test(path));
-  for (const item of [...parts.flatMap((part) => part.item.unread()), ...volumes, ...others]) {
+    const list = part.isJob ? jobs : services;
+    list.push(withoutEmptyKeys(workload));
+  }
+  noteUnread(project, parts);
+  refuseErrors(notes);
+  return {
+    stackFile: written(template, { database, services, jobs: jobs.length > 0 ? jobs : undefined }),
+    unpinned,
+    report: reportOf(notes, secrets.commands(folder)),
+  };
+}
+
+const hasVersion = (image: string): boolean => /@|:(?!latest$)[^/]+$/.test(image);
+
+/** `database: {}` stays, because it asks for a login. */
+function withoutEmptyKeys(workload: Workload): object {
+  const isEmpty = (value: unknown): boolean => typeof value === "object" && Object.keys(value ?? {}).length === 0;
+  return Object.fromEntries(Object.entries(workload).filter(([key, value]) => key === "database" || !isEmpty(value)));
+}
+
+/** Nothing is lost if these keys at the top aren't read. */
+const dispensable = ["version", "name", "configs", "secrets"];
+
+function noteUnread({ top }: Project, parts: Part[]): void {
+  const ofVolumes = top.get("volumes").entries.flatMap(([, volume]) => volume.entries.map(([, item]) => item));
+  const atTop = top.unread().filter(({ path }) => !path.includes(".") && !dispensable.includes(path));
+  const ofServices = parts.flatMap(({ item }) => item.unread());
+  for (const item of [...ofServices, ...ofVolumes, ...atTop]) {
     item.leftOut("isn't translated. Most settings of a container can go into pod.spec");
   }
+}
 
-  const errors = notes.flatMap(({ kind, place, text }) => (kind === "Error" ? `${place} ${text}` : []));
+function refuseErrors(notes: Note[]): void {
+  const errors = notes.filter(({ kind }) => kind === "Error").map(({ place, text }) => `${place} ${text}`);
   if (errors.length > 0) throw new UserError(["Nothing was changed:", ...new Set(errors)].join("\n  "));
-  const [services, jobs] = [workloads.filter(({ runs }) => !runs), workloads.filter(({ runs }) => runs)];
-  const stackFile = written(template, { database, services, jobs: jobs[0] && jobs });
-  const sections = (["Left out", "Changed", "Guessed"] as const).map((kind) => [`${kind}:`, ...listed(notes, kind)]);
-  sections.push(["Secrets. Set them after pulumi stack init dev:", ...secrets.commands(folder)]);
-  const report = sections.flatMap((lines) => (lines.length > 1 ? `${lines.join("\n  ")}\n` : [])).join("\n");
-  return { stackFile, unpinned, report };
+}
+
+function reportOf(notes: Note[], secretCommands: string[]): string {
+  const sections = {
+    "Left out:": listed(notes, "Left out"),
+    "Changed:": listed(notes, "Changed"),
+    "Guessed:": listed(notes, "Guessed"),
+    "Secrets. Set them after pulumi stack init dev:": secretCommands,
+  };
+  return Object.entries(sections)
+    .filter(([, lines]) => lines.length > 0)
+    .map(([title, lines]) => `${title}\n  ${lines.join("\n  ")}\n`)
+    .join("\n");
 }
 
 /** Each remark once, above all its places. */
@@ -59,13 +94,16 @@ function listed(notes: Note[], kind: Note["kind"]): string[] {
 
 /** Other texts get quotes, because Pulumi's parser reads more as numbers and dates than this one. */
 const plainWord = /^(?!(y|n|yes|no|on|off|true|false|null)$)([a-z/][\w./-]*|\d+(m|Mi))$/i;
+const shortSingleLine = /^(?!.*\\n).{0,100}$/;
 
 function written(template: string, sections: Record<string, unknown>): string {
   const document = parseDocument(template);
   for (const [key, value] of Object.entries(sections)) {
     const section = new Document(value, { aliasDuplicateObjects: false });
     visit(section, {
-      Collection: (_, node) => void (node.flow = /^(?!.*\\n).{0,100}$/.test(JSON.stringify(node))),
+      Collection(_, node) {
+        node.flow = shortSingleLine.test(JSON.stringify(node));
+      },
       Scalar(_, node) {
         if (typeof node.value !== "string" || plainWord.test(node.value)) return;
         node.type = /^\S.*\n/.test(node.value) ? Scalar.BLOCK_LITERAL : Scalar.QUOTE_DOUBLE;

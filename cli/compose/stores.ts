@@ -1,5 +1,7 @@
 import { postgresBounds, postgresDefaults } from "../../components/database/postgres/settings";
-import { callsTo, type Part, postgres, redis } from "./parts";
+import { type Call, callsTo } from "./calls";
+import { postgres, redis } from "./known-images";
+import type { Part } from "./parts";
 
 const plainImage = /^(?:docker\.io\/)?(?:library\/)?(?:postgres|(pgvector)\/pgvector)(?:$|[:@](?:[\d.-]*pg)?(\d+)?)/;
 const plainUrl = /^postgres(?:ql)?:\/\/\S+@[\w.-]+(?::5432)?\/([\w-]+)(?:[?&](?:sslmode=[\w-]+|schema=public))*$/;
@@ -17,28 +19,60 @@ export function withStores(all: Part[]): { parts: Part[]; database?: object } {
   if (server === undefined) return { parts: all };
   const parts = all.filter((part) => part !== server);
   const calls = callsTo(server, parts);
-  const urlsOf = (part: Part): string[] => calls.filter(({ caller }) => caller === part).map((call) => call.variable);
-  const databases = new Set(calls.map(({ variable, text }) => variable && plainUrl.exec(text)?.[1]));
-  const fits = (part: Part): boolean =>
-    urlsOf(part).length === 0
-      ? !part.needs.some(([key]) => key === server.key)
-      : ofPlatform.every((name) => !part.variables.has(name) || urlsOf(part).includes(name));
-  const [image, vector, major = postgresDefaults.version] = plainImage.exec(server.item.get("image").text ?? "") ?? [];
-  const version = Math.max(Number(major), postgresBounds.version[0]);
-  const mounts = server.item.get("volumes").list.length + server.files.size;
-  const isPlain = image !== undefined && version <= postgresBounds.version[1] && !server.args && !server.command;
-  const hasOnlyData = mounts === server.disks.filter(({ path }) => path.startsWith("/var/lib/postgresql")).length;
-  const isFoundByUrl = databases.size === 1 && [...databases].every(Boolean) && parts.every(fits);
-  if (further.length > 0 || !isPlain || !hasOnlyData || !isFoundByUrl) {
-    const reason = isFoundByUrl ? "it isn't the only one, or not a plain one" : "not all clients have one plain URL";
+  const plain = plainServerOf(server);
+  const hasPlainClients = haveOneUrl(calls) && parts.every((part) => canUsePlatform(part, server, calls));
+  if (further.length > 0 || plain === undefined || !hasPlainClients) {
+    const reason = hasPlainClients ? "it isn't the only one, or not a plain one" : "not all clients have one plain URL";
     for (const { item } of [server, ...further]) item.guessed(`stays a service WITHOUT BACKUPS, because ${reason}`);
     return { parts: all };
   }
-  for (const part of parts) part.urls = urlsOf(part);
-  const { notes } = server.item.source;
-  const kept = notes.filter(({ kind, place }) => kind === "Error" || !`${place}.`.includes(` ${server.key}.`));
-  notes.splice(0, notes.length, ...kept);
+  for (const part of parts) part.urls = urlsOf(part, calls);
+  dropRemarks(server);
+  const { version, hasVector } = plain;
   server.item.changed(`is omega:database: an empty PostgreSQL ${version} with TLS, its own logins and no superuser`);
-  const keyspaces = vector && [{ name: "app", extensions: ["vector"] }];
+  const keyspaces = hasVector ? [{ name: "app", extensions: ["vector"] }] : undefined;
   return { parts, database: { engine: "postgres", postgres: { version }, keyspaces } };
+}
+
+/** Undefined if the server has an image, a version, a command or files that the platform's PostgreSQL can't have. */
+function plainServerOf({
+  item,
+  command,
+  args,
+  files,
+  disks,
+}: Part): { version: number; hasVector: boolean } | undefined {
+  const image = plainImage.exec(item.get("image").text ?? "");
+  if (image === null || command !== undefined || args !== undefined) return undefined;
+  const [, vector, major = postgresDefaults.version] = image;
+  const [oldest, newest] = postgresBounds.version;
+  if (Number(major) > newest) return undefined;
+  const mounts = item.get("volumes").list.length + files.size;
+  const dataDisks = disks.filter(({ path }) => path.startsWith("/var/lib/postgresql"));
+  if (mounts !== dataDisks.length) return undefined;
+  return { version: Math.max(Number(major), oldest), hasVector: vector !== undefined };
+}
+
+/** Whether each call is a variable with a plain URL, and all name the same database. */
+function haveOneUrl(calls: Call[]): boolean {
+  if (calls.some(({ variable }) => variable === "")) return false;
+  const databases = new Set(calls.map(({ text }) => plainUrl.exec(text)?.[1]));
+  return databases.size === 1 && !databases.has(undefined);
+}
+
+const urlsOf = (part: Part, calls: Call[]): string[] =>
+  calls.filter(({ caller }) => caller === part).map(({ variable }) => variable);
+
+function canUsePlatform(part: Part, server: Part, calls: Call[]): boolean {
+  const urls = urlsOf(part, calls);
+  // A service that waits for the server without a URL reaches it in an unknown way.
+  if (urls.length === 0) return !part.needs.has(server.key);
+  return ofPlatform.every((name) => !part.variables.has(name) || urls.includes(name));
+}
+
+/** Removes the notes on a service that the stack won't have, except its errors. */
+function dropRemarks({ key, item }: Part): void {
+  const { notes } = item.source;
+  const kept = notes.filter(({ kind, place }) => kind === "Error" || !`${place}.`.includes(` ${key}.`));
+  notes.splice(0, notes.length, ...kept);
 }

@@ -1,0 +1,57 @@
+/** Finds the places in which one service names another as a host. */
+import type { Part } from "./parts";
+import { literal } from "./secret-patterns";
+
+export interface Call {
+  caller: Part;
+  /** Empty if the host stands in a command or a file. */
+  variable: string;
+  text: string;
+  port: string | undefined;
+}
+
+const hostVariable = /HOST|SERVER|ADDR|UR[LI]|ENDPOINT|BROKER|SEEDS/i;
+
+/** Finds a service as a host: in a URL, before a port, or as the whole value of a variable such as `DB_HOST`. */
+export function hostIn({ hosts }: Part, variable = ""): RegExp {
+  const host = `(?:${hosts.map(literal).join("|")})`;
+  const inUrl = String.raw`(?<=//|@|\bhost=|(?:-h|--host) )${host}(?![\w.@-]|:[^\s/]*@)`;
+  const beforePort = String.raw`(?<![\w./:@-])${host}(?=:\d+(?![\w.@-]))`;
+  const forms = [inUrl, beforePort];
+  if (hostVariable.test(variable)) forms.push(`^${host}$`);
+  return new RegExp(forms.join("|"), "g");
+}
+
+export function callsTo(part: Part, callers: Part[]): Call[] {
+  const calls: Call[] = [];
+  for (const caller of callers) {
+    for (const [variable, text] of textsOf(caller)) {
+      for (const match of text.matchAll(hostIn(part, variable))) {
+        const port = portAt(text, match) ?? portBeside(variable, caller);
+        calls.push({ caller, variable, text, port });
+      }
+    }
+  }
+  return calls;
+}
+
+/** A service's variables, and then its command and files under the empty name. */
+function textsOf({ variables, command = [], args = [], files }: Part): Map<string, string> {
+  const texts = new Map([...variables].map(([name, { text = "" }]) => [name, text]));
+  const commandLine = [...command, ...args].join(" ");
+  const contents = [...files.values()].map(({ text }) => text);
+  texts.set("", [commandLine, ...contents].join("\n"));
+  return texts;
+}
+
+function portAt(text: string, host: RegExpExecArray): string | undefined {
+  const rest = text.slice(host.index + host[0].length);
+  const written = /^:(\d+)/.exec(rest)?.[1];
+  if (written !== undefined) return written;
+  return text.endsWith("http://", host.index) ? "80" : undefined;
+}
+
+/** The value of `DB_PORT` for `DB_HOST`. */
+function portBeside(variable: string, { variables }: Part): string | undefined {
+  return variables.get(variable.replace(/(HOST(NAME)?|SERVER|SEEDS)$/, "PORT"))?.text;
+}
