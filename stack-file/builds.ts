@@ -40,7 +40,8 @@ export function buildsOf({ directory, images, located }: Stack): { builds: Build
       refuse("build", `there is no ${relative(directory, dockerfile)}: add it, or set build.dockerfile`);
     }
     const args = mapped(recordOf(build.args), (value) => (value === null ? null : String(value)));
-    const [target, platform] = [build.target, itemsOf(build.platforms)[0]].map(textOf);
+    const target = textOf(build.target);
+    const platform = textOf(itemsOf(build.platforms)[0]);
     builds.set(name, { name, reference, context, dockerfile, target, args, platform });
   }
   return { builds: [...builds.values()], errors };

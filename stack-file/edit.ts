@@ -109,7 +109,8 @@ function spliced(original: string, path: readonly Key[], value: Edit["value"]): 
   const flow = ([key, ...rest]: readonly Key[]): string =>
     `${inline(key, true)}: ${rest.length === 0 ? inline(value, true) : `{ ${flow(rest)} }`}`;
   const addLines = (offset: number, lines: string[]): string => {
-    const [end, added] = [nextLine(offset), lines.join(newline)];
+    const end = nextLine(offset);
+    const added = lines.join(newline);
     return replace(end, end, end === 0 || text[end - 1] === "\n" ? added + newline : newline + added);
   };
   const addKeys = (offset: number, keys: readonly Key[], column: number): string => {
@@ -144,7 +145,8 @@ function spliced(original: string, path: readonly Key[], value: Edit["value"]): 
     if (rest.length > 0 && isMap(pair.value)) return setIn(pair.value, rest);
     if (value === undefined) {
       if (!isInFlow) return removeLines(pair.key, pair);
-      const [before, after] = [map.items[index - 1], map.items[index + 1]];
+      const before = map.items[index - 1];
+      const after = map.items[index + 1];
       if (after !== undefined) return replace(rangeOf(pair.key)[0], rangeOf(after.key)[0], "");
       return replace(before === undefined ? rangeOf(pair.key)[0] : endOf(before), endOf(pair), "");
     }

@@ -143,7 +143,8 @@ function otherBuild({ path, written, build }: NamedImage, first: NamedImage): Pr
 }
 
 function unreleased({ path, written, isNamed }: NamedImage, images: Settings): Problem[] {
-  const [name, reference] = [repositoryOf(written), resolveImage(written, images)];
+  const name = repositoryOf(written);
+  const reference = resolveImage(written, images);
   if (hasNoVersion(reference)) {
     const reason = `the image ${name} isn't built yet: run omega-platform build, which adds it to images`;
     return [{ path: `${path}.build`, reason }];

@@ -6,8 +6,16 @@ import { outsideData } from "./outside-data";
 import { filtered, isRecord, itemsOf, only, recordOf, type Settings } from "./values";
 
 const inherited = [
-  ...["services", "jobs", "images", "imageRegistry", "mirror", "entities", "sagas", "allowClusterChange"],
-  ...["strictPreviews", "ingress"],
+  "services",
+  "jobs",
+  "images",
+  "imageRegistry",
+  "mirror",
+  "entities",
+  "sagas",
+  "allowClusterChange",
+  "strictPreviews",
+  "ingress",
 ];
 
 /** Engines that run in the preview's own namespaces, and the settings that each takes. Sizes, backups and copies aren't among them. */
@@ -19,8 +27,17 @@ export const previewStores: Record<string, { engine: string; keys: string[] }> =
 
 /** A preview's own file may have these too. */
 const ownOnly = [
-  ...["inherits", "preview", "networkPolicy", "operators", "patches", "secretStore"],
-  ...["schemaRegistry", "tenants", "tenancy", "load", "decision"],
+  "inherits",
+  "preview",
+  "networkPolicy",
+  "operators",
+  "patches",
+  "secretStore",
+  "schemaRegistry",
+  "tenants",
+  "tenancy",
+  "load",
+  "decision",
 ];
 
 /** Settings of a service for production's load, or for other stacks. */
@@ -57,11 +74,10 @@ export function previewSections(
     if (!Array.isArray(all[list])) return [];
     const entries = itemsOf(all[list]).map((entry, index) => {
       if (!isRecord(entry)) return entry;
-      const [override, patch] = [own.serviceOverrides, own.servicePatches].map((each) =>
-        recordOf(recordOf(each)[String(entry.name)]),
-      );
-      const replaced = list in own ? entry : (override ?? {});
-      for (const { path, reason, isCertain } of outsideData(entry, replaced, patch ?? {}, file, sharesStore)) {
+      const override = recordOf(recordOf(own.serviceOverrides)[String(entry.name)]);
+      const patch = recordOf(recordOf(own.servicePatches)[String(entry.name)]);
+      const replaced = list in own ? entry : override;
+      for (const { path, reason, isCertain } of outsideData(entry, replaced, patch, file, sharesStore)) {
         (isCertain || all.strictPreviews === true ? errors : warnings).push({
           path: `${list}[${index}].${path}`,
           reason,

@@ -40,7 +40,8 @@ export function secretKeysOf(workload: object, database: unknown): { secretName:
   const { secrets, files, database: used } = recordOf(workload);
   const password = used === undefined ? undefined : recordOf(recordOf(database).external).password;
   return [...itemsOf(secrets), ...itemsOf(files), password].map(recordOf).flatMap((each) => {
-    const [secretName, key] = [textOf(each.secretName ?? each.name), textOf(each.key)];
+    const secretName = textOf(each.secretName ?? each.name);
+    const key = textOf(each.key);
     return secretName === undefined || key === undefined || "remoteRef" in each ? [] : { secretName, key };
   });
 }

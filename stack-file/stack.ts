@@ -40,22 +40,22 @@ import { readYaml } from "./yaml";
 
 export interface Stack {
   name: string;
-  /** Of the project. */
+  /** The project's folder. */
   directory: string;
   /** The stack's own values, then the files that it inherits from. */
   layers: [own: FileLayer, ...ancestors: FileLayer[]];
-  /** With everything applied. `stacks/schema` checks them, and adds defaults. */
+  /** The sections with everything applied. `stacks/schema` checks them, and adds defaults. */
   sections: Settings;
-  /** Only of a preview: the stack that it runs beside, with the sections that this inherits. */
+  /** Only a preview has one: the stack that it runs beside, with the sections that this inherits. */
   parent: Layer | undefined;
   /** The services and jobs, each with only the keys that it sets itself. */
   workloads: Liking[];
   images: NamedImage[];
-  /** By service or job, and variable. */
+  /** The variables of `omega:secrets`, by service or job, and by name. */
   secretVariables: ReadonlyMap<string, Record<string, SecretVariable>>;
   /** Encrypted values in sections. They are refused before all other errors, because those quote values. */
   misplacedSecrets: Problem[];
-  /** Of the structure. These and the other problems are located already. */
+  /** Errors in how the files fit together. These and the other problems are located already. */
   errors: Problem[];
   /** Errors for an update, which `build` or `promote` mends. */
   unreleased: Problem[];
@@ -86,8 +86,8 @@ export function readStack(
   changed: Record<string, Settings> = {},
 ): Stack {
   const values = sectionsIn(given.config);
-  const fileStack =
-    isPullRequest(name) && values.preview === true && !hasOwnFile(directory, name) ? previewStack : name;
+  const usesPreviewFile = isPullRequest(name) && values.preview === true && !hasOwnFile(directory, name);
+  const fileStack = usesPreviewFile ? previewStack : name;
   const own = layerOf(name, fileOfLayer(directory, fileStack), values);
   const ofProject = projectSections(directory);
   const chain = chainOf(own, ofProject, (stack) => {
@@ -104,47 +104,67 @@ export function readStack(
   const workloads = workloadsIn(written);
   const likes = resolveLikes(itemsOf(written.services));
   const images = namedImages(written);
-  const pinned = resolveImages(
-    Array.isArray(written.services) ? { ...written, services: likes.services } : written,
-    images,
-  );
+  const withLikes = Array.isArray(written.services) ? { ...written, services: likes.services } : written;
+  const pinned = resolveImages(withLikes, images);
 
-  const originIn = originsIn(directory, layers);
-  const originOf = (path: string): Origin => originIn(patched.asWritten(path));
-  const at = (origin: Origin, reason: string): Problem => ({
-    path: origin.path,
-    reason: origin.file === undefined ? reason : `${reason} (${placeOf(origin)})`,
-  });
-  const inFile = (problem: WrittenProblem): Problem => at(originIn(problem), problem.reason);
-  const located = ({ path, reason }: Problem): Problem => at(originOf(path), reason);
+  const { originOf, located, inFile } = locatorOf(directory, layers, patched);
   const setCommand = setCommandOf(fileStack);
   const encrypted = writtenSections(directory, own.file);
-  const misplaced = Object.keys(own.sections)
+  const ownMisplaced = Object.keys(own.sections)
     .filter((key) => given.secrets.includes(prefix + key))
     .flatMap((key) => misplacedSecrets(key, encrypted[key], setCommand, true))
     .map((problem) => inFile({ ...problem, distance: 0 }));
-  const inherited = Object.entries(patched.sections)
+  const inheritedMisplaced = Object.entries(patched.sections)
     .flatMap(([key, value]) => misplacedSecrets(key, value, setCommand))
-    .filter(({ path }) => patched.asWritten(path).distance > 0 || misplaced.length === 0);
-  const borrowed = borrowedBuilds(images, layers);
-  const errors = [
+    .filter(({ path }) => patched.asWritten(path).distance > 0 || ownMisplaced.length === 0)
+    .map(located);
+  const fileErrors = [...chain.errors, ...patched.errors];
+  const sectionErrors = [
     ...likes.errors,
     ...pinned.errors.filter(({ path }) => !isLeftOver(patched.asWritten(path), layers)),
     ...(preview?.errors ?? []),
     ...secretVariableErrors(own.secrets.secrets, encrypted.secrets, setCommand),
   ];
+  const sectionWarnings = [...pinned.warnings, ...(preview?.warnings ?? [])];
   return {
-    ...{ name, directory, parent, workloads, images, originOf, located, setCommand },
+    name,
+    directory,
     layers: [own, ...layers.slice(1)],
     sections: pinned.sections,
+    parent,
+    workloads,
+    images,
     secretVariables: secretVariablesOf(own.secrets.secrets, workloads),
-    misplacedSecrets: [...misplaced, ...inherited.map(located)],
-    errors: [...[...chain.errors, ...patched.errors].map(inFile), ...errors.map(located)],
-    borrowed: borrowed.map(located),
+    misplacedSecrets: [...ownMisplaced, ...inheritedMisplaced],
+    errors: [...fileErrors.map(inFile), ...sectionErrors.map(located)],
     unreleased: pinned.unreleased.map(located),
-    warnings: [...patched.warnings.map(inFile), ...[...pinned.warnings, ...(preview?.warnings ?? [])].map(located)],
+    borrowed: borrowedBuilds(images, layers).map(located),
+    warnings: [...patched.warnings.map(inFile), ...sectionWarnings.map(located)],
+    originOf,
+    located,
     explain: (problems) => likes.explain(withoutRepeats(problems, workloads)).map(located),
+    setCommand,
   };
+}
+
+interface Locator extends Pick<Stack, "originOf" | "located"> {
+  /** Locates a problem whose path is that in one of the files. */
+  inFile: (problem: WrittenProblem) => Problem;
+}
+
+function locatorOf(directory: string, layers: readonly FileLayer[], patched: ReturnType<typeof resolveChain>): Locator {
+  const originIn = originsIn(directory, layers);
+  const originOf = (path: string): Origin => originIn(patched.asWritten(path));
+  return {
+    originOf,
+    located: ({ path, reason }) => problemAt(originOf(path), reason),
+    inFile: (problem) => problemAt(originIn(problem), problem.reason),
+  };
+}
+
+function problemAt(origin: Origin, reason: string): Problem {
+  const place = origin.file === undefined ? "" : ` (${placeOf(origin)})`;
+  return { path: origin.path, reason: `${reason}${place}` };
 }
 
 function parentOf([, ...ancestors]: readonly Layer[], ofProject: Settings): Layer | undefined {
@@ -152,25 +172,23 @@ function parentOf([, ...ancestors]: readonly Layer[], ofProject: Settings): Laye
   return ancestors[0] && { stack: ancestors[0].stack, sections };
 }
 
-/** Of the stack whose file is the first of these. */
+/** The images of the stack whose file is the first of these. */
 const imagesOf = (layers: readonly Layer[]): NamedImage[] =>
   namedImages(withPoolPlatforms(resolveChain(layers).sections));
 
 function borrowedBuilds(images: readonly NamedImage[], layers: readonly Layer[]): Problem[] {
   const built = images.filter(({ build }) => build !== undefined);
-  const pinning = built.map(({ written }) =>
-    layers.findIndex(({ sections }) => imageKey(written, recordOf(sections.images)) !== undefined),
-  );
+  const distanceOfEntry = ({ written }: NamedImage): number =>
+    layers.findIndex(({ sections }) => imageKey(written, recordOf(sections.images)) !== undefined);
   return layers.flatMap(({ stack }, distance) => {
-    if (distance === 0 || !pinning.includes(distance)) return [];
+    if (distance === 0) return [];
+    const pinnedThere = built.filter((image) => distanceOfEntry(image) === distance);
+    if (pinnedThere.length === 0) return [];
     const named = imagesOf(layers.slice(distance)).filter(({ build }) => build !== undefined);
     const theirs = new Map(named.map(({ written, build }) => [written, build]));
     const reason = `differs from that of ${stack}, whose image this stack runs until omega-platform build gives it its own`;
-    return built
-      .filter(
-        ({ written, build }, index) =>
-          pinning[index] === distance && !isDeepStrictEqual(theirs.get(written) ?? build, build),
-      )
+    return pinnedThere
+      .filter(({ written, build }) => !isDeepStrictEqual(theirs.get(written) ?? build, build))
       .map(({ path }) => ({ path: `${path}.build`, reason }));
   });
 }

@@ -22,7 +22,8 @@ export function ingressErrors(sections: PlatformSections): ConfigurationError[] 
   const { ingress, services } = sections;
   if (ingress === undefined) return [];
   const { className, gateway, hosts, certificateSecret, previews, annotations = {} } = ingress;
-  const [routes, places] = [routesOf(services), placesOfRoutes(services)];
+  const routes = routesOf(services);
+  const places = placesOfRoutes(services);
   const errors = [
     ...placed(listPlaces("routes", places), routeProblems(routes, hosts)),
     ...backendErrors(services),

@@ -5,10 +5,18 @@ import { isRecord, itemsOf, type Settings, textOf } from "../../stack-file/value
 export type Finding = { level: "error" | "warning" | "unknown"; reason: string; set?: Settings | undefined };
 
 /** A stack, and the version of its cluster. Each planned object has its `urn`, and Helm's have the kind `Release`. */
-export type Case = Record<"namespace" | "region" | "version", string> & { sections: Settings; objects: Settings[] };
+export interface Case {
+  namespace: string;
+  region: string;
+  version: string;
+  sections: Settings;
+  objects: Settings[];
+}
 
-/** @param read gives the API server's answer for a path. It is empty where there is nothing */
-export type Rule = (given: Case, read: (path: string) => Settings) => Finding[];
+/** Gives the API server's answer for a path. It is empty where there is nothing. */
+export type Read = (path: string) => Settings;
+
+export type Rule = (given: Case, read: Read) => Finding[];
 
 export const paths = {
   nodes: "/api/v1/nodes",

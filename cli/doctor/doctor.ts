@@ -8,31 +8,41 @@ import { lineOf } from "../../stack-file/errors";
 import type { Stack } from "../../stack-file/stack";
 import type { Settings } from "../../stack-file/values";
 import { Kubectl } from "../operate/kubectl";
-import { at, type Case, distinct, type Finding, mapsIn, paths, textAt } from "./case";
+import { at, type Case, distinct, type Finding, mapsIn, paths, type Rule, textAt } from "./case";
 import { apiServer, gateway, ingressClass, loadBalancers } from "./network";
 import { placement, storage } from "./nodes";
 import { istioCni, kindRules, operators, ownNamespace, twice } from "./operators";
 
 export const supported = [apiRelease, "1.37"] as const;
-/** Of the API server, by their paths. */
+/** The API server's answers, by their paths. */
 export type Answers = Record<string, Settings | Error>;
 
 /** All that speaks against a stack in a cluster, each once. A rule that reads a refused answer has no verdict. */
 export function findings(given: Case, answers: Answers): Finding[] {
-  const [minor = 0, oldest = 0, newest = 0] = [given.version, ...supported].map((each) => Number(each.split(".")[1]));
-  const reason = `the platform supports only Kubernetes ${supported.join(" to ")}`;
-  const all: Finding[] = minor >= oldest && minor <= newest ? [] : [{ level: "warning", reason }];
+  const all = versionFindings(given.version);
   const others = [ownNamespace, istioCni, placement, storage, loadBalancers, ingressClass, gateway, apiServer];
-  for (const rule of [...twice, ...kindRules(given), ...others]) {
-    const refusals: Finding[] = [];
-    const found = rule(given, (path) => {
-      const answer = answers[path] ?? {};
-      if (answer instanceof Error) refusals.push({ level: "unknown", reason: `can't read ${path}: ${answer.message}` });
-      return answer instanceof Error ? {} : answer;
-    });
-    all.push(...(refusals.length > 0 ? refusals : found));
-  }
-  return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
+  for (const rule of [...twice, ...kindRules(given), ...others]) all.push(...applyRule(rule, given, answers));
+  const byContent = new Map(all.map((each) => [JSON.stringify(each), each]));
+  return [...byContent.values()];
+}
+
+const minorOf = (version: string): number => Number(version.split(".")[1]);
+
+function versionFindings(version: string): Finding[] {
+  const [oldest, newest] = supported;
+  if (minorOf(version) >= minorOf(oldest) && minorOf(version) <= minorOf(newest)) return [];
+  return [{ level: "warning", reason: `the platform supports only Kubernetes ${oldest} to ${newest}` }];
+}
+
+function applyRule(rule: Rule, given: Case, answers: Answers): Finding[] {
+  const refusals: Finding[] = [];
+  const found = rule(given, (path) => {
+    const answer = answers[path] ?? {};
+    if (!(answer instanceof Error)) return answer;
+    refusals.push({ level: "unknown", reason: `can't read ${path}: ${answer.message}` });
+    return {};
+  });
+  return refusals.length > 0 ? refusals : found;
 }
 
 /** What a plan puts into the stack's own cluster. A program may export the platform's outputs under any name. */
@@ -46,7 +56,18 @@ export function caseOf({ resources, outputs }: Plan, { name, sections }: Stack, 
 /** Reads the cluster that a stack would use. Exit code 1 if something wouldn't work there. */
 export async function doctor(name: string, given: string | undefined): Promise<void> {
   const stack = await checkedStack(projectRoot, name);
-  const { sections } = stack;
+  const context = await contextOf(stack, given);
+  const kubectl = new Kubectl("kubectl", [`--context=${context}`]);
+  const version = textAt(await get(kubectl, "/version"), "gitVersion");
+  const plan = caseOf(await planStack(projectRoot, name), stack, version);
+  const found = findings(plan, await answersFor(plan, kubectl));
+  console.log(`Stack ${name} in the context ${context}, Kubernetes ${version}: ${counted(found.length, "finding")}`);
+  for (const finding of found) console.log(`\n${describe(finding, stack)}`);
+  console.log("\nNot examined: capacity, your rights to write, whether operators run. See docs/clusters.md");
+  if (found.some(({ level }) => level === "error")) process.exitCode = 1;
+}
+
+async function contextOf({ name, sections }: Stack, given: string | undefined): Promise<string> {
   if (sections.scope === "global" || at(sections, "cluster.source") === "eks")
     throw new UserError(`stack ${name} uses no existing cluster: it is shared by regions, or creates its own`);
   if (given === undefined && (sections.platform ?? at(sections, "cluster.stack")) !== undefined)
@@ -54,22 +75,30 @@ export async function doctor(name: string, given: string | undefined): Promise<v
   // Pulumi's provider takes the content too. kubectl would quote it, with its credentials.
   if (/[\n{]/.test(process.env.KUBECONFIG ?? "")) throw new UserError("KUBECONFIG must name a file for kubectl");
   const chosen = given ?? textAt(sections, "cluster.context");
-  const context = chosen || (await new Kubectl("kubectl", []).ask(["config", "current-context"])).trim();
-  const kubectl = new Kubectl("kubectl", [`--context=${context}`]);
-  const get = async (path: string) => JSON.parse(await kubectl.ask(["get", "--raw", path])) as Settings;
-  const version = textAt(await get("/version"), "gitVersion");
-  const plan = caseOf(await planStack(projectRoot, name), stack, version);
-  const apis = Object.values(operators).map(([, api]) => api);
-  apis.push(...plan.objects.map((each) => textAt(each, "apiVersion")));
+  if (chosen !== "") return chosen;
+  const current = await new Kubectl("kubectl", []).ask(["config", "current-context"]);
+  return current.trim();
+}
+
+async function get(kubectl: Kubectl, path: string): Promise<Settings> {
+  return JSON.parse(await kubectl.ask(["get", "--raw", path])) as Settings;
+}
+
+/** Asks for all that a rule may read. */
+async function answersFor({ objects }: Case, kubectl: Kubectl): Promise<Answers> {
+  const ofOperators = Object.values(operators).map(([, api]) => api);
+  const ofObjects = objects.map((each) => textAt(each, "apiVersion"));
+  const apis = distinct([...ofOperators, ...ofObjects]).map((api) => `/apis/${api}`);
   const answers: Answers = {};
-  for (const path of [...Object.values(paths), ...distinct(apis).map((api) => `/apis/${api}`)])
-    answers[path] = await get(path).catch((error: Error) => (error.message.includes("(NotFound)") ? {} : error));
-  const found = findings(plan, answers);
-  console.log(`Stack ${name} in the context ${context}, Kubernetes ${version}: ${counted(found.length, "finding")}`);
-  for (const { level, reason, set = {} } of found) {
-    const fixes = Object.entries(set).map(([path, value]) => ({ path, reason: `set it to ${JSON.stringify(value)}` }));
-    console.log([`\n${level}: ${reason}`, ...fixes.map(stack.located).map(lineOf)].join("\n  "));
+  for (const path of [...Object.values(paths), ...apis]) {
+    answers[path] = await get(kubectl, path).catch((error: Error) =>
+      error.message.includes("(NotFound)") ? {} : error,
+    );
   }
-  console.log("\nNot examined: capacity, your rights to write, whether operators run. See docs/clusters.md");
-  if (found.some(({ level }) => level === "error")) process.exitCode = 1;
+  return answers;
+}
+
+function describe({ level, reason, set = {} }: Finding, stack: Stack): string {
+  const fixes = Object.entries(set).map(([path, value]) => ({ path, reason: `set it to ${JSON.stringify(value)}` }));
+  return [`${level}: ${reason}`, ...fixes.map(stack.located).map(lineOf)].join("\n  ");
 }

@@ -13,12 +13,14 @@ const portsOf = (service: Settings): unknown[] => listAt(service, "spec.ports").
 export const loadBalancers: Rule = (given, read) =>
   ofKind(given, "Service").flatMap((own) => {
     if (at(own, "spec.type") !== "LoadBalancer") return [];
-    const [all, nodes] = [listAt(read(paths.balancers)), listAt(read(paths.nodes))];
+    const all = listAt(read(paths.balancers));
+    const nodes = listAt(read(paths.nodes));
     const alike = all.filter((each) => classOf(each) === classOf(own));
     const ofNodes = nodes.flatMap((node) => listAt(node, "status.addresses").map(({ address }) => address));
     const onNodes = alike.filter((each) => addressesOf(each).some(({ ip }) => ofNodes.includes(ip)));
     const rival = onNodes.find((each) => portsOf(each).some((port) => portsOf(own).includes(port)));
-    const [start, instead] = [`${titleOf(own)} needs a load balancer`, "or replace omega:gateway by omega:ingress"];
+    const start = `${titleOf(own)} needs a load balancer`;
+    const instead = "or replace omega:gateway by omega:ingress";
     if (rival !== undefined && titleOf(rival) !== titleOf(own))
       return error(`${start}, and ${titleOf(rival)} has its port on the nodes. Remove that Service, ${instead}`);
     const isInCloud = !classOf(own) && nodes.some((node) => /^(gce|azure):/.test(textAt(node, "spec.providerID")));
@@ -51,7 +53,8 @@ const selects = (selector: unknown, labels: Settings): boolean =>
 
 /** The listener of `ingress.gateway` must take the stack's routes. */
 export const gateway: Rule = (given, read) => {
-  const [ingress, own] = [recordOf(given.sections.ingress), given.namespace];
+  const ingress = recordOf(given.sections.ingress);
+  const own = given.namespace;
   if (ingress.gateway === undefined) return [];
   const { name, namespace = ingress.namespace, sectionName } = recordOf(ingress.gateway);
   const isOwn = (each: Settings) => nameOf(each) === own;
@@ -74,7 +77,8 @@ export const gateway: Rule = (given, read) => {
 };
 
 function contains(cidr: unknown, address: string): boolean {
-  const [[network = "", bits], list] = [String(cidr).split("/"), new BlockList()];
+  const [network = "", bits] = String(cidr).split("/");
+  const list = new BlockList();
   if (bits !== undefined) list.addSubnet(network, Number(bits), isIPv6(network) ? "ipv6" : "ipv4");
   return list.check(address, isIPv6(address) ? "ipv6" : "ipv4");
 }

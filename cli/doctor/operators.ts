@@ -1,6 +1,19 @@
 import type { Operator } from "../../components/foundation/operators/charts";
 import type { Settings } from "../../stack-file/values";
-import { at, type Case, distinct, error, listAt, mapsIn, nameOf, ofKind, paths, type Rule, textAt } from "./case";
+import {
+  at,
+  type Case,
+  distinct,
+  error,
+  listAt,
+  mapsIn,
+  nameOf,
+  ofKind,
+  paths,
+  type Read,
+  type Rule,
+  textAt,
+} from "./case";
 
 /** By their keys in `omega:operators`: the stack's Helm release, and a kind that shows one in a cluster. */
 export const operators: Record<Operator | "istio", [release: string, apiVersion: string, kind: string]> = {
@@ -22,7 +35,7 @@ const regionLabel = "metadata.labels.omega-platform/region";
 const releaseOf = (given: Case, name?: string) => ofKind(given, "Release").find((each) => each.name === name);
 const groupOf = (apiVersion: unknown): string => String(apiVersion).replace(/^\w+\.(?=istio\.io)|\/.*/g, "");
 const has = (api: Settings, kind: unknown): boolean => listAt(api, "resources").some((each) => each.kind === kind);
-const isRunning = (...[{ namespace, region }, read]: Parameters<Rule>): boolean =>
+const isRunning = ({ namespace, region }: Case, read: Read): boolean =>
   listAt(read(paths.namespaces)).some((each) => nameOf(each) === namespace && at(each, regionLabel) === region);
 
 /** A rule for each operator: the stack must not install one that the cluster has. */
@@ -44,8 +57,21 @@ export const ownNamespace: Rule = (given, read) => {
 export function kindRules({ objects }: Case): Rule[] {
   const used = objects.map(({ apiVersion = "v1", kind }) => [apiVersion, kind].map(String));
   if (objects.some(({ kind }) => kind === "HorizontalPodAutoscaler")) used.push(operators.metricsServer.slice(1));
-  return distinct(used.map(([api]) => groupOf(api))).map((group) => (given, read) => {
-    const [key, [release] = []] = Object.entries(operators).find(([, [, api]]) => groupOf(api) === group) ?? [];
+  const groups = distinct(used.map(([api]) => groupOf(api)));
+  return groups.map((group) => ruleOfGroup(group, used));
+}
+
+function operatorOf(group: string): { key?: string; release?: string } {
+  for (const [key, [release, api]] of Object.entries(operators)) {
+    if (groupOf(api) === group) return { key, release };
+  }
+  return {};
+}
+
+/** @param used the API version and the kind of each object */
+function ruleOfGroup(group: string, used: string[][]): Rule {
+  const { key, release } = operatorOf(group);
+  return (given, read) => {
     const defined = ["v1", ...ofKind(given, "CustomResourceDefinition").map((each) => textAt(each, "spec.group"))];
     if (defined.includes(group) || releaseOf(given, release) !== undefined) return [];
     const missing = used.filter(([api, kind]) => groupOf(api) === group && !has(read(`/apis/${String(api)}`), kind));
@@ -58,7 +84,7 @@ export function kindRules({ objects }: Case): Rule[] {
     const off = keys.map((each) => `operators.${each}`).filter((path) => at(given.sections, path) === false);
     if (off.length === 0) return error(`${reason}. Install the operator first`);
     return error(reason, Object.fromEntries(off.map((path) => [path, true])));
-  });
+  };
 }
 
 /** Istio's chart has a profile for each distribution whose CNI plug-ins are in folders of its own. */

@@ -28,7 +28,8 @@ export async function promote(from: string | undefined, name: string): Promise<v
  * @throws UserError if there are none, or if the two build an image differently
  */
 export function promoted(source: Stack, target: Stack): { entries: Record<string, string>; warnings: string[] } {
-  const [offered, pinned] = [recordOf(source.sections.images), recordOf(target.sections.images)];
+  const offered = recordOf(source.sections.images);
+  const pinned = recordOf(target.sections.images);
   // An inherited entry that the source doesn't use has never run there.
   const keys = Object.keys(offered).filter((key) => usesKey(source.images, key));
   if (keys.length === 0) {
@@ -55,7 +56,8 @@ export function promoted(source: Stack, target: Stack): { entries: Record<string
     }),
   ];
   for (const { written, reference, build } of target.images) {
-    const [given, winner] = [imageKey(written, entries), imageKey(written, { ...pinned, ...entries })];
+    const given = imageKey(written, entries);
+    const winner = imageKey(written, { ...pinned, ...entries });
     if (given === undefined || winner === undefined) continue;
     // A key with a tag wins. It is replaced only if the source has run the same image with the new version.
     if (winner !== given && source.images.some((each) => each.written === written))
@@ -71,7 +73,8 @@ export function promoted(source: Stack, target: Stack): { entries: Record<string
 
 /** An image has its build's arguments in it, such as the address of an API. */
 function otherBuilds(source: Stack, target: Stack, keys: readonly string[]): Problem[] {
-  const [theirs, ours] = [buildsOf(source).builds, buildsOf(target).builds];
+  const theirs = buildsOf(source).builds;
+  const ours = buildsOf(target).builds;
   const shown = (value: unknown): string =>
     value === null ? "from the environment" : (JSON.stringify(value) ?? "not set");
   return ours.flatMap((build) => {

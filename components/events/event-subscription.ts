@@ -26,7 +26,8 @@ function creatorsOn(bus: EventBus): Map<string, "program" | "topic"> {
  */
 export function createIfMissing(name: string, args: EventSubscriptionArgs, parent: pulumi.Resource): void {
   void Promise.resolve().then(() => {
-    const [known, key] = [creatorsOn(args.bus), args.subscription.deadLetterTopic];
+    const known = creatorsOn(args.bus);
+    const key = args.subscription.deadLetterTopic;
     if (known.has(key)) return;
     new EventSubscription(name, args, { parent });
     known.set(key, "topic");

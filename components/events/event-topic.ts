@@ -37,10 +37,8 @@ export class EventTopic extends pulumi.ComponentResource {
     const settings = topicSettings(topic, bus.isTiered);
     this.topic = bus.createTopic(`${name}-topic`, settings, { parent: this, ...dataOptions(args) });
     for (const subscription of subscriptions ?? topic.subscriptions ?? []) {
-      const [child, own] = [
-        `${name}-${subscription.consumer}`,
-        { bus, subscription, maxMessageBytes: topic.maxMessageBytes },
-      ];
+      const child = `${name}-${subscription.consumer}`;
+      const own = { bus, subscription, maxMessageBytes: topic.maxMessageBytes };
       if (subscriptions === undefined) createIfMissing(child, own, this);
       else new EventSubscription(child, own, { parent: this });
     }

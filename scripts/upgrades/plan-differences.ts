@@ -86,7 +86,8 @@ function comparedOf(resource: PlannedResource): object {
 function changes(before: unknown, now: unknown, path: string): Pick<Difference, "what" | "detail">[] {
   if (isDeepStrictEqual(before, now)) return [];
   const areNamed = [before, now].every((list) => list === undefined || hasNames(list));
-  const [old, fresh] = [entriesOf(before, areNamed), entriesOf(now, areNamed)];
+  const old = entriesOf(before, areNamed);
+  const fresh = entriesOf(now, areNamed);
   const below =
     old && fresh
       ? [...new Set([...Object.keys(old), ...Object.keys(fresh)])].flatMap((key) =>

@@ -56,7 +56,9 @@ export const furtherProjects = (): Project[] =>
  */
 export function plansOf(platformFolder: string, projects: readonly Project[]): Plans[] {
   const folder = mkdtempSync(join(tmpdir(), "omega-plans-"));
-  const [cwd, projectsFile, plansFile] = [join(folder, "project"), join(folder, "in.json"), join(folder, "out.json")];
+  const cwd = join(folder, "project");
+  const projectsFile = join(folder, "in.json");
+  const plansFile = join(folder, "out.json");
   try {
     mkdirSync(cwd);
     symlinkSync(join(packageRoot, "node_modules"), join(folder, "node_modules"));

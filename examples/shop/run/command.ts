@@ -121,8 +121,11 @@ async function update(folder: string): Promise<void> {
     stdio: "inherit",
     env: {
       ...process.env,
-      ...{ OMEGA_QUIET: "true", PULUMI_OPTION_SKIP_PREVIEW: "true" },
-      ...{ OMEGA_REHEARSAL_DIR: undefined, OMEGA_KUBECONFIG: undefined, OMEGA_CHARTS: undefined },
+      OMEGA_QUIET: "true",
+      PULUMI_OPTION_SKIP_PREVIEW: "true",
+      OMEGA_REHEARSAL_DIR: undefined,
+      OMEGA_KUBECONFIG: undefined,
+      OMEGA_CHARTS: undefined,
     },
   });
   // A terminal sends Ctrl-C to both, and the engine finishes what is under way.

@@ -48,12 +48,12 @@ export function readKubeconfig(path: string): Kubeconfig | undefined {
 export function apiOf(path: string, name?: string): KubernetesApi {
   const { clusters = [], users = [], "current-context": current } = readKubeconfig(path) ?? {};
   const isIt = (entry: { name: string }): boolean => entry.name === (name ?? current);
-  const [cluster, user] = [clusters.find(isIt)?.cluster, users.find(isIt)?.user];
-  const [ca, cert, key] = [
-    cluster?.["certificate-authority-data"],
-    user?.["client-certificate-data"],
-    user?.["client-key-data"],
-  ].map((data) => data && Buffer.from(data, "base64"));
+  const cluster = clusters.find(isIt)?.cluster;
+  const user = users.find(isIt)?.user;
+  const decode = (data?: string) => data && Buffer.from(data, "base64");
+  const ca = decode(cluster?.["certificate-authority-data"]);
+  const cert = decode(user?.["client-certificate-data"]);
+  const key = decode(user?.["client-key-data"]);
   const headers = user?.token === undefined ? {} : { authorization: `Bearer ${user.token}` };
   return new KubernetesApi(cluster?.server ?? "", { ca, cert, key, headers });
 }

@@ -47,7 +47,8 @@ function kindConfiguration(count: number): string {
 /** Creates the cluster with so many nodes for pods, or starts the one that is there. */
 export async function startKind(paths: RehearsalPaths, count: number, log: Log): Promise<KindCluster> {
   const folder = kindFolder(paths);
-  const [kubeconfig, config] = [join(folder, "kubeconfig"), join(folder, "config.yaml")];
+  const kubeconfig = join(folder, "kubeconfig");
+  const config = join(folder, "config.yaml");
   // Random, so that no cluster of the user's or of another rehearsal has the name.
   const fresh = { name: `omega-${randomBytes(4).toString("hex")}`, engine: await kindEngine(paths) };
   mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -94,7 +95,8 @@ async function kind(folder: string, ...argv: string[]): Promise<string> {
   const { name, engine }: Made = JSON.parse(readFileSync(madeFile(folder), "utf8"));
   const environment = { KIND_EXPERIMENTAL_PROVIDER: engine };
   if (argv[1] === "cluster") argv.push("--kubeconfig", join(folder, "kubeconfig"));
-  const [{ kind: program }, logFile] = [await provideTools(["kind"]), join(folder, "kind.log")];
+  const { kind: program } = await provideTools(["kind"]);
+  const logFile = join(folder, "kind.log");
   return run(program, [...argv, "--name", name], { environment, logFile }).catch((error: unknown) => {
     throw new UserError(`${messageOf(error)}\nSee ${logFile}, and https://kind.sigs.k8s.io/docs/user/known-issues/`);
   });

@@ -17,7 +17,9 @@ export async function forwardByKubectl(
   what: string,
 ): Promise<number> {
   const { kubectl } = await provideTools(["kubectl"]);
-  const [processes, prefix, { service, port }] = [new ProcessGroup(folder), forwardingOf(target), target];
+  const processes = new ProcessGroup(folder);
+  const prefix = forwardingOf(target);
+  const { service, port } = target;
   const running = processes.names().find((name) => name.startsWith(prefix));
   let own = running === undefined ? port : Number(running.slice(prefix.length));
   if (running !== undefined) await processes.stop(running);
