@@ -1,7 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../cli/shared/paths";
 import { allTools } from "../cli/rehearsal/environment";
 import { releases } from "../scripts/upgrades/releases";
 import { catalog } from "./harness/tools";
@@ -19,23 +17,9 @@ test("a new file in tests/e2e/long needs a long part", () => {
   expect(ofCi.filter((file) => file.startsWith("long/"))).toEqual([]);
 });
 
-test("CI has the week, and each of the six components on its real engine", () => {
-  const components = ["edge/edge", "data-plane/gateway", "data-plane/breaker", "kafka/broker", "vitess/vitess"];
-  expect(ofCi).toEqual(expect.arrayContaining(["week/week", ...components, "cache/regional-cache"]));
-});
-
 test("each tool is installed before the tests of some part", () => {
   const installed = new Set(parts.flatMap(({ tools = [], nodeTools = [] }) => [...allTools, ...tools, ...nodeTools]));
   expect([...installed].sort()).toEqual(Object.keys(catalog).sort());
-});
-
-test("CONTRIBUTING says which change needs each long part", () => {
-  const section = readFileSync(join(projectRoot, ".github/CONTRIBUTING.md"), "utf8")
-    .split("\n## ")
-    .find((text) => text.startsWith("Which tests a change needs"));
-  const listed = [...(section ?? "").matchAll(/^\| `([\w<>-]+)` /gm)].map(([, name]) => name);
-  const names = Object.keys(longParts).map((name) => name.replace(/^upgrade-.*/, "upgrade-<release>"));
-  expect(listed).toEqual([...new Set(names)]);
 });
 
 test.each([

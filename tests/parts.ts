@@ -4,7 +4,7 @@ import { toolsOfNodes } from "../cli/rehearsal/cluster/nodes/tools";
 import { releases } from "../scripts/upgrades/releases";
 import type { ToolName } from "./harness/tools";
 
-/** Files of tests/e2e that run together. CONTRIBUTING.md says which part a change needs. */
+/** Files of tests/e2e that run together. */
 export interface Part {
   /** Below tests/e2e, without `.test.ts`. A folder ends with a slash. They start in this order, so the longest come first. */
   files: readonly string[];
@@ -18,6 +18,11 @@ export interface Part {
   variables?: Record<string, string>;
 }
 
+interface LongPart extends Part {
+  /** Ends the sentence "Run it when you change …". `npm run tables` copies it into CONTRIBUTING.md. */
+  covers: string;
+}
+
 const kafka = ["kafka", "java-runtime"] as const;
 const vitess = ["mysqld", "vtctld", "vtctldclient", "vtgate", "vttablet"] as const;
 const mesh = ["istiod", "envoy"] as const;
@@ -27,14 +32,17 @@ const backups = ["plugin-barman-cloud", "plugin-barman-cloud-manifest", "barman"
 const shop = [...toolsOfNodes, ...kafka, ...vitess, "opentelemetry-collector", "redis-server", "chromium"] as const;
 
 /** `make test-long PART=<name>`. Each takes less than an hour on two cores, with its tools. */
-export const longParts: Record<string, Part> = {
+export const longParts: Record<string, LongPart> = {
   updates: {
+    covers: "how a program is run, planned or updated, the protection of data, jobs, previews, or `--manifests`",
     files: [
       ...["changes", "program-endings", "data-safety", "manifests", "workloads", "own-program", "environments"],
       ...["small-stack", "previous-layout", "rewritten-stack-files", "encrypted-configuration", "one-reader"],
     ],
   },
   stacks: {
+    covers:
+      "teams, tenants, the sample production, a component's arguments, `doctor`, or how a rehearsal starts and recovers",
     files: [
       "recovery",
       "saas",
@@ -48,21 +56,31 @@ export const longParts: Record<string, Part> = {
       "edge/files",
     ],
   },
-  regions: { files: ["long/regions", "long/faults", "long/edge-releases", "long/resharding-order"], isSerial: true },
+  regions: {
+    covers: "updates of several regions, the order of an update's steps, or the edge's uploads and purges",
+    files: ["long/regions", "long/faults", "long/edge-releases", "long/resharding-order"],
+    isSerial: true,
+  },
   providers: {
+    covers: "`cli/rehearsal/providers`, or the annotations that Pulumi's Kubernetes provider reads",
     files: ["long/kubernetes-provider", "long/real-provider", "kubernetes-provider", "providers", "node-pools"],
     tools: ["pulumi-resource-kubernetes"],
   },
   aws: {
+    covers: "an AWS resource, `cli/plan/tables`, or the roles in `docs/roles`",
     files: ["long/aws-provider", "long/team-rights", "long/linked-queue"],
     tools: ["terraform-provider-aws", "pulumi-with-clouds"],
     isSerial: true,
   },
   versions: {
+    covers:
+      "a pinned version, or the supported versions of Kubernetes and Node. It also fails when a pin is about to lose its support",
     files: ["long/newest-kubernetes", "long/pinned-versions", "node"],
     tools: ["newest-kube-apiserver", "newest-kube-controller-manager", "newest-kube-scheduler", "node-lts"],
   },
   packages: {
+    covers:
+      "a command, `package.json`, an export, how the pack is run, a template, an example, `provider/`, or `release.yml`",
     files: [
       ...["packages-commands", "examples", "policies-elsewhere", "packages", "packages-programs", "packages-projects"],
       ...["remote-component", "build", "release"],
@@ -70,8 +88,15 @@ export const longParts: Record<string, Part> = {
     tools: ["pulumi-language-yaml", "node-20", "node-24", "pnpm"],
     nodeTools: builder,
   },
-  pipelines: { files: ["pipelines/"], tools: ["pulumi-with-clouds", "node-24"], nodeTools: builder, isSerial: true },
+  pipelines: {
+    covers: "a template's workflows or stack files, `pr`, `build`, or the settings in `docs/ci.md`",
+    files: ["pipelines/"],
+    tools: ["pulumi-with-clouds", "node-24"],
+    nodeTools: builder,
+    isSerial: true,
+  },
   charts: {
+    covers: "a chart's version or values, certificates, or the shape of a Kubernetes object",
     files: [
       "validators",
       "longest-names",
@@ -88,6 +113,7 @@ export const longParts: Record<string, Part> = {
     ],
   },
   monitoring: {
+    covers: "an alert, a metric, the log agent, or `improve`",
     files: [
       ...["improve", "log-agent", "chaos", "alerts"],
       ...["cache", "database", "event", "saga", "tenant"].map((area) => `${area}-alerts`),
@@ -95,6 +121,8 @@ export const longParts: Record<string, Part> = {
     tools: ["prometheus", "promtool", "envoy", "opentelemetry-collector"],
   },
   pages: {
+    covers:
+      "receivers, monitors, or the values of Prometheus' chart. A crashing service pages through the real Alertmanager",
     files: ["long/pages"],
     nodeTools: [
       ...[...toolsOfNodes, "opentelemetry-collector" as const],
@@ -103,15 +131,18 @@ export const longParts: Record<string, Part> = {
     isSerial: true,
   },
   traffic: {
+    covers: "rate limits, routing by zone, or the gateway's pages",
     files: ["rate-limit", "pages", "locality", "counters"].map((name) => `data-plane/${name}`),
     tools: [...mesh, "ratelimit", "redis-server", "chromium"],
   },
   controllers: {
+    covers: "scale to zero, chaos experiments, canaries or External Secrets",
     files: ["long/keda", "long/chaos", "long/releases", "long/external-secrets"],
     tools: [...kafka, "keda-operator", "chaos-controller-manager", "rollouts-controller", "reloader", "prometheus"],
     isSerial: true,
   },
   data: {
+    covers: "`runtime/`, the schema registry or the contract for other languages",
     files: [
       ...["long/outbox", "long/kafka-sessions", "runtime/tenants"],
       ...["kafka/outbox", "kafka/dead-letters", "kafka/contract", "kafka/registry", "edge/drivers"],
@@ -119,36 +150,74 @@ export const longParts: Record<string, Part> = {
     tools: [...kafka, ...vitess, "postgres", "apicurio-registry", "prometheus", "envoy"],
     isSerial: true,
   },
-  events: { files: ["long/event-faults"], tools: [...kafka, "postgres", "mysqld"] },
+  events: {
+    covers: "the library's consumer, producer, outbox or inbox. Databases, brokers and replicas fail under load",
+    files: ["long/event-faults"],
+    tools: [...kafka, "postgres", "mysqld"],
+  },
   vitess: {
+    covers: "resharding, or Vitess' backups",
     files: ["long/resharding", "long/vitess-backups"],
     tools: [...kafka, ...vitess, "weed", "awscli", "python"],
     isSerial: true,
   },
   pods: {
+    covers: "a service's pod or rollout, links, egress, or image builds",
     files: ["nodes/", "long/links", "long/rollback", "long/images"],
     nodeTools: [...toolsOfNodes, ...builder, "containerd-2"],
     isSerial: true,
   },
   stores: {
+    covers: "PostgreSQL and its backups, or how stores run in a rehearsal's pods",
     files: ["long/postgres", "long/stores-in-pods"],
     nodeTools: [...toolsOfNodes, ...cloudNativePg, ...backups, ...kafka, ...vitess, "django"],
     isSerial: true,
   },
   moving: {
+    covers: "`run` or the `database` commands. Miniflux moves in with its data",
     files: ["long/miniflux", "long/run"],
     nodeTools: [...toolsOfNodes, ...cloudNativePg, ...backups, "miniflux"],
     isSerial: true,
   },
-  ingress: { files: ["long/ingress"], nodeTools: [...toolsOfNodes, "traefik"], isSerial: true },
-  kind: { files: ["long/kind"], tools: ["kind", "helm"] },
-  starts: { files: ["long/starts"], nodeTools: [...toolsOfNodes, ...cloudNativePg], isSerial: true },
-  shop: { files: ["shop/"], nodeTools: shop, isSerial: true },
-  orders: { files: ["long/shop"], nodeTools: shop, isSerial: true },
+  ingress: {
+    covers: "`init --from` or `omega:ingress`. A Compose file answers through Traefik, with a preview beside it",
+    files: ["long/ingress"],
+    nodeTools: [...toolsOfNodes, "traefik"],
+    isSerial: true,
+  },
+  kind: {
+    covers: "`--nodes kind`, or the version of kind",
+    files: ["long/kind"],
+    tools: ["kind", "helm"],
+  },
+  starts: {
+    covers: "what a new pod waits for, `minReadySeconds`, or `after-update` jobs",
+    files: ["long/starts"],
+    nodeTools: [...toolsOfNodes, ...cloudNativePg],
+    isSerial: true,
+  },
+  shop: {
+    covers: "`examples/shop`, or the mesh and gateway as pods use them",
+    files: ["shop/"],
+    nodeTools: shop,
+    isSerial: true,
+  },
+  orders: {
+    covers: "events, the outbox or sagas. The shop takes orders while pods and a broker are killed",
+    files: ["long/shop"],
+    nodeTools: shop,
+    isSerial: true,
+  },
   ...Object.fromEntries(
-    releases.map((release): [string, Part] => [
+    releases.map((release): [string, LongPart] => [
       `upgrade-${release}`,
-      { files: ["long/upgrades"], variables: { RELEASE: release }, isSerial: true },
+      {
+        covers:
+          "a resource's name or immutable input, or anything stored. There is one for each commit in `scripts/upgrades/releases.ts`",
+        files: ["long/upgrades"],
+        variables: { RELEASE: release },
+        isSerial: true,
+      },
     ]),
   ),
 };

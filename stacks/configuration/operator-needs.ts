@@ -112,11 +112,14 @@ export const installs = (operator: OperatorName, sections: Sections): boolean =>
   sections.operators[operator];
 
 /** The operators that a stack needs, whoever installs them, each with its title and reason. */
-export const neededOperators = (sections: Sections): { name: OperatorName; because: string }[] =>
+export const neededOperators = (sections: Sections): { name: OperatorName; title: string; because: string }[] =>
   Object.keys(definitions)
     .filter(isOperator)
     .filter((name) => isNeeded(name, sections))
-    .map((name) => ({ name, because: `${definitions[name].title}, because ${String(reasonFor(name, sections))}` }));
+    .map((name) => {
+      const { title } = definitions[name];
+      return { name, title, because: `${title}, because ${String(reasonFor(name, sections))}` };
+    });
 
 /**
  * Operators that a stack with the scope `services` installs, each with its reason: "KEDA, because services[0] scales by

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { type Command, listedOptions } from "../../cli/command";
 import { program } from "../../cli/commands";
 import { projectRoot } from "../../cli/shared/paths";
+import { runnableCommands } from "../../scripts/generate/command-table";
 
 const page = readFileSync(join(projectRoot, "docs/commands.md"), "utf8");
 const sectionOf = (title: string): string => page.split(`\n## ${title}\n`)[1]?.split("\n## ")[0] ?? "";
@@ -15,34 +16,8 @@ const rowsOf = (title: string): string[][] =>
 
 const codeIn = (cell = ""): string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, code = ""]) => code);
 
-/** What people can run, each with its whole name. */
-function runnable({ commands = {} }: Command, above = ""): [string, Command][] {
-  return Object.entries(commands).flatMap(([name, command]): [string, Command][] => {
-    if (command.isHidden) return [];
-    return command.commands === undefined ? [[above + name, command]] : runnable(command, `${above}${name} `);
-  });
-}
-
 const ownOptions = (command: Command) => listedOptions(command).filter(([name]) => name !== "help");
-const commands = runnable(program);
-
-test("the page has each command with exactly its options", () => {
-  const written = new Map<string, string[] | undefined>();
-  for (const [usages, , options = ""] of rowsOf("All commands")) {
-    const named = codeIn(options);
-    for (const name of codeIn(usages).map((usage) => usage.replace(/ [[<-].*/, ""))) {
-      if (options.startsWith("as above, without")) {
-        const above = written.get(name.replace("rehearse ", ""));
-        written.set(
-          name,
-          above?.filter((option) => !named.includes(option)),
-        );
-      } else written.set(name, options.startsWith("as ") ? written.get(named[0] ?? "") : named);
-    }
-  }
-  const real = commands.map(([name, command]) => [name, ownOptions(command).map(([option]) => `--${option}`)] as const);
-  expect(written).toEqual(new Map(real));
-});
+const commands = runnableCommands();
 
 test("the page explains each option, with its short form, variable and default", () => {
   const rows = rowsOf("Options");

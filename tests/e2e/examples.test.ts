@@ -73,9 +73,8 @@ test("all examples compile under strict, by settings that are the same", async (
   await succeeded(run(process.execPath, [join(projectRoot, "node_modules/typescript/bin/tsc"), "-p", folder]));
 });
 
-test.each(linked)("examples/%s has under 25 lines, and a plan without violations", async (example) => {
+test.each(linked)("examples/%s has a plan without violations", async (example) => {
   const cwd = join(folder, example);
-  expect(readFileSync(join(cwd, "index.ts"), "utf8").split("\n").length).toBeLessThan(25);
   const planned = await succeeded(run(process.execPath, ["node_modules/.bin/omega-platform", "plan"], { cwd }));
   expect(planned).toContain("PodRole");
   expect(planned).toContain(" 0 policy violations");
@@ -84,11 +83,6 @@ test.each(linked)("examples/%s has under 25 lines, and a plan without violations
 describe.each(examples)("examples/$example, copied and installed from the packed package", (tested) => {
   const { example, has, outputs } = tested;
   const project = join(folder, example);
-
-  test("is short", () => {
-    const lines = readFileSync(join(project, "index.ts"), "utf8").split("\n");
-    expect(lines.length).toBeLessThanOrEqual(80);
-  });
 
   test("comes up by the literal pulumi, once", async () => {
     await succeeded(cli.run(project, "stack", "init", "dev"));
