@@ -5,6 +5,7 @@ import { cachedPathsOf } from "./edge/plan";
 import { buildPurges } from "./edge/purges";
 import { buildGlobal, type GatewayAddresses } from "./global";
 import type { LinkContext, PlatformArgs, PlatformProviders } from "./links/link";
+import { addErrorHooks } from "./error-hooks";
 import { withPatches } from "./patches/patches";
 import { buildRegion, outputsVersion, type RegionOutputs } from "./region";
 import { Scope } from "./schema";
@@ -53,6 +54,7 @@ export function buildPlatform(
     return typeof args.links === "function" ? args.links(context) : (args.links ?? {});
   };
   const affected = pulumi.runtime.isDryRun() ? affectedBy(config, config.relatedStacks) : [];
+  addErrorHooks();
   const outputs = withPatches(config, () => buildInRegion(config, { links }));
   return withProviders({ ...outputs, ...(affected.length === 0 ? {} : { affected }) }, providers);
 }

@@ -74,9 +74,18 @@ export function operateCommands(kind: "realTarget" | "rehearsedTarget", options:
   return {
     status: {
       summary: "Show images, ready pods, last jobs and stores, and why something isn't ready",
-      options,
+      options: {
+        ...options,
+        wait: flag("Wait until all is healthy, canaries too. Exit code 1 if something fails"),
+        timeout: { ...text("<duration>", "How long --wait waits, e.g. 90s or 1h"), default: "30m" },
+      },
       further: "[service or job]",
-      run: async (values, names) => (await import("./status.js")).status(await targetOf(values), names),
+      run: async (values, names) => {
+        const { awaitHealth, secondsOf, status } = await import("./status.js");
+        const timeoutSeconds = secondsOf(String(values.timeout));
+        const target = await targetOf(values);
+        await (values.wait ? awaitHealth(target, names, timeoutSeconds) : status(target, names));
+      },
     },
     logs: {
       summary: "Print the logs of a service's or a job's pods",

@@ -1,25 +1,6 @@
 import { type ChildProcessWithoutNullStreams, spawn, type SpawnOptions } from "node:child_process";
-import type { types } from "@pulumi/kubernetes";
+import type { LiveObject } from "../../components/kubernetes/live";
 import { UserError } from "../shared/errors";
-
-export type Pod = types.output.core.v1.Pod;
-export type Deployment = types.output.apps.v1.Deployment;
-export type ReplicaSet = types.output.apps.v1.ReplicaSet;
-export type PersistentVolumeClaim = types.output.core.v1.PersistentVolumeClaim;
-export type Job = types.output.batch.v1.Job;
-export type CronJob = types.output.batch.v1.CronJob;
-export type Event = types.output.core.v1.Event;
-
-/** As the API server sends an object: it leaves out what is empty. */
-export type Live<Of> = Of extends (infer Item)[]
-  ? Live<Item>[]
-  : Of extends object
-    ? string extends keyof Of
-      ? Of
-      : { [Key in keyof Of]?: Live<Of[Key]> }
-    : Of;
-
-export type LiveObject = Live<Kinds[keyof Kinds]>;
 
 interface Ended {
   code: number;
@@ -83,21 +64,3 @@ export class Kubectl {
     return found.items ?? [found];
   }
 }
-
-interface Kinds {
-  Pod: Pod;
-  Deployment: Deployment;
-  ReplicaSet: ReplicaSet;
-  PersistentVolumeClaim: PersistentVolumeClaim;
-  Job: Job;
-  CronJob: CronJob;
-  Event: Event;
-}
-
-/** The objects of one kind, the newest first. */
-export const ofKind = <Kind extends keyof Kinds>(kind: Kind, objects: readonly LiveObject[]): Live<Kinds[Kind]>[] =>
-  objects
-    .filter((object) => object.kind === kind)
-    .sort((one, other) =>
-      (other.metadata?.creationTimestamp ?? "").localeCompare(one.metadata?.creationTimestamp ?? ""),
-    ) as Live<Kinds[Kind]>[];

@@ -1,5 +1,5 @@
 import { runLabel } from "../../components/kubernetes/names";
-import type { Live, Pod } from "./kubectl";
+import type { Live, Pod } from "../../components/kubernetes/live";
 import type { Shell } from "./pipe";
 
 export type Template = Pick<Live<Pod>, "metadata" | "spec">;

@@ -1,7 +1,8 @@
 import { images } from "../../components/shared/images";
 import { UserError } from "../shared/errors";
 import { selectorOf, type Workload, workloadNamed } from "./deployed";
-import { type Kubectl, ofKind } from "./kubectl";
+import { ofKind } from "../../components/kubernetes/live";
+import type { Kubectl } from "./kubectl";
 import { claimsIn, type Template } from "./run-pod";
 import { hasTerminal, inPod, warnOfOwnShell } from "./session";
 import type { Target } from "./targets";

@@ -3,9 +3,10 @@ import { randomBytes } from "node:crypto";
 import { constants } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { messageOf, UserError } from "../shared/errors";
-import { type Kubectl, type Live, ofKind, type Pod } from "./kubectl";
+import { type Live, ofKind, type Pod } from "../../components/kubernetes/live";
+import type { Kubectl } from "./kubectl";
 import { ownOutput, pipe, started, type Streams } from "./pipe";
-import { containersOf, reasonOf } from "./reasons";
+import { containersOf, reasonOf } from "../../components/kubernetes/reasons";
 import { copyName, type RunArgs, runPod, shellOf, type Template } from "./run-pod";
 
 /** Runs commands in a container. Each returns its exit code, and throws a UserError if its output is cut short. */

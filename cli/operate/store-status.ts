@@ -1,8 +1,9 @@
 import { UserError } from "../shared/errors";
 import { valueAtPath } from "../shared/property-path";
 import { quantity } from "../../components/kubernetes/quantity";
-import { type Kubectl, type Live, type LiveObject, ofKind, type PersistentVolumeClaim } from "./kubectl";
-import { isLiving, isReady, joined, podNotes } from "./reasons";
+import { type Live, type LiveObject, ofKind, type PersistentVolumeClaim } from "../../components/kubernetes/live";
+import type { Kubectl } from "./kubectl";
+import { isLiving, isReady, joined, podNotes } from "../../components/kubernetes/reasons";
 import {
   archiveFailure,
   type ClusterEngine,
@@ -11,7 +12,8 @@ import {
   recoveryWindow,
   type Store,
 } from "./stores";
-import { age, table, type TableRow } from "./table";
+import { type HealthRow, isForbidden } from "./health";
+import { age, table } from "./table";
 
 /** What an operator's object asks for, and says about its backups. */
 interface Wanted {
@@ -22,30 +24,44 @@ interface Wanted {
   size: unknown;
   backup: string;
   notes?: string[];
+  /** Whether its operator is at work, e.g. between the restarts of two instances. */
+  isChanging?: boolean;
+  /** As its operator counts them. Default: the ready pods. */
+  readyInstances?: number;
 }
+
+export const storeTable = (rows: readonly HealthRow[]): string =>
+  table(["STORE", "NAMESPACE", "ENGINE", "STATUS", "DISK", "LAST BACKUP"], rows);
 
 /** @param now in milliseconds */
-export async function storeReport(stores: readonly Store[], kubectl: Kubectl, now: number): Promise<string> {
-  const rows = stores.map(async (store): Promise<TableRow> => {
-    const { cells, notes = [] } = await stateOf(store, kubectl, now).catch((error: unknown) => {
-      // One who may see services needn't have rights in a store's namespace.
-      if (error instanceof UserError) return { cells: ["unknown"], notes: [error.message] };
-      throw error;
+export function storeRows(stores: readonly Store[], kubectl: Kubectl, now: number): Promise<HealthRow[]> {
+  const rows = stores.map(async (store): Promise<HealthRow> => {
+    const state = await stateOf(store, kubectl, now).catch((error: unknown): HealthRow => {
+      if (!(error instanceof UserError)) throw error;
+      return { cells: ["unknown"], notes: [error.message], health: isForbidden(error) ? "healthy" : "pending" };
     });
-    return { cells: [store.name, store.namespace ?? "-", store.engine, ...cells], notes };
+    return { ...state, cells: [store.name, store.namespace ?? "-", store.engine, ...state.cells] };
   });
-  return table(["STORE", "NAMESPACE", "ENGINE", "STATUS", "DISK", "LAST BACKUP"], await Promise.all(rows));
+  return Promise.all(rows);
 }
 
-async function stateOf(store: Store, cluster: Kubectl, now: number): Promise<TableRow> {
+async function stateOf(store: Store, cluster: Kubectl, now: number): Promise<HealthRow> {
   if (store.namespace === undefined) {
-    return { cells: ["managed by AWS", ...ofManaged[store.engine](store.resource.outputs ?? {})] };
+    return { cells: ["managed by AWS", ...ofManaged[store.engine](store.resource.outputs ?? {})], health: "healthy" };
   }
   const kubectl = cluster.in(store.namespace);
   const [, group, kind] = /^kubernetes:(.+)\/.+:(.+)$/.exec(store.resource.type) ?? [];
   const [object] = await kubectl.get<object>(`${kind}.${group}`, store.name);
-  if (object === undefined) return { cells: ["missing"], notes: [`its ${kind} was deleted`] };
-  const { selector, instances, size, backup, notes = [] } = await ofOperator[store.engine](object, kubectl, now);
+  if (object === undefined) return { cells: ["missing"], notes: [`its ${kind} was deleted`], health: "failed" };
+  const {
+    selector,
+    instances,
+    size,
+    backup,
+    notes = [],
+    isChanging = false,
+    readyInstances,
+  } = await ofOperator[store.engine](object, kubectl, now);
   const [objects, claims] = await Promise.all([
     kubectl.get("pods", `--selector=${selector}`),
     kubectl.get("persistentvolumeclaims"),
@@ -54,8 +70,10 @@ async function stateOf(store: Store, cluster: Kubectl, now: number): Promise<Tab
   const used = pods.flatMap(({ spec }) => spec?.volumes?.map((each) => each.persistentVolumeClaim?.claimName) ?? []);
   const own = ofKind("PersistentVolumeClaim", claims).filter(({ metadata }) => used.includes(metadata?.name));
   const disk = diskOf(own, size);
+  const ready = pods.filter(isReady).length;
   return {
-    cells: [`${pods.filter(isReady).length}/${instances} ready`, disk.text, backup],
+    health: (readyInstances ?? ready) >= instances && !isChanging ? "healthy" : "pending",
+    cells: [`${ready}/${instances} ready`, disk.text, backup],
     notes: [
       ...podNotes(
         pods.filter((pod) => !isReady(pod)),
@@ -94,6 +112,7 @@ const ofOperator: Record<ClusterEngine, (object: object, kubectl: Kubectl, now: 
     return {
       selector: `cnpg.io/cluster=${metadata.name},cnpg.io/podRole=instance`,
       instances: spec.instances,
+      readyInstances: Number(valueAtPath(object, "status.readyInstances") ?? 0),
       size: spec.storage?.size,
       backup: window === undefined ? "no backups" : ago(window.lastSuccessfulBackupTime, now),
       notes: [phase === "Cluster in healthy state" ? undefined : phase, window && archiveFailure(cluster)]
@@ -129,6 +148,7 @@ const ofOperator: Record<ClusterEngine, (object: object, kubectl: Kubectl, now: 
     selector: `app=${textAt(object, "metadata.name")},app.kubernetes.io/name=dragonfly`,
     instances: Number(valueAtPath(object, "spec.replicas")),
     size: valueAtPath(object, "spec.snapshot.persistentVolumeClaimSpec.resources.requests.storage"),
+    isChanging: textAt(object, "status.phase") !== "Ready" || valueAtPath(object, "status.isRollingUpdate") === true,
     backup: "-",
   }),
 };

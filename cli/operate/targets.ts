@@ -1,17 +1,16 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { constants, homedir, tmpdir } from "node:os";
-import { join } from "node:path";
+import { existsSync } from "node:fs";
 import { stackFilePath } from "../../stack-file/project";
 import { commandLine, option } from "../shared/command-line";
 import { UserError } from "../shared/errors";
 import { projectRoot } from "../shared/paths";
+import { exportState } from "../shared/pending-operations";
 import { stackIn } from "../plan/stack-file";
 import { type StoredResource, storedResources } from "../plan/stored-state";
 import { rehearsalPlaces } from "../rehearsal/shared/paths";
 import { chosenStack } from "../chosen-stack";
 import { metadataOf, type Workload, workloadsIn } from "./deployed";
-import { Kubectl, runProgram } from "./kubectl";
-import { storesIn } from "./stores";
+import { Kubectl } from "./kubectl";
+import { kubectlOf, providerSettings, pulumiOf, revealed } from "./stack-access";
 
 /** A stack that is deployed, and the way to its cluster. */
 export interface Target {
@@ -42,17 +41,13 @@ export async function realTarget({ stack: given, context }: TargetOptions): Prom
   const [first] = known;
   if (first === undefined)
     throw new UserError(`stack ${stack} has no services or stores: pulumi up creates them. ${ofRehearsal}`);
-  const settingsIn = (all: StoredResource[]) =>
-    all.find(({ urn, id }) => `${urn}::${id}` === first.provider)?.inputs ?? {};
-  const plain = settingsIn(resources);
+  const plain = providerSettings(resources, first.provider);
   const isEncrypted = [plain.kubeconfig, plain.context].some((value) => typeof value === "object");
-  const settings = isEncrypted ? settingsIn(await exported(stack, "--show-secrets")) : plain;
-  const [kubeconfig, chosen] = [textOf(settings.kubeconfig), context ?? textOf(settings.context)];
-  const file = kubeconfig === undefined || context !== undefined ? undefined : fileWith(kubeconfig);
-  const kubectl = new Kubectl("kubectl", [
-    ...(file === undefined ? [] : [`--kubeconfig=${file}`]),
-    ...(chosen === undefined ? [] : [`--context=${chosen}`]),
-  ]);
+  const settings = isEncrypted
+    ? revealed(providerSettings(await exported(stack, "--show-secrets"), first.provider))
+    : plain;
+  const kubectl = kubectlOf(settings, context);
+  const chosen = context ?? (settings.context || undefined);
   // Without a context in the stack, the current one may be another cluster with the same names.
   const found = await (workloads.length > 0
     ? kubectl.in(first.namespace).get("serviceaccounts")
@@ -67,10 +62,10 @@ export async function realTarget({ stack: given, context }: TargetOptions): Prom
   return { resources, workloads, kubectl, isRehearsed: false, platformImage };
 }
 
-/** Objects by which the stack's cluster is known: the ServiceAccounts of its workloads, or else its stores' namespaces. */
+/** Objects by which the stack's cluster is known: the ServiceAccounts of its workloads, or else its namespaces. */
 function landmarksIn(resources: readonly StoredResource[]): Omit<Workload, "isJob">[] {
   const workloads = workloadsIn(resources);
-  if (workloads.length > 0 || storesIn(resources).length === 0) return workloads;
+  if (workloads.length > 0) return workloads;
   return resources
     .filter(({ type }) => type === "kubernetes:core/v1:Namespace")
     .map((resource) => ({ ...metadataOf(resource), provider: resource.provider }));
@@ -85,40 +80,10 @@ function mirrored(stack: string, image: string): string {
 const ofRehearsal = "For a rehearsed stack, put rehearse before the command";
 
 async function exported(stack: string, ...flags: string[]): Promise<StoredResource[]> {
-  // Otherwise Pulumi would ask where to sign in, and its question wouldn't be shown.
-  const argv = ["stack", "export", "--non-interactive", `--stack=${stack}`, ...flags];
-  const { code, output, errors } = await runProgram("pulumi", argv, { cwd: projectRoot }).catch((error: unknown) => {
-    throw error instanceof UserError ? new UserError(`${error.message}. ${ofRehearsal}`) : error;
+  const state = await exportState(pulumiOf(stack), ...flags).catch((error: unknown) => {
+    throw error instanceof UserError ? new UserError(`${error.message}\n${ofRehearsal}`) : error;
   });
-  if (code !== 0) throw new UserError(`pulumi stack export failed: ${errors.trim()}\n${ofRehearsal}`);
-  return (JSON.parse(output) as { deployment?: { resources?: StoredResource[] } }).deployment?.resources ?? [];
-}
-
-/** An exported secret has its value as JSON in `plaintext`. */
-function textOf(value: unknown): string | undefined {
-  if (typeof value === "object" && value !== null && "plaintext" in value) {
-    return textOf(JSON.parse(String(value.plaintext)));
-  }
-  return typeof value === "string" && value !== "" ? value : undefined;
-}
-
-/**
- * @param kubeconfig a path or the content, as the provider takes it. The content may have credentials
- * @returns undefined for a path that this machine lacks, e.g. of the runner that updated the stack: kubectl then finds its own
- */
-function fileWith(kubeconfig: string): string | undefined {
-  if (!/[\n{]/.test(kubeconfig)) {
-    const path = kubeconfig.replace(/^~(?=\/)/, homedir());
-    return existsSync(path) ? path : undefined;
-  }
-  const folder = mkdtempSync(join(tmpdir(), "omega-kubeconfig-"));
-  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
-  // A signal would end this process without that. A command with a listener of its own ends by itself.
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
-    process.once(signal, () => process.listenerCount(signal) === 0 && process.exit(128 + constants.signals[signal]));
-  }
-  writeFileSync(join(folder, "config"), kubeconfig, { mode: 0o600 });
-  return join(folder, "config");
+  return state.deployment.resources ?? [];
 }
 
 /** A stack of `rehearse up`. */

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { inProject } from "./project";
 import { readFileIfExists } from "../shared/files";
+import type { PendingOperation } from "../shared/pending-operations";
 
 interface Backend {
   /** Folder of Pulumi's file backend. */
@@ -27,7 +28,7 @@ export interface StoredResource {
 interface StoredState {
   resources?: StoredResource[];
   /** Operations that an engine was killed in. */
-  pending_operations?: object[];
+  pending_operations?: PendingOperation[];
 }
 
 /**

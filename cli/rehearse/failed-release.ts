@@ -7,13 +7,15 @@ export const workloadNames = (resources: readonly PlannedResource[]): string[] =
 
 const rehearsed = (stack: string, command: string): string => `npx omega-platform rehearse ${command} --stack ${stack}`;
 
-/** Replaces each `kubectl logs` that a provider or a job suggests: plain kubectl doesn't reach the rehearsed cluster. */
+/** Replaces the commands that the components' hooks suggest, which don't reach the rehearsed cluster. */
 export const withOwnCommands = (text: string, stack: string, workloads: readonly string[]): string =>
-  text.replace(
-    /kubectl (-n \S+ logs \S+ -c ([\w-]+)( --previous)?)/g,
-    (_, argv: string, container: string, previous: string = "") =>
-      workloads.includes(container) ? rehearsed(stack, `logs ${container}${previous}`) : kubectlLine(stack, argv),
-  );
+  text
+    .replaceAll("omega-platform status", "omega-platform rehearse status")
+    .replace(
+      /kubectl (-n \S+ logs \S+ -c ([\w-]+)( --previous)?)/g,
+      (_, argv: string, container: string, previous: string = "") =>
+        workloads.includes(container) ? rehearsed(stack, `logs ${container}${previous}`) : kubectlLine(stack, argv),
+    );
 
 /**
  * What to do after a failed update, if services or jobs failed it. Otherwise nothing.

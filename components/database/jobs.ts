@@ -9,6 +9,7 @@ import type { StoreEndpoint } from "../shared/store-connection";
 import { restricted, restrictedPod, undisturbed } from "../service/pod";
 import { type ContainerResources, resourceRequirements } from "../service/size";
 import { derived, text } from "../shared/inputs";
+import { type JobRuns, retriedIfFailed, withJobRecovery } from "../updates/job";
 
 type Container = types.input.core.v1.Container;
 type Volume = types.input.core.v1.Volume;
@@ -109,8 +110,7 @@ export function jobPod(job: DatabaseJob): types.input.core.v1.PodTemplateSpec {
   };
 }
 
-export interface JobRun {
-  namespace: pulumi.Input<string>;
+export interface JobRun extends Omit<JobRuns, "prefix"> {
   job: Omit<DatabaseJob, "name">;
   /** What it applies. A Job can't be changed, so other content makes a new one. */
   content: unknown[];
@@ -123,20 +123,22 @@ export interface JobRun {
 /** Runs a job during the update, which waits for it. If it fails, the next update runs it again. */
 export function runJob(
   name: string,
-  { namespace, job, content, deadlineSeconds, retries = 4 }: JobRun,
+  { namespace, job, content, deadlineSeconds, retries = 4, isRestartable }: JobRun,
   options: pulumi.CustomResourceOptions,
 ): kubernetes.batch.v1.Job {
   const digest = derived(content, (known) =>
     createHash("sha256").update(JSON.stringify(known)).digest("hex").slice(0, 10),
   );
+  // The name becomes a label of its pods, which has 63 characters.
+  const prefix = shortened(name, 52);
+  const timeout = `${deadlineSeconds}s`;
   return new kubernetes.batch.v1.Job(
     `${name}-job`,
     {
       metadata: {
-        // It becomes a label of its pods, which has 63 characters.
-        name: text`${shortened(name, 52)}-${digest}`,
+        name: text`${prefix}-${digest}`,
         namespace,
-        annotations: { "pulumi.com/replaceUnready": "true" },
+        annotations: retriedIfFailed,
       },
       spec: {
         ...ignoringDisruptions,
@@ -145,7 +147,10 @@ export function runJob(
         template: jobPod({ ...job, name }),
       },
     },
-    { ...options, ...jobOptions, customTimeouts: { create: `${deadlineSeconds}s` } },
+    withJobRecovery(
+      { namespace, prefix, isRestartable },
+      { ...options, ...jobOptions, customTimeouts: { create: timeout, update: timeout } },
+    ),
   );
 }
 

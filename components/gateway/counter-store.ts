@@ -18,6 +18,7 @@ import { type AddressValues, limiterName, type RedisAddress } from "./rate-limit
 import { formerName } from "../shared/aliases";
 import { images } from "../shared/images";
 import type { PlainAt } from "../shared/results";
+import { awaitedDeployment } from "../updates/deployment";
 
 export interface CounterStoreArgs {
   /** Name of the rate limiter's namespace. */
@@ -58,7 +59,7 @@ export class CounterStore extends pulumi.ComponentResource {
 
     const account = podAccount(name, metadata, child);
 
-    const deployment = new kubernetes.apps.v1.Deployment(
+    const deployment = awaitedDeployment(
       `${name}-deployment`,
       {
         metadata: { ...metadata, annotations: { "omega-policies/single-replica": "two would each count a part" } },

@@ -25,6 +25,7 @@ import { proxyAnnotations } from "../service/pod";
 import { limitDisruption, podAccount } from "../service/platform-pods";
 import { type DeepInput, derived, unwrapped } from "../shared/inputs";
 import { credentialsAnnotations } from "../service/credentials";
+import { awaitedDeployment } from "../updates/deployment";
 import { rateLimitPatches } from "./rate-limit-filters";
 import { type GatewayWorkload, limiterAccess } from "./rate-limiter-access";
 import {
@@ -105,7 +106,7 @@ export class RateLimiter extends pulumi.ComponentResource {
       child,
     );
 
-    const deployment = new kubernetes.apps.v1.Deployment(
+    const deployment = awaitedDeployment(
       `${name}-deployment`,
       {
         metadata,

@@ -5,6 +5,7 @@ import { disruptionBudgetSpec } from "../service/availability";
 import { Size } from "../service/size";
 import { podAccount } from "../service/platform-pods";
 import { derived, picked, unwrapped } from "../shared/inputs";
+import { awaitedDeployment } from "../updates/deployment";
 import type { GatewayArgs, LoadBalancer } from "./gateway-args";
 import { isOpen, openAnnotation, plainPort } from "./internet";
 import { gatewayNetworkPolicySpec } from "./network-policy";
@@ -37,7 +38,7 @@ export function makeWorkload(
     trustedProxies: proxiesBefore(args),
     isDirect: targetsPods(loadBalancer),
   };
-  const deployment = new kubernetes.apps.v1.Deployment(
+  const deployment = awaitedDeployment(
     `${name}-deployment`,
     {
       metadata,

@@ -77,3 +77,6 @@ export const runLabel = "omega-platform/run";
 
 /** Annotation of a Deployment that has no replicas while no events wait for it. */
 export const scaleToZeroAnnotation = "omega-platform/scale-to-zero";
+
+/** Argo CD applies objects in the order of this annotation. Only jobs that run after an update have it. */
+export const syncWaveAnnotation = "argocd.argoproj.io/sync-wave";

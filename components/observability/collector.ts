@@ -11,6 +11,7 @@ import { zoneSpread } from "../service/pod";
 import { limitConnections, limitDisruption, podAccount } from "../service/platform-pods";
 import { collectorHost, otlpPort } from "../shared/collector-address";
 import { derived, field, unwrapped } from "../shared/inputs";
+import { awaitedDeployment } from "../updates/deployment";
 import { authorizationVariable, collectorConfiguration } from "./collector-configuration";
 import { collectorPodSpec, configurationFile, defaultCollectorImage } from "./collector-pod";
 import { collectorMetricsPort, jobs } from "./scraping";
@@ -67,7 +68,7 @@ export class TelemetryCollector extends pulumi.ComponentResource {
     );
     const account = podAccount(name, metadata, child);
 
-    const deployment = new kubernetes.apps.v1.Deployment(
+    const deployment = awaitedDeployment(
       `${name}-deployment`,
       {
         metadata,

@@ -5,6 +5,7 @@ import { toDns } from "../service/network-policy";
 import { limitConnections, podAccount } from "../service/platform-pods";
 import { otlpPort } from "../shared/collector-address";
 import { derived } from "../shared/inputs";
+import { withWorkloadHooks } from "../updates/hooks";
 import { logAgentConfiguration, logPositions, podLogs } from "./collector-configuration";
 import { collectorPodSpec, configurationFile, defaultCollectorImage } from "./collector-pod";
 import { collectorMetricsPort, jobs } from "./scraping";
@@ -79,7 +80,7 @@ export class LogAgent extends pulumi.ComponentResource {
           },
         },
       },
-      child,
+      withWorkloadHooks(name, child),
     );
 
     limitConnections(

@@ -1,6 +1,6 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { runLabel } from "../kubernetes/names";
+import { runLabel, syncWaveAnnotation } from "../kubernetes/names";
 import { unwrapped } from "../shared/inputs";
 import { fieldOf, merged } from "../shared/patch";
 
@@ -20,7 +20,7 @@ export interface UpdatedService {
 export const revisionLabel = "omega-platform/revision";
 
 /** Argo CD applies it once the objects without a wave are healthy. */
-export const lastSyncWave = { "argocd.argoproj.io/sync-wave": "1" };
+export const lastSyncWave = { [syncWaveAnnotation]: "1" };
 
 /** All nodes that the pod may run on have the same value, so an old pod on any node counts. */
 const everyNode = "kubernetes.io/os";

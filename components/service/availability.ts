@@ -20,18 +20,6 @@ export const workerReadySeconds = 12;
 /** The old pod stops before the new one starts, for services that must not run twice. */
 export const oneAtATime: types.input.apps.v1.DeploymentStrategy = { type: "Recreate" };
 
-/**
- * Annotation for `oneAtATime`. Until the old pod has stopped, the Deployment keeps its revision and its conditions, and Pulumi's own
- * check could take that for a finished update. Kubernetes leaves out `updatedReplicas` while it is 0.
- */
-export const untilReplaced = {
-  "pulumi.com/waitFor": JSON.stringify([
-    "jsonpath={.status.updatedReplicas}",
-    'jsonpath={.status.conditions[?(@.type=="Available")].status}=True',
-    'jsonpath={.status.conditions[?(@.type=="Progressing")].reason}=NewReplicaSetAvailable',
-  ]),
-};
-
 /** A share, rounded up: one of two replicas, 25 of a hundred. So draining a large service's nodes doesn't take forever. */
 export function disruptionBudgetSpec(
   matchLabels: Record<string, string>,

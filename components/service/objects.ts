@@ -4,6 +4,9 @@ import { runLabel, scaleToZeroAnnotation } from "../kubernetes/names";
 import { Bulkhead, priorityClassName, Protocol, tierPriorityClassName } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
 import { derived, isPending, picked, type Plain, unwrapped } from "../shared/inputs";
+import { awaitedDeployment } from "../updates/deployment";
+import { withErrorHook } from "../updates/hooks";
+import { notAwaited } from "../updates/notices";
 import { revisionLabel } from "./after-update";
 import { type AgenticServiceArgs, serviceBounds } from "./agentic-service-args";
 import {
@@ -18,14 +21,7 @@ import {
   scaledObjectSpec,
   scalesToZero,
 } from "./autoscaling";
-import {
-  disruptionBudgetSpec,
-  mostRolloutRounds,
-  oneAtATime,
-  rollingUpdate,
-  untilReplaced,
-  workerReadySeconds,
-} from "./availability";
+import { disruptionBudgetSpec, mostRolloutRounds, oneAtATime, rollingUpdate, workerReadySeconds } from "./availability";
 import { needsCredentials, withRoleHosts } from "./aws-role";
 import { contractAnnotations, healthBounds, metricsPath } from "./contract";
 import { filledContract } from "./contract-args";
@@ -114,7 +110,11 @@ export function createAddress(service: ServiceObjects): kubernetes.core.v1.Servi
     "pulumi.com/skipAwait": "true",
   }));
   const spec = { selector, ports: derived(ports, servicePorts) };
-  return new kubernetes.core.v1.Service(`${name}-service`, { metadata: { ...metadata, annotations }, spec }, child);
+  return new kubernetes.core.v1.Service(
+    `${name}-service`,
+    { metadata: { ...metadata, annotations }, spec },
+    withErrorHook(name, child),
+  );
 }
 
 /**
@@ -180,7 +180,7 @@ export function createDeployment(
   const timeout = `${timeoutSeconds(service)}s`;
   const isFixed = service.release === undefined && (service.isSingle || !service.isAutoscaled);
   const { annotations, ignoreChanges } = replicaOwnership(isFixed);
-  return new kubernetes.apps.v1.Deployment(
+  return awaitedDeployment(
     `${name}-deployment`,
     {
       metadata: {
@@ -188,9 +188,7 @@ export function createDeployment(
         annotations: derived(probed, (known) => ({
           ...contractAnnotations(known.contract),
           ...annotations,
-          ...(service.isSingle
-            ? { "omega-policies/single-replica": "its configuration says exactly one", ...untilReplaced }
-            : {}),
+          ...(service.isSingle ? { "omega-policies/single-replica": "its configuration says exactly one" } : {}),
           ...(scalesToZero(replicas) ? { [scaleToZeroAnnotation]: "true" } : {}),
           ...(isProbed(known) ? {} : { "omega-policies/unprobed": "it has no port, and its configuration no command" }),
         })),
@@ -209,8 +207,20 @@ export function createDeployment(
       dependsOn: address === undefined ? [] : [address],
       ignoreChanges,
       customTimeouts: { create: timeout, update: timeout },
+      hooks: releaseNotice(service),
     },
   );
+}
+
+/** A canary goes on after the update, and a service at zero replicas starts no pod. */
+function releaseNotice({ name, metadata, release, replicas }: ServiceObjects): pulumi.ResourceHookBinding | undefined {
+  if (release !== undefined) {
+    const notice = `The update doesn't wait for the canary of "${metadata.name}". To wait for its promotion or rollback`;
+    return { afterUpdate: notAwaited(name, () => notice) };
+  }
+  if (!scalesToZero(replicas)) return undefined;
+  const notice = `"${metadata.name}" is scaled to zero, so no pod has run this release yet. Check it when it has work`;
+  return { afterUpdate: notAwaited(name, (spec) => (spec.replicas === 0 ? notice : undefined)) };
 }
 
 /** Gives new versions their share of the replicas, step by step. */

@@ -1,4 +1,3 @@
-import { AsyncResource } from "node:async_hooks";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import {
@@ -14,6 +13,8 @@ import { Bulkhead, priorityClassName, Protocol } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
 import { type DeepInput, derived, isPending, isPlain, unwrapped } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { retriedIfFailed, withJobRecovery } from "../updates/job";
+import { withErrorHook } from "../updates/hooks";
 import { afterOldPods, lastSyncWave, type UpdatedService } from "./after-update";
 import { needsCredentials, withRoleHosts } from "./aws-role";
 import { configurationDigest, textDigest } from "./configuration-digest";
@@ -200,24 +201,24 @@ export class ServiceJob extends pulumi.ComponentResource {
             jobTemplate: { metadata: { labels }, spec },
           },
         },
-        ready,
+        withErrorHook(name, ready),
       );
     } else {
       // A Job can't be changed, so a new command needs a new Job with another name.
       const command = args.runsOnce === true ? textDigest(JSON.stringify([args.command, args.args])) : undefined;
       const digest = command ?? configurationDigest(pulumi.jsonStringify(spec));
+      const runs = { namespace, prefix: jobName };
       this.job = new kubernetes.batch.v1.Job(
         command === undefined ? `${name}-run` : `${name}-run-${command}`,
         {
           metadata: {
             ...metadata,
             name: pulumi.interpolate`${jobName}-${digest}`,
-            // The next update replaces a failed Job.
-            annotations: { "pulumi.com/replaceUnready": "true", ...(args.after === undefined ? {} : lastSyncWave) },
+            annotations: { ...retriedIfFailed, ...(args.after === undefined ? {} : lastSyncWave) },
           },
           spec,
         },
-        {
+        withJobRecovery(runs, {
           ...ready,
           // Otherwise a failed update would leave the old Job, and a rollback couldn't create one with its name.
           deleteBeforeReplace: true,
@@ -226,37 +227,11 @@ export class ServiceJob extends pulumi.ComponentResource {
           customTimeouts: {
             create: `${(isPending(deadline) ? jobBounds.timeoutSeconds[1] + (isHeld ? jobBounds.waitSeconds[1] : 0) : deadline) + 60}s`,
           },
-          ...explained(name, jobName, args.after !== undefined),
-        },
+        }),
       );
     }
     this.registerOutputs({});
   }
-}
-
-/** Adds to the error what failed and where its log is. Without an engine, as in unit tests, nothing can fail. */
-function explained(name: string, container: string, isAfterUpdate: boolean): pulumi.CustomResourceOptions {
-  if (pulumi.runtime.getEngine() === undefined) return {};
-  // The engine calls this from outside the program, where it couldn't log.
-  const explain = AsyncResource.bind(async ({ newInputs, oldInputs }: pulumi.ErrorHookArgs) => {
-    await pulumi.log.error(failureMessage(container, newInputs ?? oldInputs, isAfterUpdate));
-    return false;
-  });
-  const hook = new pulumi.ErrorHook(`${name}-failed`, explain);
-  return { hooks: { onError: [hook] } };
-}
-
-/** @param inputs of the Job */
-export function failureMessage(
-  container: string,
-  inputs: { metadata?: { name?: string; namespace?: string } } = {},
-  isAfterUpdate = false,
-): string {
-  const { name = "", namespace = "default" } = inputs.metadata ?? {};
-  const outcome = isAfterUpdate
-    ? " after the services were updated, or their old pods didn't stop in time"
-    : ", so what waits for it was not updated";
-  return `The job "${container}" failed${outcome}. Read its log: kubectl -n ${namespace} logs job/${name} -c ${container}`;
 }
 
 export function jobProblems(

@@ -9,6 +9,7 @@ import { restricted, zoneSpread } from "../service/pod";
 import { resourceRequirements } from "../service/size";
 import { images } from "../shared/images";
 import type { StoreConnection } from "../shared/store-connection";
+import { awaitedDeployment } from "../updates/deployment";
 import { storageSeries } from "./storage";
 
 const name = "storage-totals";
@@ -94,7 +95,7 @@ export function createStorageTotals(namespaces: readonly string[], options: pulu
     topologySpreadConstraints: zoneSpread(labels),
     containers: [container],
   };
-  const deployment = new kubernetes.apps.v1.Deployment(
+  const deployment = awaitedDeployment(
     `${name}-deployment`,
     {
       metadata,

@@ -52,7 +52,8 @@ describe("the workflow of production", () => {
 
   test("updates as the checklist does, and needs only settings that it names", () => {
     const page = read(projectRoot, "docs/production.md");
-    const [flags = "no policy pack"] = /--policy-pack .*/.exec(jobs.update?.steps.at(-1)?.run ?? "") ?? [];
+    const [flags = "no policy pack"] =
+      /--policy-pack .*/.exec(jobs.update?.steps.map(({ run }) => run).join("\n") ?? "") ?? [];
     expect(page).toContain(`pulumi up --stack prod ${flags}\n`);
     const settings = [...text.matchAll(/\b(?:vars|secrets)\.([A-Z_]+)/g)].map(([, name]) => `\`${name}\``);
     expect(settings.filter((name) => !page.includes(name))).toEqual([]);

@@ -1,8 +1,10 @@
 import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import * as k8s from "@pulumi/kubernetes";
 import type { EngineEvent, PulumiFn, Stack } from "@pulumi/pulumi/automation";
 import { definitionsOf } from "../../cli/rehearsal/cluster/definitions";
+import { provideTools } from "../harness/tools";
+import { ownedByCreator, testWaits } from "./provider-waits";
 import { TestRehearsal } from "./support";
 
 /** Each step's operation and paths, as `update ConfigMap settings: data.mode`. */
@@ -19,9 +21,7 @@ function steps(events: EngineEvent[]): string[] {
   return [...new Set(told)];
 }
 
-/** Our stand-in says the scheduler's reason. Pulumi's provider says only how it ended. */
-const isTooBig =
-  /\[Unschedulable\] 0\/6 nodes are available.*Insufficient cpu|Minimum number of live Pods was not attained/;
+const isTooBig = "Minimum number of live Pods was not attained";
 
 interface Outcome {
   steps: string[];
@@ -85,6 +85,8 @@ export function testProvider(
     mkdirSync(join(rehearsal.charts, "istio"), { recursive: true });
     copyFileSync(join(definitionsOf("gateway-api"), file), join(rehearsal.charts, "istio", file));
     await rehearsal.startClusters(["one"]);
+    // For the components' hooks.
+    process.env.PATH = `${dirname((await provideTools(["kubectl"])).kubectl)}:${process.env.PATH}`;
   });
 
   afterAll(() => rehearsal.remove());
@@ -226,7 +228,7 @@ export function testProvider(
       };
     const failing = program("1.0.0", { "rehearsal.omega.dev/fail": "quota", "pulumi.com/timeoutSeconds": "3" });
     expect((await preview(stack, failing)).summary).toEqual({ create: 4 });
-    await expect(up(stack, failing)).rejects.toThrow(/edge.*(not met: jsonpath|timed out waiting)/s);
+    await expect(up(stack, failing)).rejects.toThrow(/edge.*timed out waiting for the condition/s);
     expect((await up(stack, program("1.1.0", {}))).steps).toContain("update Release operator: version");
     const { value: status } = (await stack.outputs()).status ?? {};
     expect(status).toMatchObject({
@@ -240,6 +242,15 @@ export function testProvider(
     await stack.destroy();
     expect(kubectl("get secrets -n operators -o name")).toBe("");
     expect(kubectl("get customresourcedefinitions -o name")).toContain("gateways.gateway.networking.k8s.io");
+  });
+
+  test.each([
+    ["spaces", "{.data[?(@==1 && @==2 && @==3)]}"],
+    ["unequal", "{.data[?(@!=1)]}=2"],
+  ])("a waitFor with %s is refused", async (name, path) => {
+    const metadata = { annotations: { "pulumi.com/waitFor": `jsonpath=${path}`, "pulumi.com/timeoutSeconds": "3" } };
+    const program = async () => void new k8s.core.v1.ConfigMap(name, { metadata }, { provider: provider("one") });
+    await expect(up(await openStack(name), program)).rejects.toThrow(/waitFor: |parsing|format should be/);
   });
 
   const taking =
@@ -266,7 +277,7 @@ export function testProvider(
     expect((await up(stack, program("theirs"))).summary).toMatchObject({ create: 1 });
   });
 
-  test("the first update removes fields of the creation, and its preview still refuses what is invalid", async () => {
+  test("the first update removes fields of the creation, which its preview can't", async () => {
     const stack = await openStack("first-update");
     const program =
       (port: number): PulumiFn =>
@@ -276,9 +287,12 @@ export function testProvider(
         new k8s.core.v1.Service("ports", { metadata, spec }, { provider: provider("one") });
       };
     await up(stack, program(80));
+    ownedByCreator(kubectl, "service/ports");
     await expect(preview(stack, program(70_000))).rejects.toThrow(/must be between 1 and 65535/);
-    expect((await preview(stack, program(81))).summary).toMatchObject({ update: 1 });
+    await expect(preview(stack, program(81))).rejects.toThrow('Duplicate value: "http"');
     await up(stack, program(81));
     expect(kubectl("get service ports -o jsonpath={.spec.ports[*].port}")).toBe("81");
   });
+
+  describe("components", () => testWaits({ openStack, provider: () => provider("one"), kubectl }));
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { UserError } from "../../shared/errors";
 import type { Kubectl } from "../kubectl";
 import { ownOutput } from "../pipe";
-import { joined } from "../reasons";
+import { joined } from "../../../components/kubernetes/reasons";
 import { archiveFailure, archiverOf, recoveryWindow } from "../stores";
 import { table } from "../table";
 import type { Target } from "../targets";

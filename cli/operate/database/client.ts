@@ -1,6 +1,6 @@
 import { images } from "../../../components/shared/images";
 import { UserError } from "../../shared/errors";
-import { ofKind } from "../kubectl";
+import { ofKind } from "../../../components/kubernetes/live";
 import type { Template } from "../run-pod";
 import { inPod, type Session } from "../session";
 import type { PostgresCluster } from "../stores";

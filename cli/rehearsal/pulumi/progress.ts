@@ -2,7 +2,7 @@ import type { NamedResource } from "./state";
 import type { EngineEvent, OpType } from "@pulumi/pulumi/automation";
 import { commandLine } from "../../shared/command-line";
 import { fromHere } from "../../plan/project";
-import type { StateResource } from "./unanswered";
+import type { StateResource } from "../../shared/pending-operations";
 import { kindOf, nameOf, typeOf } from "../../shared/urn";
 
 type StepMetadata = NonNullable<EngineEvent["resourcePreEvent"]>["metadata"];
@@ -49,7 +49,6 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
   let latest = "";
   /** What resources under way say, by URN. */
   const waiting = new Map<string, string>();
-  const told = new Set<string>();
   /** Operations with a lost answer. The engine reports the reason before the failure. */
   const lost = new Set<string>();
 
@@ -92,17 +91,16 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
       log(`failed ${kindOf(resOpFailedEvent.metadata.type)} ${nameOf(resOpFailedEvent.metadata.urn)}`);
       if (lost.has(resOpFailedEvent.metadata.urn)) observation.unanswered.push(...createIn(resOpFailedEvent));
     }
-    if (diagnosticEvent?.ephemeral) {
+    if (diagnosticEvent && isOfHook(diagnosticEvent)) {
+      log(plain(diagnosticEvent.message));
+    } else if (diagnosticEvent?.ephemeral) {
       const { urn = "" } = diagnosticEvent;
-      const [message = "", ...reasons] = plain(diagnosticEvent.message).split("\n");
+      const [line = ""] = plain(diagnosticEvent.message).split("\n");
+      const message = line.replace(/^Waiting for jsonpath=.*/, "Waiting until it is ready");
       const of = urn === "" ? "" : `${nameOf(urn)}: `;
       // A message may come after the end of its step.
       if (urn === "" || done.has(urn)) latest = `${of}${message}`;
       else waiting.set(urn, `${of}${message}`);
-      for (const reason of reasons) {
-        if (!told.has(`${urn} ${reason}`)) log(`${of}${reason}`);
-        told.add(`${urn} ${reason}`);
-      }
     } else if (diagnosticEvent?.severity === "error") {
       note(observation.errors, diagnosticEvent.urn, diagnosticEvent.message);
       if (diagnosticEvent.urn && lostAnswer.test(diagnosticEvent.message)) lost.add(diagnosticEvent.urn);
@@ -119,6 +117,10 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
   };
   return { observe, observation, describe };
 }
+
+/** Why the update waits, or what it doesn't wait for. The program's other warnings were printed with its plan. */
+const isOfHook = ({ severity, ephemeral, message }: NonNullable<EngineEvent["diagnosticEvent"]>): boolean =>
+  severity === "warning" && (ephemeral === true || message.includes("status --wait"));
 
 function note(errors: string[], urn: string | undefined, message: string): void {
   // The engine repeats the URN of the resource with which the entry begins.

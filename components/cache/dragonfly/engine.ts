@@ -18,6 +18,7 @@ import { CertificateReload } from "./certificate-reload";
 import { type CacheEngineArgs, type CacheServer, type CacheSettings, EvictionPolicy } from "../engine";
 import { type DeepInput, derived, unwrappedFields } from "../../shared/inputs";
 import { createVersion, credentialsAnnotation } from "../../shared/secret-version";
+import { notAwaited } from "../../updates/notices";
 
 export interface DragonflyEngineArgs extends CacheEngineArgs {
   namespace: pulumi.Input<string>;
@@ -110,6 +111,10 @@ export class DragonflyEngine extends pulumi.ComponentResource {
         // The operator can't add volumes to existing pods: it would refuse every later change too.
         replacementTrigger: args.hasSnapshots ? "volumes" : "no volumes",
         deleteBeforeReplace: true,
+        // Its status doesn't say which generation it describes.
+        hooks: {
+          afterUpdate: notAwaited(name, () => "The update doesn't wait for the cache's restart. To wait for it"),
+        },
       },
     );
 

@@ -93,7 +93,7 @@ export class UpdateJobs {
     };
     return runJob(
       `${cluster}-${step}`,
-      { namespace, job, content: [settings, content], deadlineSeconds, retries: 0 },
+      { namespace, job, content: [settings, content], deadlineSeconds, retries: 0, isRestartable: true },
       { ...this.options, dependsOn: [...this.needed, ...dependsOn] },
     );
   }

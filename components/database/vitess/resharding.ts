@@ -51,7 +51,14 @@ export function reshardJobs(
       env,
       terminationMessagePolicy: "FallbackToLogsOnError" as const,
     };
-    const run = { namespace, job, content: [settings, reshardScript], deadlineSeconds, retries: 0 };
+    const run = {
+      namespace,
+      job,
+      content: [settings, reshardScript],
+      deadlineSeconds,
+      retries: 0,
+      isRestartable: true,
+    };
     return [runJob(`${cluster}-reshard-${keyspace.name.replaceAll("_", "-")}`, run, options)];
   });
 }

@@ -80,6 +80,13 @@ export function rolloutJob(
   const variables = { ...settings, CONTROL: derived(namespace, controlAddress) };
   const env = Object.entries(variables).map(([name, value]) => ({ name, value }));
   const job = { image, userId: vitessUserId, script, env, terminationMessagePolicy: "FallbackToLogsOnError" as const };
-  const run = { namespace, job, content: [settings, script], deadlineSeconds: 24 * 3600, retries: 0 };
+  const run = {
+    namespace,
+    job,
+    content: [settings, script],
+    deadlineSeconds: 24 * 3600,
+    retries: 0,
+    isRestartable: true,
+  };
   return runJob(`${cluster}-rollout`, run, options);
 }

@@ -104,6 +104,13 @@ export function volumesJob(
     volumeMounts: [mount],
     terminationMessagePolicy: "FallbackToLogsOnError" as const,
   };
-  const run = { namespace, job, content: [settings, script], deadlineSeconds: 2 * 3600, retries: 0 };
+  const run = {
+    namespace,
+    job,
+    content: [settings, script],
+    deadlineSeconds: 2 * 3600,
+    retries: 0,
+    isRestartable: true,
+  };
   runJob(name, run, { ...options, dependsOn: [binding] });
 }

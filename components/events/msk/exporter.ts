@@ -10,6 +10,7 @@ import { limitDisruption, podAccount } from "../../service/platform-pods";
 import { exporterMonitorSpec } from "../monitoring";
 import { images } from "../../shared/images";
 import { text } from "../../shared/inputs";
+import { awaitedDeployment } from "../../updates/deployment";
 
 /** Also the name of its ServiceAccount, which has an IAM role. */
 export const exporterName = "kafka-exporter";
@@ -40,7 +41,7 @@ export class KafkaExporter extends pulumi.ComponentResource {
       .output(bootstrapServers)
       .apply((list) => list.split(",").map((server) => `--kafka.server=${server}`));
     const answers = { httpGet: { path: "/healthz", port: "http-metrics" }, periodSeconds: 10, timeoutSeconds: 2 };
-    new kubernetes.apps.v1.Deployment(
+    awaitedDeployment(
       `${name}-deployment`,
       {
         metadata: {

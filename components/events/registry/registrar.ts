@@ -9,6 +9,7 @@ import { onlyReaching, podAccount } from "../../service/platform-pods";
 import { type Registrations, registrationScript } from "./registrations";
 import { registryName } from "./storage";
 import { images } from "../../shared/images";
+import { withJobRecovery } from "../../updates/job";
 
 export interface RegistrarArgs {
   /** Name of its job, its ServiceAccount and its pods. */
@@ -105,7 +106,10 @@ export class Registrar extends pulumi.ComponentResource {
           },
         },
       },
-      { ...child, ...jobOptions, dependsOn: [policy, sidecar], customTimeouts: { create: `${deadlineSeconds}s` } },
+      withJobRecovery(
+        { namespace: metadata.namespace, prefix: args.name },
+        { ...child, ...jobOptions, dependsOn: [policy, sidecar], customTimeouts: { create: `${deadlineSeconds}s` } },
+      ),
     );
     this.registerOutputs({});
   }

@@ -82,6 +82,11 @@ jobs:
         env:
           STACK: ${{ matrix.stack }}
           CLOUDFLARE_API_TOKEN: ${{ secrets.CLOUDFLARE_DEPLOY_TOKEN }}
+      # The next region starts only when this one's canaries are promoted.
+      - if: matrix.stack != 'prod'
+        run: npx omega-platform status --wait --stack "$STACK"
+        env:
+          STACK: ${{ matrix.stack }}
 
   # It also fails while a merged change waits for its update.
   drift:

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Kubectl } from "../../../cli/operate/kubectl";
-import { reasonOf } from "../../../cli/operate/reasons";
-import { statusReport } from "../../../cli/operate/status";
-import { storeReport } from "../../../cli/operate/store-status";
+import { reasonOf } from "../../../components/kubernetes/reasons";
+import { workloadRows, workloadTable } from "../../../cli/operate/workload-status";
+import { storeRows, storeTable } from "../../../cli/operate/store-status";
 import { storesIn } from "../../../cli/operate/stores";
 import { UserError } from "../../../cli/shared/errors";
 import type { StoredResource } from "../../../cli/plan/stored-state";
@@ -23,7 +23,7 @@ test("each service and job has a line, and under it why it isn't ready", () => {
     ...["kv", "crashing", "waiting", "unready", "large", "paused"].map((name) => workload(name)),
     ...["migrate", "nightly", "stranger"].map((name) => workload(name, true)),
   ];
-  expect(statusReport(workloads, objects, now).split("\n")).toEqual(
+  expect(workloadTable(workloadRows(workloads, objects, now)).split("\n")).toEqual(
     [
       /^NAME +NAMESPACE +STATUS +IMAGE$/,
       /^kv +dev +1\/1 ready +\S+valkey:9$/,
@@ -53,7 +53,7 @@ test("a failed release says so first, also if its image is the same as before", 
     '"status":"True","reason":"ReplicaSetUpdated"',
     '"status":"False","reason":"ProgressDeadlineExceeded"',
   );
-  expect(statusReport(podinfo, JSON.parse(failed), now)).toMatch(
+  expect(workloadTable(workloadRows(podinfo, JSON.parse(failed), now))).toMatch(
     /^podinfo +try +rollout failed: 0\/1 new ready, 1 old /m,
   );
 });
@@ -61,7 +61,9 @@ test("a failed release says so first, also if its image is the same as before", 
 test("after a rollback the old pods are the new ones, whichever ReplicaSet the condition names", () => {
   const [{ status }] = recorded("failed-release");
   const [deployment, ...others] = recorded("rolled-back");
-  expect(statusReport(podinfo, [{ ...deployment, status }, ...others], now)).toMatch(/^podinfo +try +1\/1 ready /m);
+  expect(workloadTable(workloadRows(podinfo, [{ ...deployment, status }, ...others], now))).toMatch(
+    /^podinfo +try +1\/1 ready /m,
+  );
 });
 
 describe("stores", () => {
@@ -78,7 +80,9 @@ describe("stores", () => {
       if (found === undefined) throw new UserError("Forbidden");
       return found as Found[];
     };
-    return (await storeReport(storesIn([resource]), kubectl, now)).split("\n").slice(1);
+    return storeTable(await storeRows(storesIn([resource]), kubectl, now))
+      .split("\n")
+      .slice(1);
   }
 
   const running = { pods: [pod], persistentvolumeclaims: [claim] };

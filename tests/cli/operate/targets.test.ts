@@ -56,7 +56,12 @@ test("another cluster with the same names is refused", async () => {
 test("an encrypted kubeconfig is in a private file until the command ends", async () => {
   const once = jest.spyOn(process, "once").mockReturnThis();
   const content = "apiVersion: v1\nkind: Config\n";
-  const decrypted = { kubeconfig: { plaintext: JSON.stringify(content) } };
+  const decrypted = {
+    kubeconfig: {
+      "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270",
+      plaintext: JSON.stringify(content),
+    },
+  };
   const flags = await flagsFor({ kubeconfig: { ciphertext: "v1:AAAA" } }, { decrypted });
   const [, atExit] = once.mock.calls.find(([event]) => event === "exit") ?? [];
   once.mockRestore();

@@ -1,23 +1,29 @@
 import { releaseAdvice, withOwnCommands, workloadNames } from "../../../cli/rehearse/failed-release";
-import { failureMessage } from "../../../components/service/service-job";
+import { detailsOf, headlineOf } from "../../../components/updates/explanations";
 import { kindOf } from "../../../cli/shared/urn";
-import { podMessages } from "../../../cli/rehearsal/providers/kubernetes/readiness";
 import { image, planOf } from "../../stacks/extended";
 
+const job = {
+  apiVersion: "batch/v1",
+  kind: "Job",
+  metadata: { name: "migrate-0123456789", namespace: "dev" },
+  spec: { template: { spec: { containers: [{ name: "migrate" }] } } },
+};
 const crashOf = (container: string): string =>
-  podMessages([
+  detailsOf(job, [
     {
+      kind: "Pod",
       metadata: { name: "web-1", namespace: "dev" },
       status: { containerStatuses: [{ name: container, lastState: { terminated: { reason: "Error", exitCode: 1 } } }] },
     },
   ]).join("\n");
-const ofJob = failureMessage("migrate", { metadata: { name: "migrate-0123456789", namespace: "dev" } });
+const ofJob = [headlineOf(job, "BackoffLimitExceeded"), ...detailsOf(job, [])].join("\n");
 
 test("hints at logs name commands that reach the rehearsal", () => {
   const told = (text: string) => withOwnCommands(text, "dev", ["web", "migrate"]);
-  expect(told(crashOf("web"))).toMatch(/Its log: npx omega-platform rehearse logs web --previous --stack dev$/);
+  expect(told(crashOf("web"))).toMatch(/Read its log: npx omega-platform rehearse logs web --previous --stack dev$/);
   expect(told(ofJob)).toMatch(/Read its log: npx omega-platform rehearse logs migrate --stack dev$/);
-  expect(told(crashOf("istio-proxy"))).toMatch(/Its log: make kubectl STACK=dev .*logs web-1 -c istio-proxy/);
+  expect(told(crashOf("istio-proxy"))).toMatch(/Read its log: make kubectl STACK=dev .*logs web-1 -c istio-proxy/);
 });
 
 test("a failed service or job is followed by how to roll back, and other failures aren't", async () => {

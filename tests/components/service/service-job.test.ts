@@ -1,5 +1,5 @@
 import { ServiceJob, type ServiceJobArgs } from "../../../components";
-import { failureMessage, jobProblems } from "../../../components/service/service-job";
+import { jobProblems } from "../../../components/service/service-job";
 import { type Inputs, made } from "./made";
 
 const args: ServiceJobArgs = { namespace: "shop", jobName: "migrate", image: "registry.example.com/api:1" };
@@ -39,13 +39,6 @@ test("one with a schedule is a CronJob, of which two never run at once", async (
     ...{ schedule: "0 3 * * *", timeZone: "Etc/UTC", concurrencyPolicy: "Forbid" },
   });
   expect(runOf(resources)).toEqual({});
-});
-
-test("a failure is told by the job's name, and where its log is", () => {
-  expect(failureMessage("migrate", { metadata: { name: "migrate-0123456789", namespace: "shop" } })).toBe(
-    'The job "migrate" failed, so what waits for it was not updated. ' +
-      "Read its log: kubectl -n shop logs job/migrate-0123456789 -c migrate",
-  );
 });
 
 test.each([

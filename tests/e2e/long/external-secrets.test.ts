@@ -79,7 +79,7 @@ test("a key that never syncs fails the update, and the pods keep their Secret", 
   const annotations = { "rehearsal.omega.dev/fail": "no such key", "pulumi.com/timeoutSeconds": "2" };
   write("prod/mistyped", { "omega:patches": [{ kind: "ExternalSecret", patch: { metadata: { annotations } } }] });
   const { code, output } = await project.update({ stack });
-  expect([code, output]).toEqual([1, expect.stringContaining("not met: condition=Ready")]);
+  expect([code, output]).toEqual([1, expect.stringContaining("didn't become ready in time")]);
   expect([await uids(...ofWeb), await secretsOfWeb()]).toEqual([pods, [secret]]);
 });
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { statusReport } from "../../../cli/operate/status";
+import { workloadRows, workloadTable } from "../../../cli/operate/workload-status";
 import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { definitionsOf } from "../../../cli/rehearsal/cluster/definitions";
 import type { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
@@ -217,7 +217,7 @@ test("a consumer that has never committed has no pod, gets one for an event, han
   await asleep();
   const workload = { name: "mailer", namespace: "shop", isJob: false, uid: "", provider: undefined };
   const { items } = await get("deployments,pods", ofMailer);
-  expect(statusReport([workload], items, Date.now())).toMatch(/^mailer +shop +scaled to zero /m);
+  expect(workloadTable(workloadRows([workload], items, Date.now()))).toMatch(/^mailer +shop +scaled to zero /m);
 
   node = followPods();
   const { id } = await (await clients.publisher("order")).publish(orderCreated("order-1"));

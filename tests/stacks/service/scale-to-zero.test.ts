@@ -2,7 +2,7 @@ import { assess } from "../../../cli/assess/assessment";
 import { readStatement } from "../../../cli/assess/load";
 import { publicPrices } from "../../../cli/assess/prices";
 import { designOfPlan } from "../../../cli/assess/stack";
-import { statusReport } from "../../../cli/operate/status";
+import { workloadRows, workloadTable } from "../../../cli/operate/workload-status";
 import { argumentProblems } from "../../../components/service/argument-problems";
 import type { ScaledObjectSpec } from "../../../components/service/autoscaling";
 import type { Plan } from "../../../cli/plan/plan";
@@ -102,7 +102,9 @@ describe("a planned stack", () => {
     const deployments = names.map((name) => ({ ...propsOf(`${name}-deployment`), spec: { replicas: 0 } }));
     const { namespace } = propsOf("mailer-deployment").metadata as { namespace: string };
     const workloads = names.map((name) => ({ name, namespace, isJob: false, uid: "", provider: undefined }));
-    expect(statusReport(workloads, deployments, 0)).toMatch(/mailer .* scaled to zero .*\nsmall .* 0\/0 ready/);
+    expect(workloadTable(workloadRows(workloads, deployments, 0))).toMatch(
+      /mailer .* scaled to zero .*\nsmall .* 0\/0 ready/,
+    );
   });
 
   test("is assessed with no requests for a worker or a consumer at zero, though nothing has routes", () => {

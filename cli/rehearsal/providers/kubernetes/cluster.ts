@@ -78,8 +78,8 @@ export class Cluster {
   }
 
   /** What create would give; undefined where only the update can tell. */
-  async previewCreate(object: Properties, operation: Operation): Promise<Properties | undefined> {
-    if (!(await this.canDryRun(object, operation))) return undefined;
+  async previewCreate(object: Properties): Promise<Properties | undefined> {
+    if (!(await this.canDryRun(object))) return undefined;
     const create = async (wanted: Properties) =>
       withoutInvented(await this.write(wanted, creator, dryRun, true), wanted);
     try {
@@ -90,34 +90,21 @@ export class Cluster {
       // The server knows no dry run of an upsert that replaces. Pulumi's own provider tries another name too, and reports it.
       if (isForbiddenChange(error)) return create(withMetadata(object, { name: randomName(object) }));
       if (!isNotFound(error)) throw error;
-      operation.report(`not validated: namespace ${stringAt(object, "metadata", "namespace")} doesn't exist yet`);
       return undefined;
     }
   }
 
   async previewUpdate(object: Properties, fieldManager: string, operation: Operation): Promise<Properties | undefined> {
-    if (!(await this.canDryRun(object, operation))) return undefined;
+    if (!(await this.canDryRun(object))) return undefined;
     const managers = await this.managersOf(object);
     const isFirst = managers.some(({ manager, operation: by }) => manager === creator && by === "Update");
-    try {
-      return await this.apply(await this.withIgnored(object, operation), fieldManager, dryRun, isFirst);
-    } catch (error) {
-      if (!isFirst || !isInvalid(error) || isForbiddenChange(error)) throw error;
-      // A dry run can't remove the creator's fields, such as a probe's old handler. So the new object is validated on its own.
-      await this.previewCreate(object, operation);
-      operation.report("valid, but Pulumi's own provider may refuse this preview: pulumi up --skip-preview");
-      return undefined;
-    }
+    // Only a real update takes the creator's fields over. So this dry run can't remove them, e.g. a probe's old handler.
+    return this.apply(await this.withIgnored(object, operation), fieldManager, dryRun, isFirst);
   }
 
-  private async canDryRun(object: Properties, operation: Operation): Promise<boolean> {
-    const { kind } = kindOf(object);
-    const apiVersion = stringAt(object, "apiVersion");
-    const isInstalled = (await this.client.type(apiVersion, kind)) !== undefined;
-    if (!isInstalled) operation.report(`not validated: ${apiVersion} ${kind} isn't installed yet`);
-    else if (hasUnknown(object)) operation.report("not validated: some values aren't known yet");
-    else return true;
-    return false;
+  private async canDryRun(object: Properties): Promise<boolean> {
+    const type = await this.client.type(stringAt(object, "apiVersion"), kindOf(object).kind);
+    return type !== undefined && !hasUnknown(object);
   }
 
   /** A new object. */

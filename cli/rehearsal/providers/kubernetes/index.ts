@@ -81,7 +81,7 @@ class KubernetesStandIn implements StandIn {
   async diff(resource: ExistingResource, news: Properties, ignoreChanges: string[]): Promise<Difference> {
     if (resource.type === releaseType) return diffRelease(resource, news, ignoreChanges);
     const found = difference(resource, news, ignoreChanges, this.configuration);
-    if (!(await this.hasFailed(resource, news))) return found;
+    if (!(await this.isUnreadyJob(resource, news))) return found;
     const path = "metadata.annotations";
     return { changed: [...found.changed, path], replaces: [...found.replaces, path], deleteBeforeReplace: true };
   }
@@ -96,8 +96,8 @@ class KubernetesStandIn implements StandIn {
     }
     const fieldManager = uniqueName("pulumi-kubernetes");
     if (operation.preview) {
-      const dryRun = (cluster: Cluster) => cluster.previewCreate(inputs, operation);
-      return { id: "", outputs: this.outputs(await this.preview(resource, inputs, operation, dryRun), fieldManager) };
+      const dryRun = (cluster: Cluster) => cluster.previewCreate(inputs);
+      return { id: "", outputs: this.outputs(await this.preview(resource, inputs, dryRun), fieldManager) };
     }
     const created = await this.explained(resource, inputs, () => this.cluster.create(inputs, fieldManager, operation));
     if (isNodePool(inputs)) await provideNodes(this.cluster.client, inputs);
@@ -112,7 +112,7 @@ class KubernetesStandIn implements StandIn {
     const fieldManager = stringAt(resource.outputs, "__fieldManager") || uniqueName("pulumi-kubernetes");
     if (operation.preview) {
       const dryRun = (cluster: Cluster) => cluster.previewUpdate(news, fieldManager, operation);
-      return { outputs: this.outputs(await this.preview(resource, news, operation, dryRun), fieldManager) };
+      return { outputs: this.outputs(await this.preview(resource, news, dryRun), fieldManager) };
     }
     const updated = await this.explained(resource, news, () => this.cluster.update(news, fieldManager, operation));
     return { outputs: await this.awaited(resource, news, updated, fieldManager, operation) };
@@ -154,7 +154,7 @@ class KubernetesStandIn implements StandIn {
   }
 
   /** Whether it is a Job that isn't complete, and is to be replaced then. */
-  private async hasFailed(resource: ExistingResource, news: Properties): Promise<boolean> {
+  private async isUnreadyJob(resource: ExistingResource, news: Properties): Promise<boolean> {
     if (kindOf(news).kind !== "Job" || annotation(news, "pulumi.com/replaceUnready") !== "true") return false;
     if (this.connected === undefined) return false;
     const { client } = this.connected;
@@ -183,14 +183,10 @@ class KubernetesStandIn implements StandIn {
   private async preview(
     resource: ResourceReference,
     object: Properties,
-    operation: Operation,
     dryRun: (cluster: Cluster) => Promise<Properties | undefined>,
   ): Promise<Properties> {
     const cluster = this.connected;
-    if (cluster === undefined) {
-      operation.report(`not validated: ${this.unreachable}`);
-      return object;
-    }
+    if (cluster === undefined) return object;
     return (await this.explained(resource, object, () => dryRun(cluster))) ?? object;
   }
 

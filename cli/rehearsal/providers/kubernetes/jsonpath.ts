@@ -1,57 +1,30 @@
-import { isObject, valueAt } from "./objects";
+import { compile, type JSONPathQuery, type JSONValue } from "json-p3";
+import { messageOf } from "../../../shared/errors";
 
-/** What one JSONPath expression of `pulumi.com/waitFor` expects: a path in braces and optionally its value. */
+/** What one JSONPath expression of `pulumi.com/waitFor` expects: a path by RFC 9535, and optionally its value. */
 interface Expectation {
-  path: string;
-  steps: Step[];
+  query: JSONPathQuery;
   value: string | undefined;
 }
 
-type Step = (value: unknown) => unknown[];
-
-const stepPattern =
-  /^(?:\.([\w-]+(?:\\\.[\w-]+)*)|\['([^']+)'\]|\["([^"]+)"\]|\[(-?\d+)\]|\.?\[?(\*)\]?|\[\?\((.+?)\)\])/;
-const comparisonPattern = /^\s*@((?:\.[\w-]+)+)\s*==\s*(?:"([^"]*)"|'([^']*)'|([\w.-]+))\s*$/;
-
 /** `{.status.phase}=Running`, `{.status.conditions[?(@.type=="Ready")].status}=True`, `{.status.ingress[0].ip}`. */
 export function parseExpectation(text: string): Expectation {
-  const [, path, inner = "", value] = /^(\{\s*(.*?)\s*\})(?:=(.+))?$/s.exec(text) ?? [];
-  if (path === undefined) {
+  // The real provider splits at each single equals sign, and so refuses `!=` and `>=`.
+  const [inBraces = "", value, ...further] = text.split(/(?<!=)=(?!=)/);
+  const path = /^\{\s*\$?(.*?)\s*\}$/s.exec(inBraces)?.[1];
+  if (path === undefined || value === "" || further.length > 0) {
     throw new Error(`waitFor: expected jsonpath={.path} or jsonpath={.path}=value, got "jsonpath=${text}"`);
   }
-  const steps: Step[] = [];
-  let rest = inner.replace(/^\$/, "");
-  while (rest !== "") {
-    const match = stepPattern.exec(rest);
-    if (match === null) {
-      throw new Error(`waitFor: can't read "${rest}" in ${path}`);
-    }
-    steps.push(toStep(match));
-    rest = rest.slice(match[0].length);
+  // The real provider's parser skips spaces only before the first operator of a chain.
+  if (/&&.*\s&&/.test(path)) throw new Error(`waitFor: can't read ${inBraces}: remove the spaces around &&`);
+  try {
+    return { query: compile(`$${path}`), value };
+  } catch (error) {
+    throw new Error(`waitFor: can't read ${inBraces}: ${messageOf(error)}`);
   }
-  return { path, steps, value };
 }
 
-function toStep(match: RegExpExecArray): Step {
-  const [, name, single, double, position, all, filter] = match;
-  const key = name?.replaceAll("\\.", ".") ?? single ?? double;
-  if (key !== undefined) return (value) => (isObject(value) && key in value ? [value[key]] : []);
-  if (position !== undefined) return (value) => (Array.isArray(value) ? value.slice(Number(position)).slice(0, 1) : []);
-  const children = (value: unknown): unknown[] =>
-    Array.isArray(value) ? value : isObject(value) ? Object.values(value) : [];
-  if (all !== undefined || filter === undefined) return children;
-  const alternatives = filter.split("||").map(toComparison);
-  return (value) => children(value).filter((each) => alternatives.some((holds) => holds(each)));
-}
-
-function toComparison(text: string): (value: unknown) => boolean {
-  const [, field, ...literals] = comparisonPattern.exec(text) ?? [];
-  if (field === undefined) throw new Error(`waitFor: can't read the filter "${text}"`);
-  const literal = literals.find((each) => each !== undefined) ?? "";
-  return (value) => String(valueAt(value, ...field.split(".").slice(1))) === literal;
-}
-
-export function isMet({ steps, value }: Expectation, object: unknown): boolean {
-  const [first] = steps.reduce<unknown[]>((values, step) => values.flatMap(step), [object]);
+export function isMet({ query, value }: Expectation, object: unknown): boolean {
+  const [first] = query.query(object as JSONValue).values();
   return first !== undefined && (value === undefined || String(first) === value);
 }

@@ -1,4 +1,3 @@
-import { errorLine } from "../../../shared/error-line";
 import { condition, isObject, listAt, numberAt, objectAt, stringAt, valueAt } from "./objects";
 import type { Properties } from "../../../shared/properties";
 
@@ -114,65 +113,20 @@ export function endpoints(slices: Properties[]): { all: number; ready: number } 
   return { all: found.length, ready: found.filter((each) => valueAt(each, "conditions", "ready") !== false).length };
 }
 
-/**
- * Why pods are not ready, in the scheduler's and the kubelet's own words, each once. If a program has failed, the last one is the
- * command that shows its log.
- */
+/** What the kubelet says about containers that aren't ready. Like the real provider, it leaves out init containers and events. */
 export function podMessages(pods: Properties[]): string[] {
-  const current = pods.filter((each) => stringAt(each, "metadata", "deletionTimestamp") === "");
-  const messages = current.flatMap((each) => {
-    const scheduled = condition(each, "PodScheduled");
-    const unscheduled =
-      scheduled?.status === "False" ? [`[${String(scheduled.reason)}] ${String(scheduled.message)}`] : [];
-    return [...unscheduled, ...containersOf(each).flatMap(containerMessages)];
-  });
-  const [log] = current.flatMap((each) =>
-    containersOf(each)
-      .filter((status) => status.ready !== true && failureOf(status) !== undefined)
-      .map((status) => {
-        const { name, namespace } = objectAt(each, "metadata");
-        // A container that waits or runs again has its error in the log before.
-        const previous = objectAt(status, "state", "terminated").reason === undefined ? " --previous" : "";
-        return `Its log: kubectl -n ${String(namespace)} logs ${String(name)} -c ${stringAt(status, "name")}${previous}`;
-      }),
-  );
-  return [...new Set(messages), ...(log === undefined ? [] : [log])];
-}
-
-/** The last failed probe of a pod that isn't ready, such as a refused connection or a 404. Only events have it. */
-export function probeMessages(pods: Properties[], events: Properties[]): string[] {
-  const unready = pods
-    .filter((each) => !isTrue(each, "Ready") && stringAt(each, "metadata", "deletionTimestamp") === "")
-    .map((each) => stringAt(each, "metadata", "uid"));
-  return events
-    .filter((each) => unready.includes(stringAt(each, "involvedObject", "uid")))
-    .filter((each) => stringAt(each, "involvedObject", "fieldPath").startsWith("spec.containers"))
-    .sort((one, other) => stringAt(one, "lastTimestamp").localeCompare(stringAt(other, "lastTimestamp")))
-    .slice(-1)
-    .map((each) => `[Unhealthy] ${stringAt(each, "message")}`);
-}
-
-const containersOf = (pod: Properties): Properties[] =>
-  [...listAt(pod, "status", "initContainerStatuses"), ...listAt(pod, "status", "containerStatuses")].filter(isObject);
-
-function containerMessages(status: Properties): string[] {
-  if (status.ready === true) return [];
-  const waiting = objectAt(status, "state", "waiting");
-  const failure = failureOf(status);
-  const isStarting = ["ContainerCreating", "PodInitializing", undefined].some((reason) => reason === waiting.reason);
-  // The kubelet's own message has the pod's name and the time until the next try, and not the reason.
-  if (failure !== undefined && (isStarting || waiting.reason === "CrashLoopBackOff")) return [failure];
-  return isStarting ? [] : [`[${String(waiting.reason)}] ${stringAt(waiting, "message")}`];
-}
-
-/** How a container's program ended, now or before its restart. Undefined if it didn't fail. */
-function failureOf(status: Properties): string | undefined {
-  const ended = ["state", "lastState"]
-    .map((state) => objectAt(status, state, "terminated"))
-    .find(({ reason }) => typeof reason === "string" && reason !== "Completed");
-  if (ended === undefined) return undefined;
-  const line = errorLine(stringAt(ended, "message"));
-  return `[${String(ended.reason)}] exit code ${numberAt(ended, "exitCode")}${line === "" ? "" : `: ${line}`}`;
+  const containers = pods.flatMap((pod) => listAt(pod, "status", "containerStatuses")).filter(isObject);
+  const states = containers
+    .filter((container) => container.ready !== true)
+    .flatMap((container) => [
+      objectAt(container, "state", "waiting"),
+      objectAt(container, "state", "terminated"),
+      objectAt(container, "lastState", "terminated"),
+    ]);
+  const messages = states
+    .filter(({ reason }) => reason !== undefined && reason !== "ContainerCreating")
+    .map((state) => `[${stringAt(state, "reason")}] ${stringAt(state, "message")}`.trim());
+  return [...new Set(messages)];
 }
 
 /** `condition=Ready` and `condition=Ready=False` of `pulumi.com/waitFor`. */

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isNotFound, type KubernetesClient } from "./client";
 import { isMet, parseExpectation } from "./jsonpath";
 import { kindOf } from "./kinds";
-import { annotation, condition, isObject, listAt, numberAt, objectAt, stringAt, valueAt } from "./objects";
+import { annotation, condition, listAt, numberAt, objectAt, stringAt, valueAt } from "./objects";
 import {
   claimBound,
   claimPending,
@@ -10,7 +10,6 @@ import {
   loadBalancer,
   meetsCondition,
   podMessages,
-  probeMessages,
   readiness,
   ready,
   targetsNoPods,
@@ -21,8 +20,6 @@ import type { Properties } from "../../../shared/properties";
 
 const defaultTimeoutSeconds = 600;
 const pollMilliseconds = 500;
-/** Time after which pods that aren't ready are asked for their reasons, and between two questions. */
-const patienceMilliseconds = 5000;
 /** The real provider waits 10 s for stragglers among a Service's endpoints; here pods are simulated and quick. */
 const settleMilliseconds = 1000;
 
@@ -59,28 +56,22 @@ export async function waitUntilReady(
   const path = await client.pathOf(object);
   const report = changesOnly(operation);
   const deadline = Date.now() + timeoutMilliseconds(object, operation);
-  let asked = Date.now();
-  let reasons: string[] = [];
   for (let live = object; ; live = await client.request(path)) {
     const result = await check(live);
     if (result.ready) return live;
-    const giveUp = result.failed
-      ? `Resource '${name}' was created but failed to initialize`
-      : operation.signal.aborted
+    const isCancelled = operation.signal.aborted;
+    if (result.failed || isCancelled || Date.now() > deadline) {
+      // With this annotation the real provider looks at no pod, and names no condition.
+      if (annotation(object, "pulumi.com/waitFor") !== "") {
+        throw new NotReadyError(live, [isCancelled ? "context canceled" : "timed out waiting for the condition"]);
+      }
+      const ending = isCancelled
         ? `Resource operation was cancelled for '${name}'`
-        : Date.now() > deadline
-          ? `'${name}' timed out waiting to be Ready`
-          : undefined;
-    if (giveUp !== undefined) {
-      const pods = await podsOf(client, live);
-      const probes = pods.length === 0 ? [] : probeMessages(pods, await failedProbes(client, live));
-      throw new NotReadyError(live, [giveUp, ...result.reasons, ...probes, ...podMessages(pods)]);
+        : `'${name}' timed out waiting to be Ready`;
+      const headline = result.failed ? `Resource '${name}' was created but failed to initialize` : ending;
+      throw new NotReadyError(live, [headline, ...result.reasons, ...podMessages(await podsOf(client, live))]);
     }
-    if (Date.now() - asked >= patienceMilliseconds) {
-      reasons = podMessages(await podsOf(client, live));
-      asked = Date.now();
-    }
-    report([result.progress, ...reasons].join("\n"));
+    report(result.progress);
     await sleep(pollMilliseconds);
   }
 }
@@ -97,14 +88,13 @@ function checkFor(client: KubernetesClient, object: Properties): Check | undefin
   const waitFor = annotation(object, "pulumi.com/waitFor");
   const { group, kind } = kindOf(object);
   const own = readiness[`${group}/${kind}`];
-  if (waitFor !== "") return waitForCheck(waitFor, own);
+  if (waitFor !== "") return waitForCheck(waitFor);
   if (group === "" && kind === "Service") return serviceCheck(client);
   if (group === "" && kind === "PersistentVolumeClaim") return claimCheck(client);
   return own && (async (live) => own(live));
 }
 
-/** @param explain the kind's own check, which has better words for what is missing */
-function waitForCheck(annotationValue: string, explain?: (live: Properties) => Readiness): Check {
+function waitForCheck(annotationValue: string): Check {
   const expressions = annotationValue.startsWith("[")
     ? listAt({ list: JSON.parse(annotationValue) }, "list")
     : [annotationValue];
@@ -121,19 +111,8 @@ function waitForCheck(annotationValue: string, explain?: (live: Properties) => R
     };
   });
   return async (live) => {
-    const missing = checks.filter(({ met }) => !met(live)).map(({ text }) => text);
-    const explained = explain?.(live);
-    if (missing.length > 0 && explained?.ready === false) return { ...explained, failed: false };
-    const told = listAt(live, "status", "conditions")
-      .filter((each) => valueAt(each, "status") !== "True" && stringAt(each, "message") !== "")
-      .map((each) => `[${stringAt(each, "reason")}] ${stringAt(each, "message")}`);
-    return missing.length === 0
-      ? ready
-      : {
-          ready: false,
-          progress: `Waiting for ${missing.join(", ")}`,
-          reasons: [`not met: ${missing.join(", ")}`, ...told],
-        };
+    const missing = checks.find(({ met }) => !met(live));
+    return missing === undefined ? ready : { ready: false, progress: `Waiting for ${missing.text}`, reasons: [] };
   };
 }
 
@@ -191,13 +170,6 @@ async function podsOf(client: KubernetesClient, object: Properties): Promise<Pro
   return Object.keys(labels).length === 0
     ? []
     : client.listByLabels("v1", "Pod", stringAt(object, "metadata", "namespace"), labels);
-}
-
-/** Empty for an account that may not read events. */
-async function failedProbes(client: KubernetesClient, object: Properties): Promise<Properties[]> {
-  const path = await client.path("v1", "Event", stringAt(object, "metadata", "namespace"));
-  const answer = await client.request(path, { query: { fieldSelector: "reason=Unhealthy" } }).catch(() => ({}));
-  return listAt(answer, "items").filter(isObject);
 }
 
 /** Until the object, or rather this one of its name, is gone. */

@@ -84,6 +84,7 @@ jobs:
       - uses: ./.github/actions/registry
       - run: npx omega-platform build --stack "pr-$NUMBER"
       - run: npx omega-platform pr up "$NUMBER" --yes -- --policy-pack node_modules/omega-platform/policies --policy-pack-config omega-policies.json
+      - run: npx omega-platform status --wait --stack "pr-$NUMBER"
       - id: address
         # A stack has one only with a gateway.
         run: pulumi stack output --json --stack "pr-$NUMBER" | jq --raw-output '"url=\(.url // "")"' >> "$GITHUB_OUTPUT"

@@ -39,6 +39,7 @@ jobs:
       - uses: ./.github/actions/registry
       - run: npx omega-platform build --stack dev
       - run: pulumi up --stack dev --yes --policy-pack node_modules/omega-platform/policies --policy-pack-config omega-policies.json
+      - run: npx omega-platform status --wait --stack dev
       - id: digests
         run: |
           echo "commit=$(git rev-parse HEAD)" >> "$GITHUB_OUTPUT"

@@ -104,11 +104,10 @@ test("all that wait are named, and each reason is written down once, while they 
   };
   for (const name of ["ui", "catalog"]) observe({ ...at, resourcePreEvent: { metadata: step(name) } });
   observe({ ...at, diagnosticEvent: told(`${urn}-ui`, "0/2 pods") });
-  for (const reason of ["exit code 1: no database", "exit code 1: no database", "OOMKilled"]) {
-    observe({ ...at, diagnosticEvent: told(`${urn}-catalog`, `0/1 pods\n${reason}`) });
-  }
+  observe({ ...at, diagnosticEvent: told(`${urn}-catalog`, "0/1 pods") });
+  observe({ ...at, diagnosticEvent: { ...told("", "catalog isn't ready yet: OOMKilled"), severity: "warning" } });
   expect(progress()).toBe("0 of 2 resources, shop-registry-ui: 0/2 pods; shop-registry-catalog: 0/1 pods");
-  expect(written).toEqual(["exit code 1: no database", "OOMKilled"].map((text) => `shop-registry-catalog: ${text}`));
+  expect(written).toEqual(["catalog isn't ready yet: OOMKilled"]);
   observe({ ...at, resOutputsEvent: { metadata: step("ui") } });
   // It was under way when the step ended.
   observe({ ...at, diagnosticEvent: told(`${urn}-ui`, "1/2 pods") });

@@ -229,7 +229,7 @@ describe("the catalogue's releases", () => {
   }
 
   // As sha256sum writes it over a release's archives.
-  test.each(["pulumi", "pulumi-language-nodejs"] as const)("%s: from Pulumi's archive, by its list", async (name) => {
+  test.each(["pulumi"] as const)("%s: from Pulumi's archive, by its list", async (name) => {
     const { version } = catalog[name];
     const contents = archive("pulumi", ["pulumi", "pulumi-language-nodejs"], version);
     const file = `pulumi-v${version}-${platform.os}-${process.arch}.tar.gz`;

@@ -22,6 +22,7 @@ spec:
       message: CloudNativePG doesn't run on simulated nodes. The rehearsal made up this status.
     statusTemplate: |
       phase: Cluster in healthy state
+      readyInstances: {{ .spec.instances }}
       conditions:
       {{ range $type := list "Ready" "ContinuousArchiving" }}
       - type: {{ $type }}

@@ -1,10 +1,5 @@
 import { isMet, parseExpectation } from "../../../../../cli/rehearsal/providers/kubernetes/jsonpath";
-import {
-  meetsCondition,
-  podMessages,
-  probeMessages,
-  readiness,
-} from "../../../../../cli/rehearsal/providers/kubernetes/readiness";
+import { meetsCondition, podMessages, readiness } from "../../../../../cli/rehearsal/providers/kubernetes/readiness";
 import type { Properties } from "../../../../../cli/shared/properties";
 
 const object = {
@@ -38,9 +33,12 @@ test.each([
   expect(isMet(parseExpectation(text), object)).toBe(expected);
 });
 
-test.each([".status.phase=Ready", "{.status", "{.status..phase}"])("waitFor jsonpath=%s is refused", (text) => {
-  expect(() => parseExpectation(text)).toThrow("waitFor");
-});
+test.each([".status.phase=Ready", "{.status", "{.status.a-b c}", "{.status[?(@.a!=1)]}"])(
+  "waitFor jsonpath=%s is refused",
+  (text) => {
+    expect(() => parseExpectation(text)).toThrow("waitFor");
+  },
+);
 
 test.each([
   ["Ready", true],
@@ -104,49 +102,5 @@ test("what many pods say is told once", () => {
   const conditions = [{ type: "PodScheduled", status: "False", reason: "Unschedulable", message }];
   const waiting = { reason: "ImagePullBackOff", message: "no such image" };
   const unpulled = { status: { containerStatuses: [{ ready: false, state: { waiting } }] } };
-  expect(podMessages([{ status: { conditions } }, { status: { conditions } }, unpulled])).toEqual([
-    `[Unschedulable] ${message}`,
-    "[ImagePullBackOff] no such image",
-  ]);
-});
-
-test("a wrong health path is told by the last failed probe of a pod that isn't ready", () => {
-  const pod = (uid: string, status: string) => ({
-    metadata: { uid },
-    status: { conditions: [{ type: "Ready", status }] },
-  });
-  const event = (uid: string, second: number, message: string, fieldPath = "spec.containers{web}") => ({
-    ...{ involvedObject: { uid, fieldPath }, message },
-    lastTimestamp: `2026-01-01T00:00:0${second}Z`,
-  });
-  const notFound = "Startup probe failed: HTTP probe failed with statuscode: 404";
-  const events = [
-    event("new", 2, notFound),
-    event("new", 1, "connection refused"),
-    event("new", 3, "the proxy starts", "spec.initContainers{istio-proxy}"),
-    event("old", 4, "once too slow"),
-  ];
-  expect(probeMessages([pod("old", "True"), pod("new", "False")], events)).toEqual([`[Unhealthy] ${notFound}`]);
-});
-
-test("a program that fails again and again is told by its own error, in whatever state it is, with its log", () => {
-  const terminated = { reason: "Error", exitCode: 1, message: "starting\nUnknown server host 'db'\n" };
-  const states = [
-    { state: { terminated } },
-    { state: { waiting: { reason: "CrashLoopBackOff", message: "back-off 40s" } }, lastState: { terminated } },
-    { state: { running: {} }, lastState: { terminated } },
-  ];
-  const pod = (status: object, metadata: object = {}) => ({
-    metadata: { name: "api-1", namespace: "shop", ...metadata },
-    status: { containerStatuses: [{ name: "api", ready: false, ...status }] },
-  });
-  for (const [index, state] of states.entries()) {
-    expect(podMessages([pod(state), pod(state)])).toEqual([
-      "[Error] exit code 1: Unknown server host 'db'",
-      `Its log: kubectl -n shop logs api-1 -c api${index === 0 ? "" : " --previous"}`,
-    ]);
-  }
-  // An old pod that an update ends, and a new one that starts.
-  expect(podMessages([pod({ state: { terminated } }, { deletionTimestamp: "2026-01-01T00:00:00Z" })])).toEqual([]);
-  expect(podMessages([pod({ state: { waiting: { reason: "ContainerCreating" } } }), pod({ state: {} })])).toEqual([]);
+  expect(podMessages([{ status: { conditions } }, unpulled, unpulled])).toEqual(["[ImagePullBackOff] no such image"]);
 });

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
-import { errorLine } from "../shared/error-line";
-import { type Event, type Live, type LiveObject, ofKind, type Pod } from "./kubectl";
+import { errorLine } from "./error-line";
+import { type Event, type Live, type LiveObject, ofKind, type Pod } from "./live";
 
 /** A program's own text, as one line that can't move the cursor. */
 const oneLine = (text = ""): string =>
@@ -27,9 +27,6 @@ export function reasonOf(pod: Live<Pod>, events: readonly Live<Event>[] = []): s
   if (reason !== undefined) return joined(reason, message);
   const unscheduled = conditions.find(({ type, status }) => type === "PodScheduled" && status === "False");
   if (unscheduled !== undefined) return joined(unscheduled.reason, unscheduled.message);
-  const [warning] = events
-    .filter(({ type, involvedObject }) => type === "Warning" && involvedObject?.uid === pod.metadata?.uid)
-    .sort((one, other) => (other.lastTimestamp ?? "").localeCompare(one.lastTimestamp ?? ""));
   const unready = containersOf(pod).filter(({ ready }) => ready !== true);
   for (const { name, state: { waiting, terminated } = {}, lastState } of unready) {
     const ended = terminated ?? (waiting?.reason === "CrashLoopBackOff" ? lastState?.terminated : undefined);
@@ -39,9 +36,31 @@ export function reasonOf(pod: Live<Pod>, events: readonly Live<Event>[] = []): s
     }
     if (waiting?.message !== undefined) return joined(waiting.reason, waiting.message);
   }
+  const warning = lastWarning(pod, events);
+  const restarted = containersOf(pod).find(({ lastState }) => lastState?.terminated?.exitCode);
+  const { exitCode = 0, message: lastOutput } = restarted?.lastState?.terminated ?? {};
+  // After a failed probe the kubelet ends a container with a signal. Then the probe is the reason.
+  const isKilledByProbe = exitCode > 128 && warning !== undefined;
+  if (restarted !== undefined && !isKilledByProbe)
+    return joined(`${restarted.name} restarted after exit code ${exitCode}`, lastOutput);
   if (warning !== undefined) return joined(warning.reason, warning.message);
   return unready[0]?.state?.waiting?.reason ?? (phase === "Running" ? "starting" : (phase ?? "Pending"));
 }
+
+/** Without warnings about containers that are ready by now, and `BackOff`, which only repeats that one has crashed. */
+function lastWarning(pod: Live<Pod>, events: readonly Live<Event>[]): Live<Event> | undefined {
+  const ready = containersOf(pod).filter((container) => container.ready === true);
+  return events
+    .filter(({ type, reason }) => type === "Warning" && reason !== "BackOff")
+    .filter(({ involvedObject }) => involvedObject?.uid === pod.metadata?.uid)
+    .filter(({ involvedObject }) => !ready.some(({ name }) => involvedObject?.fieldPath?.endsWith(`{${name}}`)))
+    .sort((one, other) => (one.lastTimestamp ?? "").localeCompare(other.lastTimestamp ?? ""))
+    .at(-1);
+}
+
+/** Whether a pod with this reason only needs time. */
+export const isStarting = (reason: string): boolean =>
+  ["starting", "Pending", "ContainerCreating", "PodInitializing"].includes(reason);
 
 /** One line for each reason, with the newest pod that has it. */
 export function podNotes(pods: readonly Live<Pod>[], objects: readonly LiveObject[]): string[] {

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { errorLine } from "../../../cli/shared/error-line";
+import { errorLine } from "../../../components/kubernetes/error-line";
 
 test("of Node's crash it is the error, not the version", () => {
   const { stderr } = spawnSync(process.execPath, ["--eval", 'throw new TypeError("broken")'], { encoding: "utf8" });
