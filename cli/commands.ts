@@ -31,6 +31,14 @@ const builderOption = {
   },
 };
 
+const noBuildOption = {
+  "no-build": {
+    type: "boolean",
+    summary: "Run the images that omega:images names, instead of building them",
+    variable: "OMEGA_NO_BUILD",
+  },
+} as const;
+
 const nodesOption = {
   nodes: {
     ...text("<kind>", "simulated, real (as root) or kind (in Docker or Podman). Default: real for small stacks"),
@@ -61,11 +69,7 @@ const operation = (name: "up" | "preview" | "refresh" | "down", summary: string)
       ...nodesOption,
       ...chartsOption,
       ...builderOption,
-      "no-build": {
-        type: "boolean",
-        summary: "Run the images that omega:images names, instead of building them",
-        variable: "OMEGA_NO_BUILD",
-      },
+      ...noBuildOption,
       part: { type: "boolean", summary: "Only this stack, as a part of a larger run", isHidden: true },
     },
     run: async ({ stack: given, regions: names, ...flags }) => {
@@ -138,8 +142,15 @@ const rehearse: Record<string, Command> = {
   readmit: trafficChange("readmit", "Put it back into traffic"),
   env: command({
     summary: "Print variables with which pulumi uses the rehearsal",
-    options: { ...stackOption, ...kubeconfigOption, ...chartsOption },
-    run: async ({ stack, ...choice }) => (await machine()).env(chosenStack(stack), choice),
+    options: {
+      ...stackOption,
+      ...kubeconfigOption,
+      ...nodesOption,
+      ...chartsOption,
+      ...builderOption,
+      ...noBuildOption,
+    },
+    run: async ({ stack, ...flags }) => (await import("./rehearse/env.js")).env(chosenStack(stack), flags),
   }),
   setup: command({
     summary: "Install the tools",
@@ -217,6 +228,14 @@ export const program: Command = {
         "<name>",
         "Context of your kubeconfig. Default: that of the stack's last update, or the current one",
       ),
+    }),
+    recover: command({
+      summary: "Unlock a stack after a killed update, and adopt the objects that it created",
+      options: {
+        ...stackOption,
+        yes: { type: "boolean", short: "y", summary: "Don't ask. No update of the stack may be running" },
+      },
+      run: async ({ stack, yes }) => (await import("./operate/recover/recover.js")).recover(stack, yes === true),
     }),
     assess: command({
       summary: "Estimate a stack's costs, limits and failures",

@@ -44,6 +44,16 @@ export async function down([id, ...flags]: string[], yes: boolean): Promise<void
   });
 }
 
+/** Runs commands of Pulumi that don't start the program. A pull request's stack gets its file for that time. */
+export async function withFileOfStack(stack: string, use: () => Promise<void>): Promise<void> {
+  const isPullRequest = stack.startsWith("pr-") && hasPreviews(projectRoot) && !hasOwnFile(projectRoot, stack);
+  if (!isPullRequest) return use();
+  await withStackFile(stack, "up", async ({ writeCopy, settings }) => {
+    if (isEncryptedByCloud(settings)) writeCopy("");
+    await use();
+  });
+}
+
 const hasKey = (settings: Record<string, unknown>): boolean =>
   "encryptionsalt" in settings || "encryptedkey" in settings;
 

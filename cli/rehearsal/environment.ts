@@ -56,8 +56,8 @@ export interface ClusterChoice {
   charts?: string | undefined;
 }
 
-/** Tools that `rehearse up` needs. The language host is for the CLI in the user's shell. */
-export const allTools: ToolName[] = ["pulumi", ...clusterTools, "pulumi-language-nodejs"];
+/** Tools that `rehearse up` needs. */
+export const allTools: ToolName[] = ["pulumi", ...clusterTools];
 
 /**
  * Provides the tools for the stacks' rehearsals, which can take minutes. They are made at the same time, so that downloads don't
@@ -119,7 +119,8 @@ export async function provideEnvironment(
   refuseOtherCluster(paths, stack, own ?? (onKind ? kindHere : isReal ? realNodesHere : rehearsed));
   const clusters = own ? [] : clustersOf(paths, stack, isReal);
   const { pulumi } = await provideTools(["pulumi"]);
-  const common = { pulumi, customResourceDefinitions: definitionsFolder };
+  const kubectl = own || clusters.length > 0 ? (await provideTools(["kubectl"])).kubectl : undefined;
+  const common = { pulumi, kubectl, customResourceDefinitions: definitionsFolder };
   if (own) {
     await assertReachable(own);
     const charts = installsCharts(choice.charts) ? { helm: (await provideTools(["helm"])).helm } : undefined;

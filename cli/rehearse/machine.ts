@@ -1,11 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, rmSync, symlinkSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { rmSync } from "node:fs";
 import { kubectlCommand, stopControlPlanes } from "../rehearsal/cluster";
-import { languageHostFolder, openSession } from "../rehearsal/pulumi/session";
 import {
   allTools,
-  type ClusterChoice,
   clustersOf,
   controlPlaneOptions,
   hasRealNodes,
@@ -22,9 +19,7 @@ import {
 } from "../rehearsal/cluster/nodes/choice";
 import { endKind } from "../rehearsal/cluster/nodes/kind";
 import { toolsOfKind, toolsOfNodes } from "../rehearsal/cluster/nodes/tools";
-import { projectRoot } from "../shared/paths";
 import { rehearsalPaths, rehearsalPlaces, stackKubeconfig } from "../rehearsal/shared/paths";
-import { policyPack } from "../plan/policy-pack";
 import { screen } from "../rehearsal/shared/screen";
 import { projectOfShop, removeShop } from "../rehearsal/shop-project";
 import { examineTools, obstacleOfTools, provideTools, type ToolName } from "../rehearsal/toolchain";
@@ -92,39 +87,4 @@ export async function kubectl(stack: string, argv: string[], given: string | und
       ? [(await provideTools(["kubectl"])).kubectl, "--kubeconfig", own ?? "", ...argv]
       : kubectlCommand(["--context", cluster, ...argv], await controlPlaneOptions(paths, undefined, []));
   process.exitCode = spawnSync(executable, parameters, { stdio: "inherit" }).status ?? 1;
-}
-
-/** Shell lines for using the CLI with the rehearsal: `eval "$(make -s env)"`. */
-export async function env(stack: string, choice: ClusterChoice): Promise<void> {
-  const paths = rehearsalPaths();
-  const tools = await provideEnvironment(paths, stack, choice);
-  const { "pulumi-language-nodejs": languageHost } = await provideTools(["pulumi-language-nodejs"]);
-  const folder = languageHostFolder(paths);
-  rmSync(folder, { recursive: true, force: true });
-  symlinkSync(dirname(languageHost), folder);
-  const { environment } = await openSession(paths, tools, stack);
-  const tsconfig = join(projectRoot, "tsconfig.program.json");
-  const variables = {
-    ...environment,
-    PATH: [folder, dirname(tools.pulumi), environment.PATH].join(":"),
-    // Newer language hosts read this option from Pulumi.yaml. This one would check types at every run.
-    ...(existsSync(tsconfig) && { PULUMI_NODEJS_TSCONFIG_PATH: tsconfig }),
-  };
-  for (const [name, value] of Object.entries(variables)) {
-    console.log(`export ${name}='${value.replaceAll("'", `'\\''`)}'`);
-  }
-  // It would win over the rehearsal's file.
-  console.log("unset PULUMI_CONFIG_PASSPHRASE");
-  console.error(commandsToType(stack, relative(projectRoot, join(paths.root, `${stack}.json`))));
-}
-
-function commandsToType(stack: string, state: string): string {
-  return [
-    `# Once these variables are set, and again after a change of Pulumi.${stack}.yaml, in ${projectRoot}:`,
-    `#   pulumi preview --stack ${stack}`,
-    `#   pulumi up --stack ${stack}`,
-    "# The policy pack can't start beside this language host; without it, on what the stack is:",
-    `#   pulumi stack export --stack ${stack} --file ${state}`,
-    `#   PATH="\${PATH#*:}" pulumi policy analyze --policy-pack ${relative(projectRoot, policyPack)} --file ${state}`,
-  ].join("\n");
 }

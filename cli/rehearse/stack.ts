@@ -13,7 +13,7 @@ import { deletable, type Observation } from "../rehearsal/pulumi/progress";
 import { type NamedResource, whatStays } from "../rehearsal/pulumi/state";
 import { keepImages } from "../rehearsal/pulumi/kept-images";
 import { refuseSecondRun } from "../rehearsal/pulumi/lock";
-import type { PossibleOrphan } from "../rehearsal/pulumi/orphans";
+import { orphanCommands, type PossibleOrphan } from "../rehearsal/pulumi/orphans";
 import { forgetOrphans, recover } from "../rehearsal/pulumi/recovery";
 import { openSession, removeStack, type Session } from "../rehearsal/pulumi/session";
 import { imagesOfOperators, startOperators } from "../rehearsal/operators/start";
@@ -160,6 +160,20 @@ async function prepare(
 ): Promise<Prepared> {
   const paths = rehearsalPaths();
   refuseSecondRun(paths, stack);
+  const prepared = await prepareCluster(stack, flags, runsProgram, times);
+  const session = await openSession(paths, prepared.environment, stack);
+  tellOrphans(await recover(paths, session));
+  return { ...prepared, session };
+}
+
+/** The part of `prepare` that leaves the stack's state alone: tools, cluster and images. */
+export async function prepareCluster(
+  stack: string,
+  flags: RunFlags,
+  runsProgram: boolean,
+  times = new PhaseTimes(),
+): Promise<Omit<Prepared, "session">> {
+  const paths = rehearsalPaths();
   const { log, during } = screen;
   const plan = await checkConfiguration(stack, times);
   const { resources } = plan;
@@ -197,9 +211,7 @@ async function prepare(
     images = await times.measure("images", () => local.provide(running));
   }
   if (runsProgram) keepImages(workFolder(paths, stack), images);
-  const session = await openSession(paths, environment, stack);
-  tellOrphans(await recover(paths, session));
-  return { session, environment, plan, images };
+  return { environment, plan, images };
 }
 
 /** Returns what the program makes. */
@@ -220,13 +232,8 @@ function tellOrphans(orphans: PossibleOrphan[]): void {
   console.log(
     "  A run was interrupted while it made these. In a real cloud they may exist without the state knowing; an update makes others:",
   );
-  for (const { type, name, findCommand, importCommand, deleteCommand } of orphans) {
-    const commands = [
-      ...(findCommand === undefined ? [] : [`find its id: ${findCommand}`]),
-      ...(importCommand === undefined ? [] : [`keep it, instead of an update: ${importCommand}`]),
-      `remove it: ${deleteCommand}`,
-    ];
-    console.log([`    ${type} ${name}`, ...commands.map((command) => `      ${command}`)].join("\n"));
+  for (const orphan of orphans) {
+    console.log([`    ${orphan.type} ${orphan.name}`, ...orphanCommands(orphan)].join("\n      "));
   }
 }
 

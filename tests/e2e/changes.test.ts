@@ -99,7 +99,7 @@ describe("the CLI typed by hand in the repository's root, in a shell of `make en
   });
 
   test("up gives the same URNs as `make up`", async () => {
-    expect((await type(suggested("stack export"))).code).toBe(0);
+    expect((await type("pulumi stack export --stack dev --file .rehearsal/dev.json")).code).toBe(0);
     const made = urns();
     expect(made.length).toBeGreaterThan(20);
     // Something to do, so that an update that does nothing at all isn't taken for one that keeps the URNs.
@@ -112,12 +112,12 @@ describe("the CLI typed by hand in the repository's root, in a shell of `make en
     undo();
     expect(output).toMatch(/HorizontalPodAutoscaler catalog-autoscaler updated.*metadata/);
     expect(code).toBe(0);
-    expect((await type(suggested("stack export"))).code).toBe(0);
+    expect((await type("pulumi stack export --stack dev --file .rehearsal/dev.json")).code).toBe(0);
     expect(urns()).toEqual(made);
   });
 
   test("the policy pack passes the exported state, and names what a changed one breaks", async () => {
-    const command = suggested("policy analyze");
+    const command = "pulumi policy analyze --policy-pack policies --file .rehearsal/dev.json";
     expect(await type(command)).toEqual({ code: 0, output: expect.stringContaining("✅ omega-policies") as string });
     const state = JSON.parse(read(".rehearsal/dev.json")) as State;
     state.deployment.resources = state.deployment.resources.filter(({ type: kind }) => !kind.includes("Disruption"));

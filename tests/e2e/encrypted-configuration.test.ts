@@ -25,7 +25,7 @@ test("pulumi up refuses a value that was set with --secret in a section, and wri
       module.exports = () => require(${JSON.stringify(join(projectRoot, "stacks"))}).platform(__dirname);`,
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
-  const cli = await LiteralCli.of(rehearsal, ["pulumi-language-nodejs"]);
+  const cli = await LiteralCli.of(rehearsal);
   const canary = "canary-that-nobody-should-see";
   await succeeded(cli.run(project, "stack", "init", "dev"));
   const key = "omega:services[0].configuration.LICENCE";

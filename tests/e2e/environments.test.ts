@@ -38,7 +38,7 @@ beforeAll(async () => {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
   await rehearsal.startClusters(["one", "two"]);
   rehearsal.kubectl("config use-context one");
-  cli = await LiteralCli.of(rehearsal, ["pulumi-language-nodejs"]);
+  cli = await LiteralCli.of(rehearsal);
   for (const stack of ["preview", "staging"]) {
     await succeeded(pulumi("stack", "init", stack));
     await succeeded(pulumi("config", "set", "--secret", "--path", "omega:secrets.web.TOKEN", `of-${stack}`));

@@ -19,7 +19,7 @@ beforeAll(async () => {
   const there = ["istio", "cert-manager", "strimzi", "prometheus-operator"] as const;
   await rehearsal.startClusters(["one"], there.map(definitionsOf));
   for (const namespace of ["cert-manager", "backend"]) rehearsal.kubectl(`create namespace ${namespace}`);
-  cli = await LiteralCli.of(rehearsal, ["pulumi-language-nodejs"]);
+  cli = await LiteralCli.of(rehearsal);
   for (const example of all) await installed(join("examples", example), archive, join(folder, example));
 });
 afterAll(async () => {

@@ -3,19 +3,19 @@ import { dirname, join } from "node:path";
 import { engineEnvironment, installCommands } from "../../cli/rehearsal/pulumi/session";
 import { policyPack } from "../../cli/plan/policy-pack";
 import { commandFile } from "../../cli/shared/paths";
-import { installPlugins } from "../../cli/rehearsal/providers/install";
+import { installPlugins, languageHostFolder } from "../../cli/rehearsal/providers/install";
 import { provideTools, type ToolName } from "../harness/tools";
 import { type Outcome, run, type TestRehearsal } from "./support";
 
 /** The `pulumi` that users type, in a project of their own, with a rehearsal's stand-ins for plug-ins. */
 export class LiteralCli {
   private constructor(
-    private readonly withHosts: NodeJS.ProcessEnv,
+    readonly withHosts: NodeJS.ProcessEnv,
     private readonly withoutHosts: NodeJS.ProcessEnv,
   ) {}
 
-  /** @param hosts language hosts that the engine finds beside it */
-  static async of({ paths, charts }: TestRehearsal, hosts: ToolName[], checksTypes = false): Promise<LiteralCli> {
+  /** @param hosts language hosts that the engine finds before the rehearsal's own */
+  static async of({ paths, charts }: TestRehearsal, hosts: ToolName[] = [], checksTypes = false): Promise<LiteralCli> {
     const { pulumi } = await provideTools(["pulumi"]);
     const tools = await provideTools(hosts);
     for (const folder of [paths.state, charts]) mkdirSync(folder, { recursive: true });
@@ -33,7 +33,7 @@ export class LiteralCli {
     for (const host of hosts) symlinkSync(tools[host], join(folder, host));
     const path = [dirname(pulumi), environment.PATH];
     return new LiteralCli(
-      { ...environment, PATH: [folder, ...path].join(":") },
+      { ...environment, PATH: [folder, languageHostFolder(paths.pulumiHome), ...path].join(":") },
       { ...environment, PATH: path.join(":") },
     );
   }
@@ -47,7 +47,7 @@ export class LiteralCli {
     return run(process.execPath, [commandFile, ...argv], { cwd: project, env: this.withHosts });
   }
 
-  /** What the pack says of a stack as it is: with a language host on the PATH no pack could start. */
+  /** What the pack says of a stack as it is. */
   async judge(project: string, stack: string): Promise<Outcome> {
     const file = join(project, "state.json");
     const exported = await this.run(project, "stack", "export", "--stack", stack, "--file", file);

@@ -23,7 +23,7 @@ beforeAll(async () => {
   symlinkSync(join(projectRoot, "node_modules"), join(rehearsal.paths.root, "node_modules"));
   await compile(join(projectRoot, "stacks/index.ts"), program);
   await rehearsal.startClusters(["default"]);
-  cli = await LiteralCli.of(rehearsal, ["pulumi-language-nodejs"]);
+  cli = await LiteralCli.of(rehearsal);
 });
 afterAll(() => rehearsal.remove());
 

@@ -181,6 +181,7 @@ describe.each([
     "rehearse run": () => refuses("did you mean worker?", "rehearse", "run", "workr"),
     // Nothing is deployed for real.
     status: () => refuses("put rehearse before the command", "status"),
+    recover: () => refuses("pulumi", "recover"),
     logs: () => refuses("put rehearse before the command", "logs", "web"),
     run: () => refuses("put rehearse before the command", "run", "web"),
     ...Object.fromEntries(

@@ -66,6 +66,13 @@ export const catalog = {
     askVersion: ["version"],
     diskMegabytes: 170,
   },
+  // The newest that package registries have. It knows no hooks, so it runs only programs without the components.
+  "pulumi-language-nodejs": {
+    // renovate: datasource=go depName=github.com/pulumi/pulumi/sdk/v3
+    version: "3.68.0",
+    sources: pulumi("pulumi-language-nodejs", "github.com/pulumi/pulumi/sdk/v3", "nodejs/cmd"),
+    diskMegabytes: 19,
+  },
   "docker-registry": {
     version: "system",
     sources: [debianPackages(["docker-registry"])],

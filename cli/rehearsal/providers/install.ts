@@ -41,6 +41,9 @@ const compiled = (name: string): string => join(packageRoot, "dist", `${name}.js
 /** The policy pack's program. Its folder has only what that is built of. */
 export const compiledPolicyPack = compiled("policy-pack");
 
+/** For the PATH of a CLI in the user's shell. */
+export const languageHostFolder = (pulumiHome: string): string => join(pulumiHome, "node-host");
+
 /** Makes the engine find the stand-ins where it looks for plug-ins, so that it never downloads a real one. */
 export function installPlugins(pulumiHome: string): void {
   // The published package has them ready.
@@ -50,6 +53,7 @@ export function installPlugins(pulumiHome: string): void {
     installCommand(pluginExecutable(pulumiHome, packageName), argv);
   }
   installCommand(join(pulumiHome, "bin", "aws"), [compiled("aws")]);
+  installCommand(join(languageHostFolder(pulumiHome), "pulumi-language-nodejs"), [compiled("language-host")]);
 }
 
 /** Has the time of the sources that were compiled last. */
@@ -67,6 +71,7 @@ export function compileStandIns(): Metafile {
   const entryPoints = {
     aws: join(sources, "clouds/aws-command.ts"),
     "stand-ins": join(sources, "main.ts"),
+    "language-host": join(sources, "language-host/main.ts"),
     "policy-pack": join(policyPack, "index.ts"),
   };
   const noCompiler = join(sources, "no-compiler.ts");

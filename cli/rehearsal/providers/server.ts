@@ -13,13 +13,11 @@ import {
   UpdateResponse,
 } from "@pulumi/pulumi/proto/provider_pb";
 import { EngineLog } from "./engine-log";
+import { listen, messageSizes } from "./listen";
 import { checkResponse, diffResponse, errorResponse } from "./responses";
 import type { ExistingResource, Operation, ResourceReference, StandIn } from "./stand-in";
 import { containsSecret } from "../../shared/properties";
 import { decode, decodeMarked, encode } from "./wire";
-
-// The engine's own limit.
-const maximumMessageBytes = 400 * 1024 * 1024;
 
 interface ResourceRequest {
   getUrn(): string;
@@ -56,10 +54,7 @@ function unary<Request, Response>(
  * It takes the marks of secrets, so as to know what must not be stored, and hands plain values to the stand-in.
  */
 export class ProviderServer {
-  private readonly server = new grpc.Server({
-    "grpc.max_receive_message_length": maximumMessageBytes,
-    "grpc.max_send_message_length": maximumMessageBytes,
-  });
+  private readonly server = new grpc.Server(messageSizes);
   private readonly cancellation = new AbortController();
   private readonly log: EngineLog;
 
@@ -77,12 +72,7 @@ export class ProviderServer {
   }
 
   listen(): Promise<number> {
-    return new Promise((resolve, reject) => {
-      // Loopback only: a stand-in does whatever it is told.
-      this.server.bindAsync("127.0.0.1:0", grpc.ServerCredentials.createInsecure(), (error, port) =>
-        error ? reject(error) : resolve(port),
-      );
-    });
+    return listen(this.server);
   }
 
   close(): void {

@@ -1,6 +1,6 @@
 import { tables } from "../../plan/tables";
 import { nameOf, providerUrn } from "../../shared/urn";
-import type { StateResource } from "./unanswered";
+import type { StateResource } from "../../shared/pending-operations";
 
 /** A resource that an interrupted run may have left in a real cloud, without an entry in the state. */
 export interface PossibleOrphan {
@@ -70,4 +70,13 @@ export function possibleOrphan(resource: StateResource, stack: string, isMadeAne
       : ["pulumi import --protect=false --stack", stack, ...place, type, name, "<id>"].join(" "),
     deleteCommand: remove === undefined ? "delete it in the provider's console" : `${remove} <id>${region}`,
   };
+}
+
+/** The user's choices, a line for each. */
+export function orphanCommands({ findCommand, importCommand, deleteCommand }: PossibleOrphan): string[] {
+  return [
+    ...(findCommand === undefined ? [] : [`find its id: ${findCommand}`]),
+    ...(importCommand === undefined ? [] : [`keep it, instead of an update: ${importCommand}`]),
+    `remove it: ${deleteCommand}`,
+  ];
 }

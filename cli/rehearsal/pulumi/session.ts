@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LocalWorkspace, PulumiCommand, Stack } from "@pulumi/pulumi/automation";
 import { version } from "@pulumi/pulumi/version";
@@ -7,7 +7,7 @@ import { createOnce, replaceLink, writePrivateFile } from "../../shared/files";
 import { projectRoot } from "../../shared/paths";
 import { type RehearsalPaths, workFolder } from "../shared/paths";
 import { policyPack, readPolicyConfig } from "../../plan/policy-pack";
-import { compiledPolicyPack, installPlugins } from "../providers/install";
+import { compiledPolicyPack, installPlugins, languageHostFolder } from "../providers/install";
 import { runWithInput } from "./command";
 import { connectBeforePrograms } from "./connection";
 import { loadProgram } from "../../plan/program";
@@ -19,6 +19,8 @@ import { storedState } from "../../plan/stored-state";
 export interface EngineTools {
   /** Absolute path of the pulumi CLI. */
   pulumi: string;
+  /** Absolute path of kubectl, which the components' hooks run. Default: the one on PATH. */
+  kubectl?: string | undefined;
   /** Folder with a subfolder for each set of CRDs, for charts that contain them. */
   customResourceDefinitions: string;
   /** KUBECONFIG of the rehearsed cluster, or of the user's own. */
@@ -47,13 +49,10 @@ export interface Session {
   policyPackConfigs: string[];
 }
 
-/** Folder of the language host, in the PATH of a CLI in the user's shell. */
-export const languageHostFolder = (paths: RehearsalPaths): string => join(paths.pulumiHome, "language-host");
-
 /** Variables with which the CLI uses the rehearsal. */
 export function engineEnvironment(paths: RehearsalPaths, tools: EngineTools): Record<string, string> {
-  // In a shell with `rehearse env`, the old language host would keep the policy pack from starting.
-  const PATH = (process.env.PATH ?? "").split(":").filter((folder) => folder !== languageHostFolder(paths));
+  // A shell with `rehearse env` has a language host. Without it the engine starts the policy pack directly.
+  const PATH = (process.env.PATH ?? "").split(":").filter((folder) => folder !== languageHostFolder(paths.pulumiHome));
   return {
     PATH: [join(paths.pulumiHome, "bin"), ...PATH].join(":"),
     PULUMI_HOME: paths.pulumiHome,
@@ -78,6 +77,7 @@ export function engineEnvironment(paths: RehearsalPaths, tools: EngineTools): Re
 export async function openSession(paths: RehearsalPaths, tools: EngineTools, stackName: string): Promise<Session> {
   if (!existsSync(paths.passphraseFile)) createOnce(paths.passphraseFile, randomBytes(32).toString("base64url"));
   installCommands(paths, tools.pulumi);
+  if (tools.kubectl !== undefined) replaceLink(join(paths.pulumiHome, "bin/kubectl"), realpathSync(tools.kubectl));
   keepNoEngineLog(paths);
   installPlugins(paths.pulumiHome);
 

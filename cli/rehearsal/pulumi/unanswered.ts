@@ -1,21 +1,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { StateResource } from "../../shared/pending-operations";
 import type { Session } from "./session";
-
-/** A resource in the engine's state. */
-export interface StateResource {
-  urn: string;
-  type: string;
-  custom: boolean;
-  id?: string;
-  inputs?: Record<string, unknown>;
-  parent?: string;
-  provider?: string;
-  /** Already replaced, and still to be deleted. */
-  delete?: boolean;
-  /** Already deleted, and still to be created again. */
-  pendingReplacement?: boolean;
-}
 
 /**
  * Creates with a lost answer. The engine keeps them in the state if it is killed itself. It forgets them if a provider is killed,

@@ -144,13 +144,6 @@ export const catalog = {
     askVersion: ["version"],
     diskMegabytes: 113,
   },
-  // It can't print its version. Its folder holds nothing else: while this one is on PATH no policy pack starts.
-  "pulumi-language-nodejs": {
-    // renovate: datasource=go depName=github.com/pulumi/pulumi/sdk/v3
-    version: "3.68.0",
-    sources: pulumi("pulumi-language-nodejs", "github.com/pulumi/pulumi/sdk/v3", "nodejs/cmd"),
-    diskMegabytes: 19,
-  },
   etcd: {
     // renovate: datasource=go depName=go.etcd.io/etcd/server/v3
     version: "3.7.3",

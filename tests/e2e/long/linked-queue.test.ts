@@ -16,7 +16,7 @@ afterAll(async () => {
 
 test("the example of a queue compiles under Pulumi's own language host, which refuses a wrong type", async () => {
   const project = await installed("examples/linked-queue", await pack(folder), join(folder, "project"));
-  const cli = await LiteralCli.of(rehearsal, ["pulumi-language-nodejs"], true);
+  const cli = await LiteralCli.of(rehearsal, [], true);
   const add = (code: string) => appendFileSync(join(project, "index.ts"), `${code}\n`);
   add(`void async function unused() {
     const { namespace, providers } = await platform(__dirname);

@@ -5,7 +5,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { provideBuilder } from "../../../cli/rehearsal/builder/programs";
 import { definitionsFolder } from "../../../cli/rehearsal/cluster/definitions";
-import { installPlugins, pluginExecutable } from "../../../cli/rehearsal/providers/install";
+import { installPlugins, languageHostFolder, pluginExecutable } from "../../../cli/rehearsal/providers/install";
 import type { RehearsalPaths } from "../../../cli/rehearsal/shared/paths";
 import { findOnPath } from "../../../cli/rehearsal/toolchain/command";
 import { provideTools } from "../../harness/tools";
@@ -33,7 +33,7 @@ export async function installPrograms(machine: Machine): Promise<string> {
   const { "node-24": node, kubectl } = tools;
   const links = { pulumi: tools[machine.pulumi], node, kubectl };
   for (const [name, target] of Object.entries(links)) symlinkSync(target, join(folder, name));
-  const scripts = { npm: npm(paths), docker: await docker(machine), ...hosts, ...simulated(paths) };
+  const scripts = { npm: npm(paths), docker: await docker(machine), ...hosts(paths), ...simulated(paths) };
   for (const [name, script] of Object.entries(scripts)) {
     writeFileSync(join(folder, name), `#!/bin/bash\nset -e\n${script}\n`, { mode: 0o700 });
   }
@@ -47,16 +47,13 @@ const npm = ({ root }: RehearsalPaths): string => `
   kept=${quoted(root)}/modules-$(sha256sum < package-lock.json | cut -c1-16)
   [ ! -d "$kept" ] || exec cp -al "$kept" node_modules
   real "$@"
-  sed -i 's/^runtime: nodejs/runtime: node/' node_modules/omega-platform/policies/PulumiPolicy.yaml
   cp -al node_modules "$kept"`;
 
-/** The language host starts no pack. So `npm ci` renames the pack's runtime to one without a host, for which the engine calls the second. */
-const hosts = {
-  "pulumi-language-nodejs": `exec ${quoted(process.execPath, "--require", require.resolve("tsx/cjs"), join(__dirname, "language-host.ts"))} "$@"`,
-  "pulumi-analyzer-policy-node": `
-    for name in ORGANIZATION PROJECT STACK DRY_RUN; do export "PULUMI_NODEJS_$name=$(printenv "PULUMI_$name")"; done
-    exec node "$(node --print 'require.resolve("@pulumi/pulumi/cmd/run-policy-pack")')" "$@"`,
-};
+/** The rehearsal's language host, and the command with which it starts the pack that a project has installed. */
+const hosts = ({ pulumiHome }: RehearsalPaths) => ({
+  "pulumi-language-nodejs": `exec ${quoted(join(languageHostFolder(pulumiHome), "pulumi-language-nodejs"))} "$@"`,
+  "pulumi-analyzer-policy-nodejs": `exec node "$(node --print 'require.resolve("@pulumi/pulumi/cmd/run-policy-pack")')" "$@"`,
+});
 
 /** A rehearsal's providers, and its `aws`. Only those of AWS know where the cluster is. */
 function simulated({ pulumiHome, clouds, kubeconfig }: RehearsalPaths): Record<string, string> {
