@@ -8,9 +8,9 @@ import { allFiles, ciParts, filesOf, longParts } from "./parts";
 const parts = Object.values({ ...ciParts, ...longParts });
 const ofCi = Object.values(ciParts).flatMap(filesOf);
 
-test("each end-to-end file runs in one part, and the upgrades in one for each release", () => {
+test("each end-to-end file runs in one part, but the upgrades in one for each release, and the week in three forms", () => {
   const again = releases.slice(1).map(() => "long/upgrades");
-  expect(parts.flatMap(filesOf).sort()).toEqual([...allFiles, ...again].sort());
+  expect(parts.flatMap(filesOf).sort()).toEqual([...allFiles, ...again, "week/week", "week/week"].sort());
 });
 
 test("a new file in tests/e2e/long needs a long part", () => {

@@ -31,6 +31,10 @@ const cloudNativePg = ["cloudnative-pg", "cloudnative-pg-manifest", "postgres"] 
 const backups = ["plugin-barman-cloud", "plugin-barman-cloud-manifest", "barman", "python", "weed"] as const;
 const shop = [...toolsOfNodes, ...kafka, ...vitess, "opentelemetry-collector", "redis-server", "chromium"] as const;
 
+const ownProvider = "pulumi-resource-kubernetes";
+const toolsOfWeek = [...toolsOfNodes, ...builder, ...cloudNativePg];
+const week: Part = { files: ["week/"], nodeTools: [...toolsOfWeek, ownProvider], isSerial: true };
+
 /** `make test-long PART=<name>`. Each takes less than an hour on two cores, with its tools. */
 export const longParts: Record<string, LongPart> = {
   updates: {
@@ -39,6 +43,7 @@ export const longParts: Record<string, LongPart> = {
       ...["changes", "program-endings", "data-safety", "manifests", "workloads", "own-program", "environments"],
       ...["small-stack", "previous-layout", "rewritten-stack-files", "encrypted-configuration", "one-reader"],
     ],
+    tools: ["pulumi-language-nodejs"],
   },
   stacks: {
     covers:
@@ -62,8 +67,15 @@ export const longParts: Record<string, LongPart> = {
     isSerial: true,
   },
   providers: {
-    covers: "`cli/rehearsal/providers`, or the annotations that Pulumi's Kubernetes provider reads",
-    files: ["long/kubernetes-provider", "long/real-provider", "kubernetes-provider", "providers", "node-pools"],
+    covers: "`cli/rehearsal/providers`, `components/updates` or `recover`",
+    files: [
+      "long/kubernetes-provider",
+      "long/real-provider",
+      "long/recover",
+      "kubernetes-provider",
+      "providers",
+      "node-pools",
+    ],
     tools: ["pulumi-resource-kubernetes"],
   },
   aws: {
@@ -85,7 +97,7 @@ export const longParts: Record<string, LongPart> = {
       ...["packages-commands", "examples", "policies-elsewhere", "packages", "packages-programs", "packages-projects"],
       ...["remote-component", "build", "release"],
     ],
-    tools: ["pulumi-language-yaml", "node-20", "node-24", "pnpm"],
+    tools: ["pulumi-language-nodejs", "pulumi-language-yaml", "node-20", "node-24", "pnpm"],
     nodeTools: builder,
   },
   pipelines: {
@@ -167,6 +179,23 @@ export const longParts: Record<string, LongPart> = {
     nodeTools: [...toolsOfNodes, ...builder, "containerd-2"],
     isSerial: true,
   },
+  "week-long": {
+    ...week,
+    covers: "how jobs are awaited, failures explained or passwords rotated. It is CI's week with more troubles",
+    variables: { WEEK: "long" },
+  },
+  "week-rehearsed": {
+    ...week,
+    covers: "`rehearse up` on real nodes, or the commands of Getting started",
+    nodeTools: toolsOfWeek,
+    variables: { WEEK: "rehearsed" },
+  },
+  releases: {
+    covers: "how a Deployment is awaited. Twenty crashing and twenty good releases go through plain `pulumi up`",
+    files: ["long/green-releases"],
+    nodeTools: [...toolsOfNodes, ...builder, ownProvider],
+    isSerial: true,
+  },
   stores: {
     covers: "PostgreSQL and its backups, or how stores run in a rehearsal's pods",
     files: ["long/postgres", "long/stores-in-pods"],
@@ -221,8 +250,6 @@ export const longParts: Record<string, LongPart> = {
     ]),
   ),
 };
-
-const week: Part = { files: ["week/"], nodeTools: [...toolsOfNodes, ...builder, ...cloudNativePg], isSerial: true };
 
 /** All files of tests/e2e, named as in a part. */
 export const allFiles: string[] = readdirSync(join(__dirname, "e2e"), { recursive: true, encoding: "utf8" })

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { ProjectCopy, succeeded } from "../support";
-import { realProvider } from "./real-provider";
+import { realProvider } from "../../harness/real-provider";
 
 jest.setTimeout(3_600_000);
 

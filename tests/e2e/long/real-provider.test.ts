@@ -1,5 +1,5 @@
 import { testProvider } from "../provider-scenarios";
-import { realProvider } from "./real-provider";
+import { realProvider } from "../../harness/real-provider";
 
 jest.setTimeout(600_000);
 

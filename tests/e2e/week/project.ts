@@ -23,8 +23,8 @@ interface KubernetesObject {
 }
 
 /** Asks once a second, so that the pods keep the processors. */
-export const eventually = (what: string, condition: () => Promise<boolean>): Promise<void> =>
-  waitFor(what, async () => (await condition()) || sleep(1000, false), 180);
+export const eventually = (what: string, condition: () => Promise<boolean>, seconds = 180): Promise<void> =>
+  waitFor(what, async () => (await condition()) || sleep(1000, false), seconds);
 
 /** A new user's folder and shell, on a machine with a builder. */
 export class Project {
@@ -32,7 +32,7 @@ export class Project {
   readonly root = join(this.folder, "notes");
   readonly cluster = join(this.root, ".rehearsal/control-planes", realCluster);
   private archive = "";
-  private readonly variables: NodeJS.ProcessEnv = {
+  readonly variables: NodeJS.ProcessEnv = {
     ...process.env,
     ...{ KUBECONFIG: undefined, OMEGA_REHEARSAL_DIR: undefined, OMEGA_NODES: "real" },
     ...{ GIT_AUTHOR_NAME: "test", GIT_COMMITTER_NAME: "test", EMAIL: "test@example.com" },

@@ -2,12 +2,18 @@ import { join } from "node:path";
 import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { rehearsalPaths } from "../../../cli/rehearsal/shared/paths";
 import { storedResources } from "../../../cli/plan/stored-state";
+import { succeeded } from "../support";
+import { interruptMigration, killFirstUpdate, killRollout } from "./interruptions";
+import { OwnPulumi } from "./own-pulumi";
 import { fileOfPage } from "./page";
 import { eventually, Project } from "./project";
 import { Site, Visitors } from "./visitors";
 
 // docs/getting-started.md on real pods, in a project from `init`. Each day goes on from the one before it. Requests run from the
-// first release to the end, and none may fail.
+// first release to the end, and none may fail. Its updates are plain `pulumi up` with Pulumi's own Kubernetes provider, and three
+// of them are killed. WEEK=long adds further troubles. With WEEK=rehearsed the page's commands run as they are written.
+
+const isRehearsed = process.env.WEEK === "rehearsed";
 
 jest.setTimeout(1_800_000);
 
@@ -17,7 +23,9 @@ else test.skip(`a team's week: ${obstacle}`, () => undefined);
 
 function week(): void {
   const project = new Project();
-  const { type, attempt } = project;
+  const pulumi = new OwnPulumi(project);
+  const attempt = isRehearsed ? project.attempt : pulumi.translated;
+  const type = (line: string) => succeeded(attempt(line));
   const visitors = new Visitors();
   let dev: Site;
   let staging: Site;
@@ -25,6 +33,7 @@ function week(): void {
   beforeAll(() => project.prepare());
   afterAll(async () => {
     visitors.leave();
+    pulumi.stop();
     await project.remove();
   });
 
@@ -63,12 +72,15 @@ function week(): void {
     project.write("Pulumi.dev.yaml", fileOfPage("Pulumi.dev.yaml"));
     expect(await type("npx omega-platform plan")).toContain(", 0 policy violations");
     await type("echo first-token | npx omega-platform rehearse config set --secret --path omega:secrets.web.API_TOKEN");
-    const printed = await type("npx omega-platform rehearse up");
+    const printed = isRehearsed ? await type("npx omega-platform rehearse up") : "";
+    if (!isRehearsed) await killFirstUpdate(project, pulumi);
 
     dev = await Site.of(project, "dev", "notes.example.com");
     await dev.opened();
     visitors.visit(dev);
-    expect(await type(`${/curl .*/.exec(printed)?.[0]} --silent --noproxy '*'`)).toContain('"greeting":"Hello"');
+    if (isRehearsed) {
+      expect(await type(`${/curl .*/.exec(printed)?.[0]} --silent --noproxy '*'`)).toContain('"greeting":"Hello"');
+    }
     expect(await dev.addNote("buy oat milk", "first-token")).toBe(201);
     await eventually("the worker", async () => (await dev.page()).notes[0]?.words === 3);
   });
@@ -127,8 +139,12 @@ function week(): void {
     const impatient = "  omega:serviceOverrides: { web: { rolloutSeconds: 30 }, worker: { rolloutSeconds: 120 } }\n";
     project.write("Pulumi.dev.yaml", project.read("Pulumi.dev.yaml") + impatient);
     await type(`git commit -am "A bad release"`);
+    if (!isRehearsed) await killRollout(project, pulumi, "--no-build");
     const update = await attempt("npx omega-platform rehearse up --stack dev --no-build");
-    expect(update).toEqual({ code: 1, output: expect.stringContaining("web-deployment") });
+    expect(update.code).not.toBe(0);
+    expect(update.output).toMatch(/The Deployment "web" didn't become ready in time.*Error: broken.*Read its log: /s);
+    const waited = await attempt("npx omega-platform rehearse status --stack dev --wait");
+    expect(waited).toEqual({ code: 1, output: expect.stringContaining("Failed: web") });
     await eventually("a status that names the crash", async () => {
       const { output } = await attempt("npx omega-platform rehearse status --stack dev");
       return output.includes("web ended with exit code 1");
@@ -140,7 +156,10 @@ function week(): void {
     await type("git revert --no-edit HEAD");
     await type("npx omega-platform rehearse up --stack dev --no-build");
     expect(await project.imagesOf("dev")).toEqual([project.released("staging")]);
-    expect((await dev.page()).notes).toHaveLength(2);
+    expect((await dev.page()).notes.map(({ text }) => text)).toEqual(["call the bank on Friday", "buy oat milk"]);
+    if (isRehearsed) return;
+    await pulumi.type("pulumi preview --expect-no-changes");
+    await pulumi.type("npx omega-platform status --stack dev --wait --timeout 3m");
   });
 
   step("a promotion gives staging the digest that dev runs", async () => {
@@ -184,6 +203,37 @@ function week(): void {
     expect(await ofPreviews()).toEqual([]);
     const paths = rehearsalPaths(join(project.root, ".rehearsal"));
     for (const stack of ["pr-1", "pr-2"]) expect(storedResources(paths, stack)).toEqual([]);
-    expect(await type("npx omega-platform rehearse preview --stack dev --no-build")).toContain("nothing changes");
+    expect(await type("npx omega-platform rehearse preview --stack dev --no-build")).toMatch(
+      /nothing changes|unchanged/,
+    );
+  });
+
+  if (isRehearsed) return;
+  step("a migration outlives a killed update, and runs once", () =>
+    interruptMigration(project, pulumi, dev, "SIGKILL"),
+  );
+
+  if (process.env.WEEK !== "long") return;
+  step("a migration outlives Ctrl-C, and runs once", () => interruptMigration(project, pulumi, dev, "SIGINT"));
+
+  step("a crashing worker fails the update with its own error", async () => {
+    await type(`sed -i '1i throw new Error("no queue");' app/worker.js`);
+    const original = project.read("Pulumi.dev.yaml");
+    project.write("Pulumi.dev.yaml", `${original}  omega:serviceOverrides: { worker: { rolloutSeconds: 60 } }\n`);
+    const update = await attempt("npx omega-platform rehearse up --stack dev");
+    expect(update.code).not.toBe(0);
+    expect(update.output).toMatch(/The Deployment "worker" didn't become ready in time.*Error: no queue/s);
+    project.write("Pulumi.dev.yaml", original);
+    await type("npx omega-platform rehearse up --stack dev --no-build");
+  });
+
+  test("a new database password restarts its clients", async () => {
+    // Old pods can't connect until they are replaced.
+    visitors.leave();
+    const { notes } = await dev.page();
+    const rotation = () => pulumi.type("pulumi up --yes --replace '**:RandomPassword::database-login-web'");
+    expect(await restartedBy(rotation)).toContain("dev/web");
+    expect((await dev.page()).notes).toEqual(notes);
+    await pulumi.type("pulumi preview --expect-no-changes");
   });
 }

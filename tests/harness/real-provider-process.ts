@@ -3,16 +3,17 @@ import { once } from "node:events";
 import { createInterface } from "node:readline";
 import * as grpc from "@grpc/grpc-js";
 import { ResourceProviderService } from "@pulumi/pulumi/proto/provider_grpc_pb";
-import { createStandIn } from "../../../cli/rehearsal/providers/kubernetes";
-import { releaseType } from "../../../cli/rehearsal/providers/kubernetes/helm";
-import { ProviderServer } from "../../../cli/rehearsal/providers/server";
+import { createStandIn } from "../../cli/rehearsal/providers/kubernetes";
+import { releaseType } from "../../cli/rehearsal/providers/kubernetes/helm";
+import { ProviderServer } from "../../cli/rehearsal/providers/server";
 
 /**
  * Runs Pulumi's real Kubernetes provider, and passes it each call of the engine but those about Helm releases: it would download
  * their charts. These go to the stand-in.
  */
 async function main(realProvider = "", ...engineArguments: string[]): Promise<void> {
-  const child = spawn(realProvider, engineArguments, { stdio: ["pipe", "pipe", "inherit"] });
+  const env = { ...process.env, KUBECONFIG: process.env.LATE_KUBECONFIG ?? process.env.KUBECONFIG };
+  const child = spawn(realProvider, engineArguments, { env, stdio: ["pipe", "pipe", "inherit"] });
   process.on("exit", () => child.kill());
   child.on("exit", () => process.exit(1));
   const [port] = (await once(createInterface({ input: child.stdout }), "line")) as [string];

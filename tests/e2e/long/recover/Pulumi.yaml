@@ -1,0 +1,4 @@
+name: charts
+runtime:
+  name: nodejs
+  options: { typescript: false }
