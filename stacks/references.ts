@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
+import { ownName } from "../components/shared/stored-resources";
 
 /** Another stack, as a stack file names it. */
 export const stackReference = z
@@ -9,8 +10,7 @@ export const stackReference = z
     "must be the name of a stack, e.g. prod-us-east, with its project if that is another one: platform/prod-us-east",
   );
 
-/** This stack with its organization and project. */
-export const ownName = (): string => [pulumi.getOrganization(), pulumi.getProject(), pulumi.getStack()].join("/");
+export { ownName };
 
 /**
  * A stack with its organization and project.

@@ -149,8 +149,8 @@ export const longParts: Record<string, LongPart> = {
   },
   controllers: {
     covers: "scale to zero, chaos experiments, canaries or External Secrets",
-    files: ["long/keda", "long/chaos", "long/releases", "long/external-secrets"],
-    tools: [...kafka, "keda-operator", "chaos-controller-manager", "rollouts-controller", "reloader", "prometheus"],
+    files: ["long/keda", "long/chaos", "long/releases", "long/rollbacks", "long/external-secrets"],
+    tools: [...kafka, "keda-operator", "chaos-controller-manager", "rollouts-controller", "pulumi-resource-kubernetes", "reloader", "prometheus"],
     isSerial: true,
   },
   data: {

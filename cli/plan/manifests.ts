@@ -7,6 +7,7 @@ import { namedObject } from "./tables/mocks";
 import { isObject } from "../shared/properties";
 import type { PlannedResource } from "./plan";
 import { kindOf } from "../shared/urn";
+import { originalOf, withOriginalSecrets } from "./secret-copies";
 import { yamlText } from "../../stack-file/yaml-text";
 
 export interface Manifests {
@@ -44,7 +45,7 @@ export const applicationsFolder = "argo-cd";
  */
 export function manifestsOf(resources: PlannedResource[]): Manifests {
   const components = new Set(resources.filter(({ type }) => type.startsWith("omega:")).map(({ urn }) => urn));
-  const ofKubernetes = resources
+  const ofKubernetes = withOriginalSecrets(resources)
     .filter(({ type }) => type.startsWith("kubernetes:"))
     .filter((resource) => !(components.has(resource.parent ?? "") && isVersion(resource)))
     .map((resource) => ({ ...resource, props: withoutUnknownOwners(withoutTriggers(resource.props)) }));
@@ -70,7 +71,10 @@ export function manifestsOf(resources: PlannedResource[]): Manifests {
     const isLarge = Buffer.byteLength(JSON.stringify(object)) > mostAnnotationBytes - marginBytes;
     // A retained namespace may hold the data of another stack, and a Rollout has the pods of its Deployment.
     const isRetained = resource.retainOnDelete === true && ["Namespace", "Rollout"].includes(object.kind);
+    // Old pods read it until the new ones are healthy.
+    const isOfRelease = originalOf(resource) !== undefined || /\.external-[0-9a-f]{8}$/.test(object.metadata.name);
     const options = [
+      ...(isOfRelease ? ["PruneLast=true"] : []),
       ...(resource.isProtected || isRetained || holders.has(holderName(object)) ? ["Prune=false", "Delete=false"] : []),
       ...(isLarge ? ["ServerSideApply=true"] : []),
     ];

@@ -68,6 +68,16 @@ export interface AgenticServiceArgs extends WorkloadArgs {
    * ready.
    */
   release?: DeepInput<ReleaseArgs>;
+  /**
+   * Whether each release reads its own immutable copy of its configuration, files and secrets. Old pods then keep theirs when a
+   * release fails, also if they restart. Default: true with release, otherwise false.
+   */
+  immutableConfiguration?: boolean;
+  /**
+   * With `immutableConfiguration`: the values of Secrets that `secrets` and `files` name by a plain text, by Secret and key. Pods then read
+   * copies of these too. Default none.
+   */
+  secretValues?: Record<string, Record<string, pulumi.Input<string>>>;
   /** Services that may call it. No others can. Default none. */
   callers?: Caller[];
   /** Dedicated: no other service is in its namespace. Policies check that by the label of its pods. Default shared. */
@@ -77,3 +87,7 @@ export interface AgenticServiceArgs extends WorkloadArgs {
 }
 
 export const serviceBounds = { rolloutSeconds: [1, 3600], minReadySeconds: [0, 600] } as const;
+
+export const hasImmutableConfiguration = (
+  args: Pick<AgenticServiceArgs, "immutableConfiguration" | "release">,
+): boolean => args.immutableConfiguration ?? args.release !== undefined;

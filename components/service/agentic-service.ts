@@ -6,6 +6,7 @@ import type { ServiceTraffic } from "../mesh/service-traffic";
 import type { AgenticServiceArgs } from "./agentic-service-args";
 import { argumentProblems } from "./argument-problems";
 import { isStopped } from "./autoscaling";
+import { Generations } from "./generations/generations";
 import {
   createAddress,
   createAutoscaler,
@@ -50,7 +51,8 @@ export class AgenticService extends pulumi.ComponentResource {
     super("omega:index:AgenticService", name, {}, checked(`AgenticService "${name}"`, args, problemsOf, options));
     const service = serviceObjects(name, args, this);
     this.service = createAddress(service);
-    const parts = workloadParts(name, service, service.metadata, service.child);
+    const generations = new Generations(service);
+    const parts = workloadParts(name, service, service.metadata, service.child, generations);
     this.serviceAccount = parts.serviceAccount;
     // A Deployment with 0 replicas would never start again under an autoscaler, which leaves 0 alone.
     if (!isStopped(service.replicas)) {
@@ -64,6 +66,8 @@ export class AgenticService extends pulumi.ComponentResource {
       this.traffic = createTraffic(service);
     }
     this.host = pulumi.interpolate`${service.metadata.name}.${args.namespace}.svc.cluster.local`;
-    this.registerOutputs({ host: this.host });
+    const kept = generations.keepUsed(this.serviceAccount, this.deployment);
+    // A program ends only after its outputs, and so not before the old objects are registered.
+    this.registerOutputs({ host: kept.then(() => this.host) });
   }
 }

@@ -4,6 +4,7 @@ import { derived, isPending, type Texts, unwrapped } from "../shared/inputs";
 import { configurationDigest } from "./configuration-digest";
 import { environmentOf } from "./environment";
 import { fileMounts, fileTexts, type Mounts, type ServiceFile } from "./files";
+import type { Sources } from "./generations/sources";
 import { publicTexts, secretOfTexts, unlessSecret } from "./texts";
 
 type Metadata = kubernetes.types.input.meta.v1.ObjectMeta & { name: string };
@@ -46,7 +47,7 @@ export function createConfiguration(
   configuration: Texts | undefined,
   given: pulumi.Input<string[]>,
   metadata: Metadata,
-  child: pulumi.CustomResourceOptions,
+  sources: Sources,
 ): {
   envFrom: pulumi.Input<kubernetes.types.input.core.v1.EnvFromSource[]>;
   composed: pulumi.Input<kubernetes.types.input.core.v1.EnvVar[]>;
@@ -66,9 +67,13 @@ export function createConfiguration(
   const data = dataOf(configuration, plain, (key, value) =>
     derived(split({ [key]: value }), (known) => known.plain[key]),
   );
-  const configMap = new kubernetes.core.v1.ConfigMap(name, { metadata, data }, child);
-  const envFrom = unwrapped(secretOfTexts(name, configuration, metadata, child), (secretName) => [
-    { configMapRef: { name: configMap.metadata.name } },
+  const configMapName = sources.create(
+    "ConfigMap",
+    "configuration",
+    (options) => new kubernetes.core.v1.ConfigMap(name, { metadata, data }, options),
+  );
+  const envFrom = unwrapped(secretOfTexts(name, "configuration", configuration, metadata, sources), (secretName) => [
+    { configMapRef: { name: configMapName } },
     ...(secretName === undefined ? [] : [{ secretRef: { name: secretName } }]),
   ]);
   return { envFrom, composed, annotations: { "omega-platform/configuration": digestOf(plain) } };
@@ -79,19 +84,20 @@ export function createFiles(
   name: string,
   files: ServiceFile[],
   metadata: Metadata,
-  child: pulumi.CustomResourceOptions,
+  sources: Sources,
 ): { mounts: Mounts; annotations: Annotations } {
   const texts = fileTexts(files);
   if (Object.keys(texts).length === 0) return { mounts: fileMounts(files), annotations: {} };
   const plain = publicTexts(texts);
   const data = dataOf(texts, plain, (_, value) => value);
-  const configMap = new kubernetes.core.v1.ConfigMap(
-    name,
-    { metadata: { ...metadata, name: `${metadata.name}.files` }, data },
-    child,
+  const inputs = { metadata: { ...metadata, name: `${metadata.name}.files` }, data };
+  const configMapName = sources.create(
+    "ConfigMap",
+    "files",
+    (options) => new kubernetes.core.v1.ConfigMap(name, inputs, options),
   );
   return {
-    mounts: fileMounts(files, configMap.metadata.name, secretOfTexts(name, texts, metadata, child)),
+    mounts: fileMounts(files, configMapName, secretOfTexts(name, "files", texts, metadata, sources)),
     annotations: { "omega-platform/files": digestOf(plain) },
   };
 }

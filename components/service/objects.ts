@@ -8,7 +8,7 @@ import { awaitedDeployment } from "../updates/deployment";
 import { withErrorHook } from "../updates/hooks";
 import { notAwaited } from "../updates/notices";
 import { revisionLabel } from "./after-update";
-import { type AgenticServiceArgs, serviceBounds } from "./agentic-service-args";
+import { type AgenticServiceArgs, hasImmutableConfiguration, serviceBounds } from "./agentic-service-args";
 import {
   allowKedaTakeover,
   defaultAutoscaling,
@@ -64,6 +64,7 @@ export function serviceObjects(name: string, args: AgenticServiceArgs, parent: p
     protocol,
     bulkhead,
     priorityClassName: args.priorityClassName ?? (isClassified ? ownClass : undefined),
+    immutableConfiguration: hasImmutableConfiguration(args),
     inMesh: args.inMesh ?? true,
     isAutoscaled: args.isAutoscaled ?? true,
     rolloutSeconds:

@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { ArgumentProblem } from "../shared/arguments";
 import { createVersion } from "../shared/secret-version";
+import type { Sources } from "./generations/sources";
 
 export interface SecretArgs {
   /**
@@ -32,23 +33,36 @@ export function secretParts(
   name: string,
   { secretConfiguration = {}, restartTriggers = [] }: SecretArgs,
   metadata: Metadata,
+  sources: Sources,
   child: pulumi.CustomResourceOptions,
 ): SecretParts {
   const variables = Object.entries(secretConfiguration).sort(([left], [right]) => (left < right ? -1 : 1));
-  if (variables.length + restartTriggers.length === 0) return { secretName: undefined, annotations: {} };
-  const secret =
-    variables.length === 0
-      ? undefined
-      : new kubernetes.core.v1.Secret(
-          `${name}-secrets`,
-          {
-            metadata: { ...metadata, name: `${metadata.name}.secrets` },
-            stringData: pulumi.secret(secretConfiguration),
-          },
-          child,
-        );
-  const version = createVersion(`${name}-secrets`, [variables, restartTriggers], metadata, child).metadata.name;
-  return { secretName: secret?.metadata.name, annotations: { "omega-platform/secrets": version } };
+  const inputs = {
+    metadata: { ...metadata, name: `${metadata.name}.secrets` },
+    stringData: pulumi.secret(secretConfiguration),
+  };
+  const create = (options: pulumi.CustomResourceOptions) =>
+    new kubernetes.core.v1.Secret(`${name}-secrets`, inputs, options);
+  const secretName = variables.length === 0 ? undefined : sources.create("Secret", "secrets", create);
+  // The name of a copy changes with its values, and changes back with them.
+  const changingInPlace = sources.copyOfSecret === undefined ? variables : [];
+  if (changingInPlace.length + restartTriggers.length === 0) return { secretName, annotations: {} };
+  const version = createVersion(`${name}-secrets`, [changingInPlace, restartTriggers], metadata, child).metadata.name;
+  return { secretName, annotations: { "omega-platform/secrets": version } };
+}
+
+/** Values of Secrets that others create, by Secret and key. */
+export type SecretValues = Record<string, Record<string, pulumi.Input<string>>>;
+
+/** Copies these Secrets, if pods read copies. Returns a function that points a variable or file to the copy of its Secret. */
+export function copySecrets(values: SecretValues, sources: Sources) {
+  const copies = new Map<unknown, pulumi.Output<string> | undefined>(
+    Object.entries(values).map(([name, data]) => [name, sources.copyOfSecret?.(name, data)]),
+  );
+  return <Reader extends { secretName?: pulumi.Input<string> }>(reader: Reader): Reader => ({
+    ...reader,
+    secretName: copies.get(reader.secretName) ?? reader.secretName,
+  });
 }
 
 /** @param others names of the variables from stores and from other Secrets, which would win */

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { derived, isPending, isPlain, type Texts, unwrapped } from "../shared/inputs";
+import { derived, isPending, isPlain, type Texts } from "../shared/inputs";
+import type { SourceRole, Sources } from "./generations/sources";
 
 export const isSecret = (input: unknown): Promise<boolean> => pulumi.isSecret(pulumi.output(input));
 
@@ -24,9 +25,10 @@ export function publicTexts(texts: Texts): pulumi.Input<Record<string, string>> 
  */
 export function secretOfTexts(
   name: string,
+  role: SourceRole,
   texts: Texts,
   metadata: Pick<kubernetes.types.input.meta.v1.ObjectMeta, "namespace" | "labels">,
-  child: pulumi.CustomResourceOptions,
+  sources: Sources,
 ): pulumi.Input<string | undefined> {
   if (isPlain(texts)) return undefined;
   // A preview knows what is secret even if it doesn't know the value, so it shows this Secret too.
@@ -35,9 +37,10 @@ export function secretOfTexts(
     const { namespace, labels } = metadata;
     const inputs = { metadata: { namespace, labels }, immutable: true, stringData };
     // The object's name begins with the resource's.
-    return new kubernetes.core.v1.Secret(name.toLowerCase().replace(/[^a-z0-9]+/g, "-"), inputs, child);
+    const resourceName = name.toLowerCase().replace(/[^a-z0-9]+/g, "-");
+    return sources.create("Secret", role, (options) => new kubernetes.core.v1.Secret(resourceName, inputs, options));
   });
-  return unwrapped(created, (secret): pulumi.Input<string | undefined> => secret?.metadata.name);
+  return pulumi.output(created);
 }
 
 async function secretTexts(texts: Texts): Promise<Texts | undefined> {

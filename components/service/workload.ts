@@ -19,10 +19,12 @@ import {
   volumeName,
   writableMounts,
 } from "./files";
+import type { Generations } from "./generations/generations";
+import { originalSources } from "./generations/sources";
 import type { DedicatedPlacement } from "./isolation";
 import { type PodArgs, userBounds } from "./pod";
 import { patchedResources, type PodPatch, podPatchProblems } from "./pod-patch";
-import { type SecretArgs, secretParts, secretProblems } from "./secrets";
+import { copySecrets, type SecretArgs, secretParts, secretProblems, type SecretValues } from "./secrets";
 import { containerResources, type ResourceArgs, resourceProblems, resourceRequirements, Size, tmpBounds } from "./size";
 import { type StartupWaitArgs, waitContainers } from "./startup-wait";
 import { storeAccess, storeAnnotations, storeProblems } from "./stores";
@@ -107,9 +109,10 @@ export interface VolumeArgs {
 /** @param name prefix of the objects' names in the stack */
 export function workloadParts(
   name: string,
-  args: WorkloadArgs & VolumeArgs,
+  args: WorkloadArgs & VolumeArgs & { secretValues?: SecretValues },
   metadata: Metadata,
   child: pulumi.CustomResourceOptions,
+  generations?: Generations,
 ): WorkloadParts {
   const { files = [], stores = [], volumes = [], secrets = [] } = args;
   const hasAwsRole = needsCredentials(args);
@@ -131,9 +134,11 @@ export function workloadParts(
     ...variableNames({ stores, secrets: own }),
     ...Object.keys(args.secretConfiguration ?? {}),
   ]);
-  const { secretName, annotations } = secretParts(name, args, metadata, child);
-  const configuration = createConfiguration(`${name}-configuration`, args.configuration, given, metadata, child);
-  const texts = createFiles(`${name}-files`, files, metadata, child);
+  const sources = generations?.sourcesFor(serviceAccount) ?? originalSources(child);
+  const fromCopy = copySecrets(args.secretValues ?? {}, sources);
+  const { secretName, annotations } = secretParts(name, args, metadata, sources, child);
+  const configuration = createConfiguration(`${name}-configuration`, args.configuration, given, metadata, sources);
+  const texts = createFiles(`${name}-files`, files.map(fromCopy), metadata, sources);
   const claims = new Map(volumes.map((volume) => [volume, claim(name, args, volume, metadata, child)]));
   const settings = picked(
     { ...args, hasAwsRole },
@@ -165,11 +170,11 @@ export function workloadParts(
     initContainers: initContainers(known),
     tmpMebibytes: known.tmpMebibytes,
     serviceAccountName: serviceAccount.metadata.name,
-    envFrom: unwrapped(configuration.envFrom, (sources) =>
-      secretName === undefined ? sources : [...sources, { secretRef: { name: secretName } }],
+    envFrom: unwrapped(configuration.envFrom, (plain) =>
+      secretName === undefined ? plain : [...plain, { secretRef: { name: secretName } }],
     ),
     env: unwrapped(secrets, (own) =>
-      unwrapped(configuration.composed, (composed) => [...storeAccess([], own).env, ...composed]),
+      unwrapped(configuration.composed, (composed) => [...storeAccess([], own.map(fromCopy)).env, ...composed]),
     ),
     stores: storeAccess(stores),
     mounts: together(

@@ -11,7 +11,8 @@ import { prefix, sectionsIn } from "../../stack-file/project";
 import type { Stack } from "../../stack-file/stack";
 import { isRecord, recordOf, workloadsIn } from "../../stack-file/values";
 import { readYaml } from "../../stack-file/yaml";
-import { isBefore020, type StoredResources, storedResources } from "./last-release";
+import { type StoredResources, storedResources } from "../../components/shared/stored-resources";
+import { isBefore020 } from "./last-release";
 
 const acceptKey = "acceptChangedValues";
 

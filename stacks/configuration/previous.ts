@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
 import { ReshardStep, TenantIsolation } from "../../components";
 import { ownName, readOutputs } from "../references";
-import { storedResources } from "./last-release";
+import { storedResources } from "../../components/shared/stored-resources";
 import { type StoredVolumes, storedVolumes } from "./stored-volumes";
 
 /** Steps of a tenant that leaves. */

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { poolsAnnotation, storageWarnings } from "../../components/events/strimzi/cluster";
-import type { StoredResources } from "./last-release";
+import type { StoredResources } from "../../components/shared/stored-resources";
 
 export interface StoreVolumes {
   namespace: string;

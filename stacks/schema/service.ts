@@ -317,6 +317,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
     .describe(
       "Canary release, with automatic rollback if more requests fail than the SLO allows. release: {} is enough. Default: a rolling update",
     ),
+  immutableConfiguration: z.boolean().exactOptional(),
   tierPools: z
     .strictObject({ free: tierPool, pro: tierPool, enterprise: tierPool })
     .prefault({})

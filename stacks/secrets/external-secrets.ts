@@ -2,7 +2,9 @@
 
 import { createHash } from "node:crypto";
 import * as kubernetes from "@pulumi/kubernetes";
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
+import { keepWith } from "../../components/service/generations/generations";
+import { storedObjects } from "../../components/service/generations/stored-objects";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { isJob } from "../configuration/job-sections";
 import type { PlatformSections, Workload } from "../schema";
@@ -58,6 +60,17 @@ export function buildExternalSecret(
     spec,
   };
   return [new kubernetes.apiextensions.CustomResource(name, args, options)];
+}
+
+/** Keeps a service's earlier ExternalSecrets while its stable pods read them. An update doesn't wait for the end of a canary. */
+export function keepExternalSecrets(component: pulumi.Resource, service: Workload, sections: Sections): void {
+  const current = externalSecretOf(service, sections)?.name;
+  const isFormer = (name: string) => name.startsWith(`${service.name}.external-`) && name !== current;
+  const withoutParent = `urn:pulumi:${pulumi.getStack()}::${pulumi.getProject()}::`;
+  keepWith(component, {
+    find: (resources) => storedObjects(resources, withoutParent, isFormer),
+    options: { provider: component.getProvider("kubernetes:core/v1:Secret") },
+  });
 }
 
 /** Paths are below the service or job. */

@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
-import { ClusterSecret } from "../../components";
+import { type AgenticServiceArgs, ClusterSecret } from "../../components";
 import { isEncrypted, namedSecrets, secretKeysOf, type SetCommand } from "../../stack-file/secrets";
 import type { Stack } from "../../stack-file/stack";
 import { isRecord, keyPath } from "../../stack-file/values";
@@ -11,6 +11,10 @@ import type { ConfigurationError } from "../configuration/configuration-error";
 import type { RegionNamespaces } from "../namespaces";
 import type { PlatformSections, Workload } from "../schema";
 import { buildExternalSecret } from "./external-secrets";
+import { hasImmutableConfiguration } from "../../components/service/agentic-service-args";
+import type { SecretValues } from "../../components/service/secrets";
+import { namespaceOf } from "../configuration/isolation";
+import { dataChanges } from "../patches/restarts";
 
 const given = z.record(z.string(), z.record(z.string(), z.string().min(1)));
 
@@ -83,10 +87,31 @@ function unsetWarning(name: string, keys: string[], parentFile: string | undefin
 
 /** The values in this stack that a service's pods read from Secrets. */
 export const serviceSecretsOf = (
-  service: Workload,
+  service: Partial<Workload>,
   { serviceSecrets, database }: PlatformConfig,
 ): pulumi.Output<string>[] =>
   secretKeysOf(service, database).flatMap(({ secretName, key }) => serviceSecrets[secretName]?.[key] ?? []);
+
+/**
+ * For a service whose pods read copies: the values to copy, and those that still change in place. The latter are a patched Secret's,
+ * and the database's password, which the stable pods need too.
+ */
+export function copiedSecretArgs(
+  service: Workload,
+  config: PlatformConfig,
+): Pick<AgenticServiceArgs, "secretValues" | "restartTriggers"> {
+  if (!hasImmutableConfiguration(service)) return {};
+  const secretValues: SecretValues = {};
+  const restartTriggers = serviceSecretsOf({ database: service.database }, config);
+  for (const { secretName, key } of secretKeysOf(service, undefined)) {
+    const value = config.serviceSecrets[secretName]?.[key];
+    if (value === undefined) continue;
+    const patches = dataChanges(config.patches, { Secret: [secretName] }, namespaceOf(service.name, config));
+    if (patches.length > 0) restartTriggers.push(value);
+    else secretValues[secretName] = { ...secretValues[secretName], [key]: value };
+  }
+  return { secretValues, restartTriggers };
+}
 
 /** Creates the Secrets in each namespace with a service that needs them. New pods must wait for the result, or they would get old values. */
 export function buildServiceSecrets(

@@ -28,6 +28,8 @@ import { protectsData } from "../protection";
 import type { Workload } from "../schema";
 import { buildTenantFiles, settingsOf } from "./settings";
 import { stackFileError } from "../configuration/configuration-error";
+import { keepExternalSecrets } from "../secrets/external-secrets";
+import { copiedSecretArgs } from "../secrets/service-secrets";
 import { storeVariableErrors } from "../secrets/secret-variables";
 import { serviceWarnings } from "./warnings";
 import { foreignCallers, foreignNodes } from "../teams/calls";
@@ -55,7 +57,9 @@ export function buildServices(
         .filter(({ name }) => isNow(name))
         .map((service) => {
           const { before, ...args } = serviceArgs(service, config, context);
-          return [service.name, new AgenticService(service.name, args, after(options, [...dependsOn, ...before]))];
+          const component = new AgenticService(service.name, args, after(options, [...dependsOn, ...before]));
+          keepExternalSecrets(component, service, config);
+          return [service.name, component];
         }),
     );
   // A job without its hosts, stores and services would fail, and stop the update.
@@ -105,6 +109,7 @@ function serviceArgs(
     // Most settings are arguments of the component, with the same names.
     ...service,
     ...workload,
+    ...copiedSecretArgs(service, config),
     stores: [...(workload.stores ?? []), ...settingsOf(service, contractOf(service), config)],
     replicas: isAwaited(service.image) ? { min: 0, max: 0 } : service.replicas,
     revision: revisionForJobs(service, config),

@@ -95,6 +95,8 @@ export const serviceSamples = [
       tier: omega.TenantTier.Pro,
       breaker,
       release: { minutes: mark(2) },
+      // Copies are named by their content, and are never protected.
+      immutableConfiguration: false,
       callers: callers(mark),
       isolation: omega.Isolation.Dedicated,
       faults: omega.requestFaults({}),
@@ -107,6 +109,8 @@ export const serviceSamples = [
       isAutoscaled: false,
       volumes: undefined,
       protectData: false,
+      immutableConfiguration: true,
+      secretValues: new Because("each Secret in it gets a copy"),
       adaptive: { admissionControl: true },
       callers: [],
     },

@@ -1,0 +1,46 @@
+import { createRequire } from "node:module";
+import * as pulumi from "@pulumi/pulumi";
+import { ResourceInvokeRequest } from "@pulumi/pulumi/proto/resource_pb";
+import type * as structs from "google-protobuf/google/protobuf/struct_pb";
+import { isRecord } from "./records";
+
+/** Outputs of resources, by their URNs. */
+export type StoredResources = Record<string, Record<string, unknown>>;
+
+type Monitor = NonNullable<ReturnType<typeof pulumi.runtime.getMonitor>>;
+
+/** This stack with its organization and project. */
+export const ownName = (): string => [pulumi.getOrganization(), pulumi.getProject(), pulumi.getStack()].join("/");
+
+/** Each run of a program has a monitor of its own. */
+const byRun = new WeakMap<Monitor, Promise<StoredResources>>();
+
+/** The resources in this stack's state, as they were at the first call of this run. */
+export async function storedResources(): Promise<StoredResources> {
+  const monitor = pulumi.runtime.getMonitor();
+  if (monitor === undefined) return {};
+  const resources = byRun.get(monitor) ?? readState(monitor);
+  byRun.set(monitor, resources);
+  return resources;
+}
+
+/**
+ * It doesn't use `pulumi.runtime.invoke`, which would look up each resource that a user's component has as an output, and fail because
+ * none is registered yet.
+ */
+async function readState(monitor: Monitor): Promise<StoredResources> {
+  // Messages take only those of the SDK's own copy of the library.
+  const ofSdk = createRequire(require.resolve("@pulumi/pulumi"));
+  // eslint-disable-next-line typescript/consistent-type-assertions -- `require` has no types
+  const { Struct } = ofSdk("google-protobuf/google/protobuf/struct_pb") as typeof structs;
+  const request = new ResourceInvokeRequest()
+    .setTok("pulumi:pulumi:readStackResourceOutputs")
+    .setArgs(Struct.fromJavaScript({ stackName: ownName() }));
+  const answer = await new Promise((resolve, reject) => {
+    monitor.invoke(request, (error, got) => (error ? reject(error) : resolve(got.getReturn()?.toJavaScript())));
+  });
+  return Object.fromEntries(Object.entries(outputsOf(answer)).map(([urn, resource]) => [urn, outputsOf(resource)]));
+}
+
+const outputsOf = (holder: unknown): Record<string, unknown> =>
+  isRecord(holder) && isRecord(holder.outputs) ? holder.outputs : {};
