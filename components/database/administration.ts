@@ -80,6 +80,9 @@ export const runByPsql = `  PGSSLMODE=verify-full PGSSLROOTCERT="$AUTHORITY" psq
     --set ON_ERROR_STOP=1 --host "$DATABASE_HOST" --port "$DATABASE_PORT" --username "$ADMIN_USERNAME" \\
     --dbname "$2" --file "$1"`;
 
-export const runByMySql = `  if [ ! -f /tmp/client.cnf ]; then printf '[client]\\npassword="%s"\\n' "$ADMIN_PASSWORD" > /tmp/client.cnf; fi
+/** In an option file, backslashes, quotes and line breaks need a backslash. */
+const escapedPassword = String.raw`printf '%s\n' "$ADMIN_PASSWORD" | sed -e 's/[\\"]/\\&/g' -e '$!s/$/\\n/' | tr -d '\n'`;
+
+export const runByMySql = `  printf '[client]\\npassword="%s"\\n' "$(${escapedPassword})" > /tmp/client.cnf
   mysql --defaults-extra-file=/tmp/client.cnf --batch --skip-column-names --ssl-mode VERIFY_IDENTITY --ssl-ca "$AUTHORITY" \\
     --host "$DATABASE_HOST" --port "$DATABASE_PORT" --user "$ADMIN_USERNAME" --database "$2" < "$1"`;

@@ -47,6 +47,13 @@ describe("steps", () => {
     rmSync("/tmp/client.cnf", { force: true });
   });
 
+  test("go to MySQL with the password escaped for its option file", () => {
+    const given = { ...env, ADMIN_PASSWORD: 'a\\t\\\\"#b\nc%s' };
+    const { output } = run(applySteps(runByMySql), { mysql: "cat /tmp/client.cnf" }, { "0001.sql": "" }, given);
+    rmSync("/tmp/client.cnf", { force: true });
+    expect(output).toContain(String.raw`password="a\\t\\\\\"#b\nc%s"`);
+  });
+
   test("go to Aurora by the Data API", () => {
     const aws = `case "$*" in *"SELECT there"*) echo 1 ;; *) echo 0 ;; esac`;
     const { status, output, calls } = run(applySteps(runByDataApi), { aws }, files, {
@@ -60,29 +67,49 @@ describe("steps", () => {
 
 describe("Vitess' migration", () => {
   const files = { "orders.sql": "CREATE TABLE orders ();", "orders.vschema.json": "{}" };
-  const vtctldclient = (lastState: string) => `case "$*" in
-  *ApplySchema*) echo change-1 ;;
-  *"OnlineDDL show"*)
-    if [ -f "$STATE/asked" ]; then echo "| change-1 | ${lastState} |"; else echo "| change-1 | running |"; touch "$STATE/asked"; fi ;;
-esac`;
+  const printing = (answer: object) => `echo '${JSON.stringify(answer, undefined, 2)}'`;
+  const shardsSay = (...states: string[]) => printing({ migrations: states.map((status) => ({ status })) });
+  const complete = shardsSay("COMPLETE", "COMPLETE");
+  const shard = { shard: { primary_alias: { uid: 1 } } };
+  const usual = { FindAllShardsInKeyspace: printing({ shards: { "-80": shard, "80-": shard } }), ApplySchema: "echo change-1" };
 
-  test("waits for the tables before it says how their rows spread", () => {
-    const { status, calls } = run(vitessMigrationScript, { vtctldclient: vtctldclient("complete") }, files, {
-      CONTROL: "c:1",
-    });
+  /** @param polls what each `OnlineDDL show` does */
+  function migrate(polls: string[], others: Record<string, string> = {}) {
+    const byPoll = polls.map((poll, index) => `${index + 1}) ${poll} ;;`).join("\n");
+    const commands = { ...usual, ...others, OnlineDDL: `case "$(grep -c OnlineDDL "$CALLS")" in ${byPoll} esac` };
+    const cases = Object.entries(commands).map(([command, answer]) => `${command}) ${answer} ;;`);
+    const vtctldclient = `case "$3" in ${cases.join("\n")} esac`;
+    const { status, output, calls } = run(vitessMigrationScript, { vtctldclient }, files, { CONTROL: "c:1" });
+    return { status, output, commands: calls.map((call) => call.split(" ")[3]) };
+  }
+
+  test.each([
+    ["a shard still runs it", shardsSay("COMPLETE", "RUNNING")],
+    ["a shard is missing", shardsSay("COMPLETE")],
+    ["no shard knows it", shardsSay()],
+    ["the poll fails", "exit 1"],
+    ["the poll prints nothing", "true"],
+  ])("goes on waiting for a change if %s", (_, poll) => {
+    const { status, commands } = migrate([poll, shardsSay("RUNNING", "QUEUED"), complete]);
     expect(status).toBe(0);
-    expect(calls.map((call) => call.split(" ")[3])).toEqual([
-      ...["GetKeyspace", "ApplySchema", "OnlineDDL", "OnlineDDL", "OnlineDDL", "ApplyVSchema"],
-    ]);
+    expect(commands.slice(-4)).toEqual(["OnlineDDL", "OnlineDDL", "OnlineDDL", "ApplyVSchema"]);
   });
 
-  test("fails with a change that failed on a shard", () => {
-    const { status, output, calls } = run(vitessMigrationScript, { vtctldclient: vtctldclient("failed") }, files, {
-      CONTROL: "c:1",
-    });
+  test.each(["FAILED", "CANCELLED"])("fails if a shard says %s after a failed poll", (state) => {
+    const { status, output, commands } = migrate(["exit 1", shardsSay("COMPLETE", state)]);
     expect(status).toBe(1);
     expect(output).toContain("orders: change change-1 failed");
-    expect(calls.some((call) => call.includes("ApplyVSchema"))).toBe(false);
+    expect(commands).not.toContain("ApplyVSchema");
+  });
+
+  test.each([
+    ["FindAllShardsInKeyspace", "exit 1"],
+    ["FindAllShardsInKeyspace", "true"],
+    ["ApplySchema", "exit 1"],
+    ["ApplySchema", "true"],
+    ["ApplyVSchema", "exit 1"],
+  ])("fails if %s does only `%s`", (command, answer) => {
+    expect(migrate([complete], { [command]: answer }).status).toBe(1);
   });
 });
 
