@@ -9,12 +9,12 @@ const allowed: Record<string, string[]> = {
   "stack-file": ["stack-file", "components"],
   stacks: ["stacks", "stack-file", "components"],
   policies: ["policies"],
-  "cli/shared": ["cli/shared", "stack-file", "components"],
+  "cli/shared": ["cli/shared", "stack-file", "components", "policies/resources"],
   "cli/plan": ["cli/plan", "cli/shared", "stack-file", "components"],
   "cli/rehearsal": ["cli/rehearsal", "cli/plan", "cli/shared", "stack-file", "components/kubernetes"],
-  "cli/assess": ["cli/assess", "cli/plan", "cli/shared", "stack-file", "components/kubernetes"],
+  "cli/assess": ["cli/assess", "cli/plan", "cli/shared", "stack-file", "components/kubernetes", "policies/resources"],
   "cli/compose": ["cli/compose", "cli/plan", "cli/shared", "stack-file", "components"],
-  cli: ["cli", "stack-file", "components"],
+  cli: ["cli", "stack-file", "components", "policies/resources"],
   runtime: ["runtime"],
 };
 

@@ -1,3 +1,4 @@
+import { matchesSelector } from "../shared/selectors";
 import { compareTexts, isRecord, type Properties, recordAt, textAt, unique } from "./values";
 
 /** A resource of a plan or of a state, as data. */
@@ -109,8 +110,6 @@ export const metadata = ({ props }: Resource): { name: string; namespace: string
 
 export const labelsOf = (resource: Resource): Properties => recordAt(resource.props, "metadata.labels");
 
-/** Whether the labels match a selector. */
-export function selects(selector: unknown, labels: Properties): boolean {
-  if (!isRecord(selector) || Object.keys(selector).length === 0) return false;
-  return Object.entries(selector).every(([label, value]) => labels[label] === value);
-}
+/** Whether the labels match a selector that is a map, as a Service has. An empty one matches nothing. */
+export const selects = (matchLabels: unknown, labels: Properties): boolean =>
+  isRecord(matchLabels) && Object.keys(matchLabels).length > 0 && matchesSelector({ matchLabels }, labels);

@@ -1,6 +1,7 @@
 import { BlockList, isIPv6 } from "node:net";
 import { isDeepStrictEqual } from "node:util";
 import { itemsOf, recordOf, type Settings } from "../../stack-file/values";
+import { matchesSelector } from "../shared/selectors";
 import { at, distinct, error, listAt, mapsIn, nameOf, ofKind, paths, type Rule, textAt } from "./case";
 
 const namespaceOf = (object: unknown): string => textAt(object, "metadata.namespace");
@@ -44,13 +45,6 @@ export const ingressClass: Rule = ({ sections }, read) => {
   return moved && isClosed ? error(`NetworkPolicies don't admit ${home}, where Helm put ${className}`, moved) : [];
 };
 
-const selects = (selector: unknown, labels: Settings): boolean =>
-  Object.entries(recordOf(at(selector, "matchLabels"))).every(([key, value]) => labels[key] === value) &&
-  listAt(selector, "matchExpressions").every(({ key, operator, values }) => {
-    const has = String(operator).endsWith("In") ? itemsOf(values).includes(labels[String(key)]) : String(key) in labels;
-    return has !== String(operator).includes("Not");
-  });
-
 /** The listener of `ingress.gateway` must take the stack's routes. */
 export const gateway: Rule = (given, read) => {
   const ingress = recordOf(given.sections.ingress);
@@ -63,7 +57,7 @@ export const gateway: Rule = (given, read) => {
   const listeners = listAt(read(paths.gateways)).flatMap((each) =>
     listAt(each, "spec.listeners").map((listener) => {
       const { from, selector } = recordOf(at(listener, "allowedRoutes.namespaces"));
-      const admits = from === "Selector" ? selects(selector, labels()) : from === "All" || namespaceOf(each) === own;
+      const admits = from === "Selector" ? matchesSelector(selector, labels()) : from === "All" || namespaceOf(each) === own;
       const key = { name: nameOf(each), namespace: namespaceOf(each), sectionName: listener.name };
       return { key, admits, isSecure: listener.protocol === "HTTPS" };
     }),

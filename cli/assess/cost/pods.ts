@@ -1,7 +1,8 @@
 import { quantity } from "../../../components/kubernetes/quantity";
 import { type Design, metadata, ofKind, type Resource, selects } from "../design";
 import { type Load, secondsPerMonth } from "../load";
-import { minCopies, maxCopies, scalerOf, scalesToZero } from "../parts/kubernetes";
+import { maxCopies } from "../parts/kubernetes";
+import { scalingOf } from "../replicas";
 import { at, groupBy, isRecord, listAt, numberAt, type Properties, recordAt, sum, textAt } from "../values";
 import { assumptions, type Situation } from "./charge";
 import { gibibytes, type MachineSize, machineSize } from "./sizes";
@@ -152,8 +153,7 @@ export interface Copies {
 /** Copies of a workload for a month's average load. */
 export function copiesFor(resource: Resource, situation: Situation): Copies {
   const { design, usage, load, traffic } = situation;
-  const scaler = scalerOf(resource, design);
-  const least = minCopies(resource, scaler);
+  const { scaler, least, scalesToZero } = scalingOf(resource, design);
   const part = situation.partOf(resource);
   const rate = part === undefined ? 0 : traffic.callRate(part);
   const isConsumer = rate === 0 && part?.isWorker === true && scaler?.kind === "kubernetes:ScaledObject";
@@ -171,7 +171,7 @@ export function copiesFor(resource: Resource, situation: Situation): Copies {
   if (scaler === undefined) return { needed: least, busy, most: least };
   const most = maxCopies(scaler);
   const running = Math.min(Math.max(1, least, roundUp(busy)), most ?? Infinity);
-  const awake = scalesToZero(scaler) ? awakeShare(metadata(resource).name, situation) : 1;
+  const awake = scalesToZero ? awakeShare(metadata(resource).name, situation) : 1;
   return { needed: running * awake, busy, most };
 }
 

@@ -1,4 +1,6 @@
+import { matchesSelector } from "../../shared/selectors";
 import { type Design, labelsOf, metadata, ofKind, type Resource, selects } from "../design";
+import { scalingOf } from "../replicas";
 import { at, isRecord, listAt, numberAt, type Properties, recordAt, sum, textAt, textsAt, unique } from "../values";
 import { counted, type Recognise } from "./part";
 
@@ -8,16 +10,14 @@ const zoneLabels = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernet
 export const workload: Recognise = (resource, design) => {
   const { props } = resource;
   const { name } = metadata(resource);
-  const scaler = scalerOf(resource, design);
-  const copies = minCopies(resource, scaler);
-  const sleeps = scalesToZero(scaler);
+  const { scaler, least: copies, scalesToZero: sleeps } = scalingOf(resource, design);
   if (copies === 0 && !sleeps) return undefined;
   const pod = recordAt(props, "spec.template.spec");
   const labels = recordAt(props, "spec.template.metadata.labels");
   const budget = ofKind(design, "kubernetes:PodDisruptionBudget").find(
     (each) =>
       metadata(each).namespace === metadata(resource).namespace &&
-      selects(at(each.props, "spec.selector.matchLabels"), labels),
+      matchesSelector(at(each.props, "spec.selector"), labels),
   );
   const onlyZone = zoneOf(pod);
   const isStore = listAt(props, "spec.volumeClaimTemplates").length > 0 || hasClaim(pod);
@@ -46,30 +46,6 @@ export const workload: Recognise = (resource, design) => {
     attached: [...(scaler ? [scaler] : []), ...(budget ? [budget] : []), ...attached],
   };
 };
-
-/** The HorizontalPodAutoscaler or ScaledObject of a workload. */
-export function scalerOf(resource: Resource, design: Design): Resource | undefined {
-  const { name, namespace } = metadata(resource);
-  return ofKind(design, "kubernetes:HorizontalPodAutoscaler", "kubernetes:ScaledObject").find(
-    (scaler) =>
-      metadata(scaler).namespace === namespace &&
-      scaler.region === resource.region &&
-      textAt(scaler.props, "spec.scaleTargetRef.name") === name &&
-      // An Argo Rollout runs the pods of the Deployment with the same name.
-      (textAt(scaler.props, "spec.scaleTargetRef.kind") ?? "Deployment").replace("Rollout", "Deployment") ===
-        resource.kind.split(":")[1],
-  );
-}
-
-export function minCopies(resource: Resource, scaler: Resource | undefined): number {
-  const stated = numberAt(resource.props, "spec.replicas") ?? 1;
-  if (scaler === undefined) return stated;
-  return numberAt(scaler.props, "spec.minReplicas") ?? numberAt(scaler.props, "spec.minReplicaCount") ?? 1;
-}
-
-/** Whether KEDA stops all pods while there is no work, and starts one when there is. */
-export const scalesToZero = (scaler: Resource | undefined): boolean =>
-  numberAt(scaler?.props, "spec.minReplicaCount") === 0;
 
 export const maxCopies = (scaler: Resource): number | undefined =>
   numberAt(scaler.props, "spec.maxReplicas") ?? numberAt(scaler.props, "spec.maxReplicaCount");

@@ -77,3 +77,24 @@ test("an alert of Prometheus counts for the services that its expression reads",
   expect(seen('absent(up{service="cart"})')).toEqual(["service cart"]);
   expect(seen("node_filesystem_avail_bytes < 1")).toEqual([]);
 });
+
+describe("another program's Deployment", () => {
+  const entry = (apiVersion: string, kind: string, spec: object): Entry => [kind, `kubernetes:${apiVersion}:${kind}`, object(apiVersion, "web", { spec })];
+  const deployment = entry("apps/v1", "Deployment", { replicas: 3, template: { metadata: { labels: { app: "web" } } } });
+  const recoveryWith = (other: Entry) => lossOf([deployment, other], "service web")?.recovery;
+
+  test("scales to zero under a ScaledObject without minReplicaCount", () => {
+    const scaler = entry("keda.sh/v1alpha1", "ScaledObject", { scaleTargetRef: { name: "web" } });
+    expect(recoveryWith(scaler)).toContain("it scales to zero");
+  });
+
+  test.each([
+    [{ matchExpressions: [{ key: "app", operator: "In", values: ["web"] }] }, false],
+    [{ matchLabels: { app: "web" }, matchExpressions: [{ key: "tier", operator: "Exists" }] }, true],
+    [{}, false],
+    [undefined, true],
+  ])("lacks a budget beside one with the selector %j: %s", (selector, lacks) => {
+    const budget = entry("policy/v1", "PodDisruptionBudget", { selector });
+    expect(recoveryWith(budget)?.includes("no PodDisruptionBudget")).toBe(lacks);
+  });
+});
