@@ -17,6 +17,9 @@ export const snapshotVolumeBounds = [1, 16_384] as const;
 
 const dayMinutes = 1440;
 
+const leastMinutes = 5;
+export const snapshotMinutesBounds = [leastMinutes, dayMinutes] as const;
+
 export const isDaily = ({ everyMinutes }: Snapshots): boolean => everyMinutes === dayMinutes;
 
 /** As a cron expression, at the same minutes each day. */
@@ -32,9 +35,9 @@ export const snapshotProblems = (path: string, snapshots: Snapshots): ArgumentPr
 
 function intervalProblems(path: string, { everyMinutes }: Snapshots): ArgumentProblem[] {
   if (everyMinutes === undefined) return [];
-  const dividesHour = everyMinutes >= 5 && everyMinutes <= 60 && 60 % everyMinutes === 0;
+  const dividesHour = everyMinutes >= leastMinutes && everyMinutes <= 60 && 60 % everyMinutes === 0;
   const dividesDay = everyMinutes > 60 && everyMinutes % 60 === 0 && dayMinutes % everyMinutes === 0;
   if (dividesHour || dividesDay) return [];
-  const reason = `is ${everyMinutes}, must be 5 to 60 minutes that divide an hour, or hours that divide a day`;
+  const reason = `is ${everyMinutes}, must be ${leastMinutes} to 60 minutes that divide an hour, or hours that divide a day`;
   return [{ path: `${path}.everyMinutes`, reason }];
 }

@@ -118,6 +118,9 @@ export const tierBounds = {
   generationSeconds: [1, 3600],
 } as const;
 
+/** Unlike the others, it needn't be a whole number. */
+export const earlyRefreshBounds = [0, 10] as const;
+
 export const defaultTiers: Required<TierSettings> = {
   browserSeconds: 3600,
   edgeSeconds: 86_400,
@@ -205,8 +208,9 @@ export function tierProblems(path: string, settings: TierSettings): ArgumentProb
   const { staleSeconds, lockMilliseconds, generationSeconds, earlyRefresh } = values;
   const at = (field: string) => `${path}.${field}`;
   const problems = boundsProblems(`${path}.`, values, tierBounds);
-  if (!(earlyRefresh >= 0 && earlyRefresh <= 10)) {
-    problems.push({ path: at("earlyRefresh"), reason: `is ${earlyRefresh}, must be from 0 to 10` });
+  const [least, most] = earlyRefreshBounds;
+  if (!(earlyRefresh >= least && earlyRefresh <= most)) {
+    problems.push({ path: at("earlyRefresh"), reason: `is ${earlyRefresh}, must be from ${least} to ${most}` });
   }
   const atMost = (field: string, value: number, [than, bound]: [string, number], why: string) => {
     if (!(value > bound)) return;

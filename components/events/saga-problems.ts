@@ -1,4 +1,5 @@
 import { type ArgumentProblem, placed, wholeNumberProblems } from "../shared/arguments";
+import { dnsLabel } from "../kubernetes/names";
 import type { EventContract } from "./event-plan";
 import type { EventSchema } from "./event-schemas";
 import { covers } from "./event-types";
@@ -14,7 +15,6 @@ export interface SagaNeighbours {
   schemas: readonly EventSchema[];
 }
 
-const dnsLabel = /^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
 /** All problems of sagas, and of their references. Paths begin with `[0]`. */
 export function sagaProblems(sagas: readonly SagaDefinition[], neighbours: SagaNeighbours): ArgumentProblem[] {

@@ -1,4 +1,5 @@
 import { applyDefaults, type ArgumentProblem, boundsProblems } from "../shared/arguments";
+import { dnsLabel } from "../kubernetes/names";
 import { eventStoreSettings } from "./event-store";
 import { isEventPattern } from "./event-types";
 
@@ -135,7 +136,6 @@ function retentionSettings(topic: TopicDeclaration, isTiered: boolean): Record<s
   }
 }
 
-const dnsLabel = /^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
 export function topicProblems(topic: TopicDeclaration): ArgumentProblem[] {
   const { name, events, kind, peak = {}, retentionHours } = topic;

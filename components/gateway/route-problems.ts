@@ -2,6 +2,7 @@ import { defaultPort } from "../service/ports";
 import { type ArgumentProblem, boundsProblems, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import { append } from "../shared/grouping";
 import type { Plain } from "../shared/inputs";
+import { dnsLabel } from "../kubernetes/names";
 import { isHostOf } from "./authentication";
 import {
   backendWeight,
@@ -17,7 +18,6 @@ import {
   versionHeader,
 } from "./routes";
 
-const dnsLabel = /^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/;
 const hostName = /^(\*\.)?([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/;
 /** Excludes characters that are patterns in a policy, or can be written in two ways. */
 const plainPath = /^(\/|(\/[A-Za-z0-9._~-]+)+)$/;

@@ -12,6 +12,9 @@ export const isDnsSubdomain = (name: string): boolean => name.length <= 253 && s
 
 export const isDnsLabel = (name: string): boolean => name.length <= 63 && !name.includes(".") && subdomain.test(name);
 
+/** A DNS label that begins with a letter, as a Service's name must (RFC 1035). */
+export const dnsLabel = /^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/;
+
 export const isLabelValue = (text: string): boolean => labelValue.test(text);
 
 /** Its Jobs get eleven characters more. */

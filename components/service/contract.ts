@@ -1,4 +1,4 @@
-import { isLabelValue } from "../kubernetes/names";
+import { dnsLabel, isLabelValue } from "../kubernetes/names";
 import { type ArgumentProblem, boundsProblems, placed } from "../shared/arguments";
 import { callPolicy, type CallPolicyArgs, callPolicyProblems, escalation } from "../mesh/call-policy";
 import { externalHostName, externalHostProblems, ExternalProtocol } from "../mesh/external-host";
@@ -79,7 +79,6 @@ export interface ServiceContract {
   metricsPath?: string;
 }
 
-const dnsLabel = /^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/;
 const semanticVersion = /^\d+\.\d+\.\d+(-[0-9A-Za-z.-]+)?$/;
 
 export function contractProblems(contract: ServiceContract): ArgumentProblem[] {

@@ -1,5 +1,6 @@
 import type { ArgumentProblem } from "../shared/arguments";
 import { tiers } from "../shared/tenant-tier";
+import { isDnsLabel } from "../kubernetes/names";
 import { type Tenant, tenantHosts, tierFeatures, type TierLimits } from "./tenant";
 
 /** Settings to which tenants must fit. */
@@ -15,13 +16,11 @@ export interface TenantContext {
   limits: TierLimits;
 }
 
-/** RFC 1123, with small letters only: a key-value store distinguishes capitals. */
-const dnsLabel = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
 export function isHostName(host: string): boolean {
   const labels = host.split(".");
   const isAddress = /^\d+$/.test(labels.at(-1) ?? "");
-  return host.length <= 253 && labels.length > 1 && !isAddress && labels.every((label) => dnsLabel.test(label));
+  return host.length <= 253 && labels.length > 1 && !isAddress && labels.every((label) => isDnsLabel(label));
 }
 
 /** https://developers.cloudflare.com/cloudflare-for-saas/reference/status-codes/custom-hostnames/, codes 1409 and 1411 */
@@ -70,7 +69,7 @@ function ownProblems(path: string, tenant: Tenant, around: TenantContext): Argum
   const { id, tier, dataRegion, customDomains = [], features = [] } = tenant;
   const problems: ArgumentProblem[] = [];
   const report = (field: string, reason: string) => problems.push({ path: `${path}.${field}`, reason });
-  if (!dnsLabel.test(id)) report("id", `"${id}" must be a DNS label: 1 to 63 of a-z, 0-9 and inner hyphens`);
+  if (!isDnsLabel(id)) report("id", `"${id}" must be a DNS label: 1 to 63 of a-z, 0-9 and inner hyphens`);
   if (!tiers.includes(tier)) report("tier", `"${tier}" must be one of ${tiers.join(", ")}`);
   else if (around.limits[tier] === undefined) {
     report("tier", `"${tier}" has no limit: set gateway.rateLimits.requestsPerMinute.${tier}`);
@@ -84,7 +83,7 @@ function ownProblems(path: string, tenant: Tenant, around: TenantContext): Argum
   });
   features.forEach((feature, index) => {
     const field = `features[${index}]`;
-    if (!dnsLabel.test(feature)) report(field, `"${feature}" must be named by a-z, 0-9 and inner hyphens`);
+    if (!isDnsLabel(feature)) report(field, `"${feature}" must be named by a-z, 0-9 and inner hyphens`);
     else if (tiers.includes(tier) && tierFeatures(tier).includes(feature)) {
       report(field, `"${feature}" comes with tier ${tier}: leave it out`);
     }

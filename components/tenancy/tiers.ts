@@ -1,3 +1,4 @@
+import { quantity } from "../kubernetes/quantity";
 import { type Bulkhead, podPriority } from "../mesh/bulkheads";
 import { podsInRollout } from "../service/availability";
 import { containerResources, proxyResources, type Size } from "../service/size";
@@ -23,9 +24,8 @@ export const defaultAllowances: TierAllowances = {
 /** The ratio of CPU and memory is that of general-purpose machines. */
 export const computeUnit = { milliCpu: 100, mebibytes: 256 };
 
-const milliCpu = (cpu: string): number => (cpu.endsWith("m") ? Number(cpu.slice(0, -1)) : 1000 * Number(cpu));
-const mebibytes = (memory: string): number =>
-  memory.endsWith("Gi") ? 1024 * Number(memory.slice(0, -2)) : Number(memory.slice(0, -2));
+const milliCpu = (cpu: string): number => Math.round(1000 * (quantity(cpu) ?? 0));
+const mebibytes = (memory: string): number => (quantity(memory) ?? 0) / 2 ** 20;
 
 /** Compute units of a replica with its proxy, rounded up, by CPU or memory, whichever needs more. */
 export function replicaUnits(size: Size): number {

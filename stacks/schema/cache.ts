@@ -2,9 +2,9 @@ import { z } from "zod";
 import { CacheEngine, CacheProfile } from "../../components";
 import { defaultEcpuPerSecond, ecpuBounds } from "../../components/cache/elasticache/engine";
 import { cacheBounds, cacheDefaults } from "../../components/cache/settings";
-import { snapshotVolumeBounds } from "../../components/cache/snapshots";
-import { defaultTiers, tierBounds } from "../../components/cache/tiers";
-import { argumentsOf, namespaceFor, storageClassName, whole } from "./common";
+import { snapshotMinutesBounds, snapshotVolumeBounds } from "../../components/cache/snapshots";
+import { defaultTiers, earlyRefreshBounds, tierBounds } from "../../components/cache/tiers";
+import { argumentsOf, namespaceFor, storageClassName, whole, within } from "./common";
 
 const tier = (name: keyof typeof tierBounds) => whole(tierBounds[name]).default(defaultTiers[name]);
 
@@ -16,7 +16,7 @@ const tiersSchema = argumentsOf("TierSettings", {
   staleSeconds: tier("staleSeconds"),
   staleIfErrorSeconds: tier("staleIfErrorSeconds"),
   jitterPercent: tier("jitterPercent"),
-  earlyRefresh: z.number().min(0).max(10).default(defaultTiers.earlyRefresh),
+  earlyRefresh: within(earlyRefreshBounds).default(defaultTiers.earlyRefresh),
   lockMilliseconds: tier("lockMilliseconds"),
   generationSeconds: tier("generationSeconds"),
 })
@@ -32,7 +32,7 @@ export const cacheSchema = argumentsOf("RegionalCacheArgs", {
   gibibytes: whole(cacheBounds.gibibytes).default(cacheDefaults.gibibytes),
   replicas: whole(cacheBounds.replicas).default(cacheDefaults.replicas),
   snapshots: argumentsOf("Snapshots", {
-    everyMinutes: z.int().min(5).max(1440).exactOptional().meta({ default: cacheDefaults.snapshotMinutes }),
+    everyMinutes: whole(snapshotMinutesBounds).exactOptional().meta({ default: cacheDefaults.snapshotMinutes }),
     gibibytes: whole(snapshotVolumeBounds).exactOptional(),
     storageClassName: storageClassName,
   }).exactOptional(),

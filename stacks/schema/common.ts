@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Bounds } from "../../components/shared/arguments";
 import { imageReason, imageReference } from "../../components/kubernetes/image-reference";
-import { dataKey, dataKeyReason, subdomain } from "../../components/kubernetes/names";
+import { dataKey, dataKeyReason, dnsLabel as dnsLabelPattern, subdomain } from "../../components/kubernetes/names";
 import { portBounds } from "../../components/service/ports";
 
 export const whole = ([least, most]: Bounds) => z.int().min(least).max(most);
@@ -19,7 +19,7 @@ export const servicesDefaults = z.registry<{ inServices: string }>();
 
 export const dnsLabel = z
   .string()
-  .regex(/^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/, "must be a DNS label: lower-case letters, digits and dashes");
+  .regex(dnsLabelPattern, "must be a DNS label: lower-case letters, digits and dashes");
 
 /** The namespace that each section creates. With the scope `services` the stack's own one comes before it. */
 export const sectionNamespaces = {
