@@ -150,7 +150,15 @@ export const longParts: Record<string, LongPart> = {
   controllers: {
     covers: "scale to zero, chaos experiments, canaries or External Secrets",
     files: ["long/keda", "long/chaos", "long/releases", "long/rollbacks", "long/external-secrets"],
-    tools: [...kafka, "keda-operator", "chaos-controller-manager", "rollouts-controller", "pulumi-resource-kubernetes", "reloader", "prometheus"],
+    tools: [
+      ...kafka,
+      "keda-operator",
+      "chaos-controller-manager",
+      "rollouts-controller",
+      "pulumi-resource-kubernetes",
+      "reloader",
+      "prometheus",
+    ],
     isSerial: true,
   },
   data: {

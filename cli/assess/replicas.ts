@@ -11,7 +11,13 @@ const converted = new WeakMap<Resource, PackResource>();
 
 function forPack(resource: Resource): PackResource {
   const { type, name, urn, props } = resource;
-  const result: PackResource = converted.get(resource) ?? { type, name, urn, props: toValue(props), isProtected: unknown };
+  const result: PackResource = converted.get(resource) ?? {
+    type,
+    name,
+    urn,
+    props: toValue(props),
+    isProtected: unknown,
+  };
   converted.set(resource, result);
   return result;
 }

@@ -57,7 +57,8 @@ export const gateway: Rule = (given, read) => {
   const listeners = listAt(read(paths.gateways)).flatMap((each) =>
     listAt(each, "spec.listeners").map((listener) => {
       const { from, selector } = recordOf(at(listener, "allowedRoutes.namespaces"));
-      const admits = from === "Selector" ? matchesSelector(selector, labels()) : from === "All" || namespaceOf(each) === own;
+      const admits =
+        from === "Selector" ? matchesSelector(selector, labels()) : from === "All" || namespaceOf(each) === own;
       const key = { name: nameOf(each), namespace: namespaceOf(each), sectionName: listener.name };
       return { key, admits, isSecure: listener.protocol === "HTTPS" };
     }),

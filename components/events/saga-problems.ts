@@ -15,7 +15,6 @@ export interface SagaNeighbours {
   schemas: readonly EventSchema[];
 }
 
-
 /** All problems of sagas, and of their references. Paths begin with `[0]`. */
 export function sagaProblems(sagas: readonly SagaDefinition[], neighbours: SagaNeighbours): ArgumentProblem[] {
   return sagas.flatMap((saga, index) => {

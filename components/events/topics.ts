@@ -136,7 +136,6 @@ function retentionSettings(topic: TopicDeclaration, isTiered: boolean): Record<s
   }
 }
 
-
 export function topicProblems(topic: TopicDeclaration): ArgumentProblem[] {
   const { name, events, kind, peak = {}, retentionHours } = topic;
   const problems: ArgumentProblem[] = [];

@@ -16,7 +16,6 @@ export interface TenantContext {
   limits: TierLimits;
 }
 
-
 export function isHostName(host: string): boolean {
   const labels = host.split(".");
   const isAddress = /^\d+$/.test(labels.at(-1) ?? "");

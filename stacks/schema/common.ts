@@ -17,9 +17,7 @@ export const argumentsOf = <Shape extends z.core.$ZodLooseShape>(types: string |
 /** Settings whose default is another one in stacks with the scope `services`, see `configuration/small-stack.ts`. */
 export const servicesDefaults = z.registry<{ inServices: string }>();
 
-export const dnsLabel = z
-  .string()
-  .regex(dnsLabelPattern, "must be a DNS label: lower-case letters, digits and dashes");
+export const dnsLabel = z.string().regex(dnsLabelPattern, "must be a DNS label: lower-case letters, digits and dashes");
 
 /** The namespace that each section creates. With the scope `services` the stack's own one comes before it. */
 export const sectionNamespaces = {

@@ -98,7 +98,8 @@ export class Generations {
     const own = [...history.originals, ...history.copies].filter(
       ({ kind, resourceName }) => !this.current.has(`${kind}/${resourceName}`),
     );
-    for (const object of own.filter(isKept)) keep(object, { ...this.service.child, ...disposable, dependsOn: [account] });
+    for (const object of own.filter(isKept))
+      keep(object, { ...this.service.child, ...disposable, dependsOn: [account] });
     const resources = await this.state;
     for (const former of this.formerObjects) {
       for (const object of former.find(resources).filter(isKept))

@@ -79,8 +79,15 @@ test("an alert of Prometheus counts for the services that its expression reads",
 });
 
 describe("another program's Deployment", () => {
-  const entry = (apiVersion: string, kind: string, spec: object): Entry => [kind, `kubernetes:${apiVersion}:${kind}`, object(apiVersion, "web", { spec })];
-  const deployment = entry("apps/v1", "Deployment", { replicas: 3, template: { metadata: { labels: { app: "web" } } } });
+  const entry = (apiVersion: string, kind: string, spec: object): Entry => [
+    kind,
+    `kubernetes:${apiVersion}:${kind}`,
+    object(apiVersion, "web", { spec }),
+  ];
+  const deployment = entry("apps/v1", "Deployment", {
+    replicas: 3,
+    template: { metadata: { labels: { app: "web" } } },
+  });
   const recoveryWith = (other: Entry) => lossOf([deployment, other], "service web")?.recovery;
 
   test("scales to zero under a ScaledObject without minReplicaCount", () => {

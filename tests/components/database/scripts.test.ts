@@ -71,7 +71,10 @@ describe("Vitess' migration", () => {
   const shardsSay = (...states: string[]) => printing({ migrations: states.map((status) => ({ status })) });
   const complete = shardsSay("COMPLETE", "COMPLETE");
   const shard = { shard: { primary_alias: { uid: 1 } } };
-  const usual = { FindAllShardsInKeyspace: printing({ shards: { "-80": shard, "80-": shard } }), ApplySchema: "echo change-1" };
+  const usual = {
+    FindAllShardsInKeyspace: printing({ shards: { "-80": shard, "80-": shard } }),
+    ApplySchema: "echo change-1",
+  };
 
   /** @param polls what each `OnlineDDL show` does */
   function migrate(polls: string[], others: Record<string, string> = {}) {

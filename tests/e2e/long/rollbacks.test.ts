@@ -65,7 +65,10 @@ function sectionsOf(value: string, further: object = {}) {
 }
 
 const programOf = (sections: object) => async () => {
-  const config = Object.entries(sections).map(([key, value]) => [`omega:${key}`, typeof value === "string" ? value : JSON.stringify(value)]);
+  const config = Object.entries(sections).map(([key, value]) => [
+    `omega:${key}`,
+    typeof value === "string" ? value : JSON.stringify(value),
+  ]);
   pulumi.runtime.setAllConfig(Object.fromEntries(config));
   return { ...(await platform(projectRoot)) };
 };
@@ -76,7 +79,8 @@ const decoded = (text = ""): string => Buffer.from(text, "base64").toString();
 /** What a pod of this ReplicaSet would read if it started now. */
 function readBy(replicaSet: Inputs) {
   const objects = list("configmaps,secrets,externalsecrets");
-  const find = (kind: string, { name }: Inputs) => objects.find((each) => each.kind === kind && each.metadata.name === name);
+  const find = (kind: string, { name }: Inputs) =>
+    objects.find((each) => each.kind === kind && each.metadata.name === name);
   const { containers, volumes } = replicaSet.spec.template.spec;
   const [{ env, envFrom }] = containers;
   const secretOf = (variable: string) => env.find(({ name }: Inputs) => name === variable).valueFrom.secretKeyRef;
@@ -106,7 +110,10 @@ const sources = () => kubectl("get configmaps,secrets,externalsecrets -o name").
 function untilPhase(phase: string): Promise<unknown> {
   const isReached = async () => {
     const [rollout, deployment] = list("rollout/web deployment/web");
-    return rollout?.status?.phase === phase && Number(rollout.status.workloadObservedGeneration) === deployment?.metadata.generation;
+    return (
+      rollout?.status?.phase === phase &&
+      Number(rollout.status.workloadObservedGeneration) === deployment?.metadata.generation
+    );
   };
   return waitFor(`the phase ${phase}`, isReached, 180);
 }

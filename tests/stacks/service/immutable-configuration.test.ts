@@ -34,7 +34,11 @@ beforeAll(async () => {
 });
 
 test("a service's pods read copies, and the originals stay", async () => {
-  expect(JSON.stringify(podOf(plan)).match(/(?<="name":")web\.[^"]+/g)?.sort()).toEqual([
+  expect(
+    JSON.stringify(podOf(plan))
+      .match(/(?<="name":")web\.[^"]+/g)
+      ?.sort(),
+  ).toEqual([
     expect.stringMatching(/^web\.configuration-\w{16}$/),
     expect.stringMatching(/^web\.files-\w{16}$/),
     "web.secret.psp-1",
@@ -45,13 +49,18 @@ test("a service's pods read copies, and the originals stay", async () => {
   const mutable = await planWith({ immutableConfiguration: false });
   expect(objectsOf(plan, "ConfigMap")).toEqual(expect.arrayContaining(objectsOf(mutable, "ConfigMap")));
   expect(objectsOf(plan, "Job")).toEqual(objectsOf(mutable, "Job"));
-  const messages = ({ resources }: Plan) => evaluate(resources).map(({ message }) => message).sort();
+  const messages = ({ resources }: Plan) =>
+    evaluate(resources)
+      .map(({ message }) => message)
+      .sort();
   expect(messages(plan)).toEqual(messages(mutable));
 });
 
 test("other content gets another name, also by a patch, and another image doesn't", async () => {
   const { name } = configMapOf(plan).metadata;
-  const patched = configMapOf(await planWith({}, [{ kind: "ConfigMap", name: "web", patch: { data: { MODE: "second" } } }]));
+  const patched = configMapOf(
+    await planWith({}, [{ kind: "ConfigMap", name: "web", patch: { data: { MODE: "second" } } }]),
+  );
   expect(patched.data).toEqual({ MODE: "second" });
   expect(patched.metadata.name).not.toBe(name);
   expect(configMapOf(await planWith({ image: "web:2.0.0" })).metadata.name).toBe(name);
@@ -62,7 +71,11 @@ test("manifests name the Secrets that users create, and Argo CD prunes a copy la
   const deployment = files.get("2_own_web.deployment.apps.yaml");
   expect(deployment).toContain("name: web.secrets\n");
   expect(deployment).toContain("name: psp\n");
-  expect(leftOut.map((line) => line.split(":")[0])).toEqual(["Secret own/migrate.secrets", "Secret own/psp", "Secret own/web.secrets"]);
+  expect(leftOut.map((line) => line.split(":")[0])).toEqual([
+    "Secret own/migrate.secrets",
+    "Secret own/psp",
+    "Secret own/web.secrets",
+  ]);
   expect(files.get(`2_own_${configMapOf(plan).metadata.name}.configmap.yaml`)).toContain("PruneLast=true");
 });
 
@@ -73,7 +86,11 @@ test("a Secret's copies are numbered in the order in which their values first ap
       for (const key of values) {
         const number = secretNumber({ stringData: { key } }, "web-secrets-", stored);
         expect(number).toBe([...new Set(values)].indexOf(key) + 1);
-        stored.push({ kind: "Secret", resourceName: `web-secrets-${number}`, data: { key: Buffer.from(key).toString("base64") } });
+        stored.push({
+          kind: "Secret",
+          resourceName: `web-secrets-${number}`,
+          data: { key: Buffer.from(key).toString("base64") },
+        });
       }
     }),
   );
