@@ -173,7 +173,12 @@ describe("what is built", () => {
     const built = await build({ ...prod, cache: { engine: "elasticache" } });
     expect(namesOf(built, "ExternalStore")).toEqual(["counters"]);
     expect(namesOf(built, "DataNamespace")).toEqual([]);
-    expect(namesOf(built, "Secret")).toEqual(["cache-access", "counters-access"]);
+    expect(namesOf(built, "Secret")).toEqual([
+      "cache-access",
+      "cache-password-version",
+      "counters-access",
+      "counters-password-version",
+    ]);
   });
 
   test("without users there are counters alone", async () => {

@@ -59,6 +59,7 @@ test("a service is a few lines of configuration", async () => {
     "PodDisruptionBudget",
     "RandomPassword",
     "Secret",
+    "Secret",
     "Service",
     "ServiceAccount",
     "ServiceTraffic",

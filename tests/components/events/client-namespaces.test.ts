@@ -28,7 +28,9 @@ test("a client in a namespace of its own has its password there, and its user wh
   expect(given).toMatchObject({
     authentication: { password: { valueFrom: { secretKeyRef: { name: "kafka-shipping-password", key: "password" } } } },
   });
-  const secrets = (await objects("Secret")).map(({ metadata: { name, namespace } }) => `${namespace}/${name}`);
+  // Pulumi draws the name of the password's version.
+  const named = (await objects("Secret")).filter(({ metadata }) => metadata.name !== undefined);
+  const secrets = named.map(({ metadata: { name, namespace } }) => `${namespace}/${name}`);
   expect(secrets.sort()).toEqual(["shop-shipping/kafka-shipping", "shop/kafka-shipping-password"]);
 });
 
