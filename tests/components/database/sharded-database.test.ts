@@ -260,7 +260,8 @@ test("a service's password is the one that the gateways take, and a secret every
   const stringData = graph(resources)
     .filter(({ name }) => /password|users/.test(name))
     .flatMap(({ type, props }) => (type.endsWith("Secret") ? [(props as { stringData: unknown }).stringData] : []));
-  expect(stringData).toEqual(["[secret]", "[secret]", "[secret]"]);
+  // Two passwords, their versions, and the accounts for the gateways.
+  expect(stringData).toEqual(Array(5).fill("[secret]"));
 });
 
 test("Vitess' operator reaches topology and tablets from its own namespace", async () => {
