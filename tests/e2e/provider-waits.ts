@@ -27,6 +27,7 @@ export function testWaits({ openStack, provider, kubectl }: Bench): void {
     const program = service(name, { ...args, pod: unpulled, rolloutSeconds: 1 });
     await expect(stack.up({ program })).rejects.toThrow("timed out waiting for the condition");
     kubectl(`wait deployment/${name} --for=jsonpath={.status.updatedReplicas} --timeout=5m`);
+    await stack.refresh();
     const ofProvider: string[] = [];
     const again = stack.up({
       program,

@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { copyAnnotation } from "../../kubernetes/copies";
 import { type StoredResources, storedResources } from "../../shared/stored-resources";
+import { hasEngine } from "../../updates/engine";
 import type { Source, SourceKind, SourceRole, Sources } from "./sources";
 import { contentDigest, secretNumber } from "./copy-names";
 import { type History, historyOf, reads, stableSpec } from "./history";
@@ -36,9 +37,6 @@ export function keepWith(service: pulumi.Resource, former: FormerObjects): void 
 
 /** Old copies must be deleted, even if the service is protected or retained. */
 const disposable = { protect: false, retainOnDelete: false };
-
-/** A plan and a unit test have no engine, and so no state. */
-const hasEngine = (): boolean => pulumi.runtime.getEngine() !== undefined;
 
 /**
  * Gives each release of a service immutable copies of its ConfigMaps and Secrets. The originals keep their names, for patches and for

@@ -1,6 +1,10 @@
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import type { Stack, UpOptions } from "@pulumi/pulumi/automation";
+import { workloadsIn } from "../../../cli/operate/deployed";
+import { Kubectl } from "../../../cli/operate/kubectl";
+import { awaitHealth } from "../../../cli/operate/status";
+import { storedResources } from "../../../cli/plan/stored-state";
 import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { definitionsOf } from "../../../cli/rehearsal/cluster/definitions";
 import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
@@ -8,10 +12,10 @@ import { projectRoot } from "../../../cli/shared/paths";
 import { credentialsAnnotation } from "../../../components/shared/secret-version";
 import { platform } from "../../../stacks";
 import type { Inputs } from "../../components/service/made";
+import { realProvider } from "../../harness/real-provider";
 import { provideTools } from "../../harness/tools";
 import { filesWith, formsOf } from "../leaks";
 import { TestRehearsal } from "../support";
-import { realProvider } from "./real-provider";
 
 // The engine, Pulumi's Kubernetes provider, the API server and Argo Rollouts' controller are real. Pods and the other operators are
 // simulated. The tests end each canary themselves: releases.test.ts has the analysis.
@@ -118,8 +122,24 @@ function untilPhase(phase: string): Promise<unknown> {
   return waitFor(`the phase ${phase}`, isReached, 180);
 }
 
+/** `status web --wait` */
+async function statusWait(seconds: number): Promise<void> {
+  const resources = storedResources(paths, "test/shop");
+  const tools = await provideTools(["kubectl"]);
+  const target = {
+    resources,
+    workloads: workloadsIn(resources),
+    kubectl: new Kubectl(tools.kubectl, [`--kubeconfig=${paths.kubeconfig}`]),
+    isRehearsed: false,
+    platformImage: async (image: string) => image,
+  };
+  await awaitHealth(target, ["web"], seconds);
+}
+
 async function startCanary(value: string): Promise<void> {
-  await update(sectionsOf(value));
+  const { stdout } = await update(sectionsOf(value));
+  expect(stdout).toMatch(/doesn't wait for the canary of "web".*omega-platform status --wait --stack shop/);
+  await expect(statusWait(0)).rejects.toThrow("Not healthy after 0 s: web");
   await untilPhase("Paused");
   expect(readBy(canary())).toEqual(allOf(value));
 }
@@ -127,7 +147,8 @@ async function startCanary(value: string): Promise<void> {
 /** As `kubectl argo rollouts` does it. */
 async function endCanary(decision: "abort" | "promoteFull"): Promise<void> {
   kubectl(`patch rollout web --subresource=status --type=merge -p {"status":{"${decision}":true}}`);
-  await untilPhase(decision === "abort" ? "Degraded" : "Healthy");
+  if (decision === "abort") await expect(statusWait(180)).rejects.toThrow("Failed: web");
+  else await statusWait(180);
 }
 
 beforeAll(async () => {

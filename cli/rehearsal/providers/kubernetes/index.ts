@@ -127,7 +127,13 @@ class KubernetesStandIn implements StandIn {
       const fieldManager = stringAt(resource.outputs, "__fieldManager") || uniqueName("pulumi-kubernetes");
       const imported = Object.keys(resource.inputs).length === 0;
       const inputs = imported ? inputsOfImported(live) : inputsNow(resource, live);
-      return { id: resource.id, inputs, outputs: this.outputs(live, fieldManager) };
+      const outputs = this.outputs(live, fieldManager);
+      // A refresh doesn't clear the failure of a workload that still isn't ready.
+      const { group, kind } = kindOf(live);
+      const state = imported || isAwaitSkipped(live) ? undefined : readiness[`${group}/${kind}`]?.(live);
+      if (state?.ready === false)
+        throw new InitializationError(resource.id, inputs, outputs, [state.progress, ...state.reasons]);
+      return { id: resource.id, inputs, outputs };
     } catch (error) {
       if (isNotFound(error)) return undefined;
       throw error;
