@@ -7,7 +7,7 @@ import type { Log } from "../events";
 import { Slots } from "../events/slots";
 import { bulkheadHeader } from "./calls";
 import { CallerGoneError, ServiceError } from "./errors";
-import { failSpan, hasTracingSdk, type InnerScope, startSpan, withScopeOf, withSpan } from "./scope";
+import { failSpan, areSpansSeen, type InnerScope, startSpan, withScopeOf, withSpan } from "./scope";
 import type { ServiceSettings } from "./settings";
 
 /** A request listener of Node, or the application of a framework. */
@@ -121,7 +121,7 @@ class Exchange {
     if (this.leave === undefined) return;
     const { request, response } = this;
     this.isServed = true;
-    const span = hasTracingSdk() ? this.scope.span : undefined;
+    const span = areSpansSeen() ? this.scope.span : undefined;
     const { writeHead } = response;
     response.writeHead = ((...given: Parameters<typeof writeHead>) => {
       writeHead.apply(response, given);
@@ -162,12 +162,13 @@ class Exchange {
   }
 }
 
+/** Its value is a function, so that a logged context doesn't show the request with its token. */
 const source = Symbol("source of the signal");
 /** One for all scopes: a getter of its own would give each a shape of its own, which is slow. */
 const signalOnDemand: PropertyDescriptor = {
   enumerable: true,
-  get(this: { [source]: Pick<InnerScope, "signal"> }) {
-    return this[source].signal;
+  get(this: { [source]: () => AbortSignal }) {
+    return this[source]();
   },
 };
 
@@ -199,7 +200,7 @@ function scopeOf(caller: Caller, exchange: Pick<InnerScope, "signal">): InnerSco
     bulkhead,
     correlationId: correlation.test(correlationId) ? correlationId : (traceparent?.split("-")[1] ?? randomUUID()),
     span: undefined,
-    [source]: exchange,
+    [source]: () => exchange.signal,
   };
   return Object.defineProperty(scope, "signal", signalOnDemand) as typeof scope & Pick<InnerScope, "signal">;
 }

@@ -67,10 +67,16 @@ const tracerName = "omega-platform/runtime";
 const tracer = trace.getTracer(tracerName);
 
 /** Whether an OpenTelemetry SDK is registered. The provider of another copy of the API counts as one. */
-export function hasTracingSdk(): boolean {
+function hasTracingSdk(): boolean {
   const provider = trace.getTracerProvider();
   return !(provider instanceof ProxyTracerProvider) || provider.getDelegateTracer(tracerName) !== undefined;
 }
+
+const probe = ROOT_CONTEXT.setValue(Symbol("probe"), true);
+const isProbeActive = (): boolean => context.active() === probe;
+
+/** A context manager without an SDK records nothing, but gives code the trace's id. */
+export const areSpansSeen = (): boolean => hasTracingSdk() || context.with(probe, isProbeActive);
 
 const pattern = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 
