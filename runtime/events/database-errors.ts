@@ -1,3 +1,4 @@
+import { SilenceError } from "./outage";
 import { orTimeout } from "./pause";
 
 interface SqlError {
@@ -5,6 +6,7 @@ interface SqlError {
   code?: unknown;
   /** The function of PostgreSQL that reports it. */
   routine?: unknown;
+  severity?: unknown;
   /** Of MySQL. */
   errno?: unknown;
   sqlState?: unknown;
@@ -50,12 +52,18 @@ const unavailableShard = new RegExp(
   ].join("|"),
 );
 
-/** The server answers, but can't do the work now, whichever event it is for. */
+/** The server can't do the work now, whichever event it is for. */
 export function isUnavailable(error: unknown, depth = 0): boolean {
   const { code, cause } = fieldsOf(error);
   if (isReadOnly(error) || isConflict(error) || unavailableCodes.includes(code)) return true;
-  if (unavailableShard.test(reasonOf(error))) return true;
+  if (error instanceof SilenceError || unavailableShard.test(reasonOf(error))) return true;
   return cause !== undefined && depth < 5 && isUnavailable(cause, depth + 1);
+}
+
+/** The server has answered with an error, and the connection goes on. */
+export function isRefusedStatement(error: unknown): boolean {
+  const { severity, sqlMessage } = fieldsOf(error);
+  return (severity === "ERROR" || typeof sqlMessage === "string") && !isUnavailable(error);
 }
 
 /** A value doesn't fit its column. */

@@ -1,18 +1,17 @@
-import type { EventEmitter } from "node:events";
+import {
+  discard,
+  mySqlResult,
+  outliveConnections,
+  postgreSqlResult,
+  type Result,
+  type Row,
+  type SqlPool,
+} from "./drivers";
 import { type OpenTransaction, type SqlConnection, transactions } from "./open-transaction";
+import { knownSession, sessionOf } from "./sessions";
+import { acquire, send, type Timeouts, timeouts, transactionMilliseconds, watchdogOf } from "./watchdog";
 
-export type { SqlConnection };
-
-interface MySqlPool {
-  getConnection(): Promise<SqlConnection & { release(): void; destroy(): void }>;
-}
-
-interface PostgreSqlPool {
-  connect(): Promise<SqlConnection & { release(destroy?: boolean): void; destroy?: never }>;
-}
-
-/** A pool of `mysql2/promise`, or of `pg`. */
-export type SqlPool = MySqlPool | PostgreSqlPool;
+export type { Result, Row, SqlConnection, SqlPool };
 
 export type ConnectionOf<Pool extends SqlPool> = Pool extends { getConnection(): Promise<infer Connection> }
   ? Connection
@@ -34,35 +33,15 @@ export interface EventDatabase<Pool extends SqlPool = SqlPool> {
    * publishes its own events.
    */
   region?: string;
+  /**
+   * The database ends a transaction whose process is silent for so long, so that a frozen one keeps no locks. Default 30,000, at
+   * least 10,000. 0 leaves it to the database. A stricter limit of the database stays.
+   */
+  idleTransactionMilliseconds?: number;
 }
-
-export type Row = Record<string, unknown>;
-
-/**
- * Keeps the process alive when connections are lost. Clients also report that as an event, and Node ends a process in which nobody
- * listens to it. The next query fails, or gets another connection.
- */
-export function outliveConnections(pool: SqlPool & Partial<EventEmitter>): void {
-  if (pool.listeners === undefined || pool.listeners("acquire").includes(listen)) return;
-  pool.on?.("error", ignore);
-  // Before the connection is lent: the next bytes from the server may already be an error.
-  pool.on?.("acquire", listen);
-}
-
-const ignore = (): void => undefined;
-
-const listen = (connection: EventEmitter): void => {
-  if (!connection.listeners("error").includes(ignore)) connection.on("error", ignore);
-};
 
 /** `?` stands for a value. */
 export type Statement = readonly [sql: string, values?: readonly unknown[]];
-
-/** The rows found, and the number of changed rows. */
-export interface Result {
-  rows: Row[];
-  changed: number;
-}
 
 /** A query of one table. */
 export interface Selection {
@@ -71,15 +50,15 @@ export interface Selection {
   condition: Statement;
 }
 
-/**
- * Most milliseconds from an event's writing to its commit. If a transaction takes longer, later events of its aggregate may be
- * published first.
- */
-export const transactionMilliseconds = 660_000;
-/** The database ends a transaction that is silent for so long, so that a frozen process or a lost node keeps no locks. */
-export const silenceMilliseconds = 30_000;
-/** A live process says so much more often, also while its work waits for something else. */
-const keepaliveMilliseconds = 5_000;
+/** A live process says so this often, also while its work waits for something else. */
+export const keepaliveMilliseconds = 5_000;
+
+/** @throws if it is out of bounds */
+export function idleLimitOf(milliseconds = 30_000): number {
+  const least = 2 * keepaliveMilliseconds;
+  if (milliseconds === 0 || (Number.isInteger(milliseconds) && milliseconds >= least)) return milliseconds;
+  throw new Error(`idleTransactionMilliseconds is ${milliseconds}, must be 0 or an integer from ${least}.`);
+}
 
 /** Lets Vitess read all shards of this keyspace even if tenants share another one. Other databases treat it as a comment. */
 export const allShards = "/*vt+ ALLOW_SCATTER */";
@@ -87,8 +66,10 @@ export const allShards = "/*vt+ ALLOW_SCATTER */";
 /** Runs the same statements on MySQL and on PostgreSQL. `?` stands for a value. */
 export class Database<Pool extends SqlPool> {
   readonly isPostgreSql: boolean;
+  private readonly idleMilliseconds: number;
 
   constructor(private readonly database: EventDatabase<Pool>) {
+    this.idleMilliseconds = idleLimitOf(database.idleTransactionMilliseconds);
     this.isPostgreSql = !("getConnection" in database.pool);
     outliveConnections(database.pool);
   }
@@ -106,45 +87,51 @@ export class Database<Pool extends SqlPool> {
     throw new Error(`${type} has no metadata.tenantId, and tenants share the tables.`);
   }
 
-  async run(connection: SqlConnection, sql: string, values: readonly unknown[] = []): Promise<Result> {
-    if (this.isPostgreSql) {
-      let count = 0;
-      const numbered = sql.replaceAll("?", () => `$${(count += 1)}`);
-      return resultOf(await connection.query(numbered, [...values]));
-    }
-    const [result] = (await connection.query(sql, [...values])) as [Row[] | { affectedRows: number }];
-    return Array.isArray(result) ? { rows: result, changed: 0 } : { rows: [], changed: result.affectedRows };
+  async run(
+    connection: SqlConnection,
+    sql: string,
+    values: readonly unknown[] = [],
+    limits: Timeouts = timeouts.long,
+  ): Promise<Result> {
+    let count = 0;
+    const text = this.isPostgreSql ? sql.replaceAll("?", () => `$${(count += 1)}`) : sql;
+    const watchdog = watchdogOf(transactions.get(connection)?.lent ?? connection);
+    const answer = await watchdog.guard(connection.query(text, [...values]), limits);
+    return this.isPostgreSql ? postgreSqlResult(answer) : mySqlResult(answer);
   }
 
   /**
    * Runs statements in order, each in a transaction of its own. On PostgreSQL all take one round trip.
    *
-   * @param settings of PostgreSQL, e.g. `jit = off`
+   * @param settings of PostgreSQL, e.g. `jit = off`. They may only make it faster, because other products don't get them
    */
   runAll(
     tenant: string | undefined,
     statements: readonly Statement[],
     settings: readonly string[] = [],
+    limits: Timeouts = timeouts.short,
   ): Promise<Result[]> {
     return this.connected(async (connection) => {
-      if (!this.isPostgreSql) return this.inTurn(connection, statements);
-      const begin = beginning(tenant, settings);
+      if (!this.isPostgreSql) return this.inTurn(connection, statements, limits);
+      const begin = beginning(tenant, hasPostgreSqlPlanner(connection) ? settings : []);
       const all = statements.flatMap((statement): Statement[] => [...begin, statement, ["COMMIT"]]);
-      const results = await this.inTurn(connection, all);
+      const results = await this.inTurn(connection, all, limits);
       return results.filter((_, index) => index % (begin.length + 2) === begin.length);
-    });
+    }, limits);
   }
 
   /**
    * Runs a query for each of the tenants. Each row has `tenant_id`, unless the table has no tenants. PostgreSQL takes one statement
-   * for all. Vitess' tablets refuse a statement that names more than one, so MySQL takes one for each.
+   * for all. Vitess' tablets refuse a statement that names more than one, and other planners may read rows before their tenant is
+   * set. So all other products take one for each.
    *
    * @param tenants as `tenants()` gives them
    */
   async selectForAll(tenants: readonly (string | undefined)[], selection: Selection): Promise<Row[]> {
     const { columns, table } = selection;
     const [condition, values = []] = selection.condition;
-    if (this.isPostgreSql && tenants[0] !== undefined) {
+    const mayJoin = this.isPostgreSql && tenants[0] !== undefined;
+    if (mayJoin && (await this.connected(async (connection) => hasPostgreSqlPlanner(connection)))) {
       // Row-level security shows one tenant at a time. OFFSET keeps the planner from reading the rows before it is set.
       const each = `SELECT set_config('omega.tenant_id', id, true) AS tenant_id FROM unnest(ARRAY[${marksFor(tenants)}]) id`;
       const own = `SELECT ${columns} FROM ${table} WHERE tenant_id = tenant.tenant_id AND ${condition} OFFSET 0`;
@@ -162,25 +149,30 @@ export class Database<Pool extends SqlPool> {
   }
 
   /** Lends a connection. After an error it is closed, because its state is unknown. */
-  async connected<Value>(work: (connection: ConnectionOf<Pool>) => Promise<Value>): Promise<Value> {
+  async connected<Value>(
+    work: (connection: ConnectionOf<Pool>) => Promise<Value>,
+    limits: Timeouts = timeouts.short,
+  ): Promise<Value> {
     const { pool } = this.database;
-    const connection = await ("getConnection" in pool ? pool.getConnection() : pool.connect());
-    let isUsable = false;
+    const connection = await acquire(pool, limits);
+    let result: Value;
     try {
-      const result = await work(connection as ConnectionOf<Pool>);
-      isUsable = true;
-      return result;
-    } finally {
-      if (isUsable) connection.release();
-      else if (connection.destroy) connection.destroy();
-      else connection.release(true);
+      if (knownSession(connection) === undefined) await sessionOf(connection, pool);
+      result = await work(connection as ConnectionOf<Pool>);
+    } catch (error) {
+      discard(connection);
+      watchdogOf(connection).abandon();
+      throw error;
     }
+    connection.release();
+    return result;
   }
 
   /**
    * Commits the work's changes, unless it throws or returns false.
    *
    * @param first statements that run before the work, which gets their results. On PostgreSQL they take no round trip
+   * @param limits of the commit, which runs users' deferred triggers
    * @throws if a statement has failed, even if the work caught the error: PostgreSQL then commits nothing
    */
   async transaction<Value>(
@@ -188,12 +180,11 @@ export class Database<Pool extends SqlPool> {
     tenant: string | undefined,
     work: (first: Result[]) => Promise<Value>,
     first: readonly Statement[] = [],
+    limits: Timeouts = timeouts.short,
   ): Promise<Value> {
-    const begin: Statement[] = this.isPostgreSql
-      ? beginning(tenant, [`idle_in_transaction_session_timeout = ${silenceMilliseconds}`])
-      : [["BEGIN"]];
-    const open: OpenTransaction = { committed: [], isBorrowed: false, pending: 0 };
-    const results = await this.inTurn(connection, [...begin, ...first]);
+    const begin: Statement[] = this.isPostgreSql ? beginning(tenant, this.idleSettings(connection)) : [["BEGIN"]];
+    const open: OpenTransaction = { lent: connection, committed: [], isBorrowed: false, pending: 0, unfinished: 0 };
+    const results = await this.inTurn(connection, [...begin, ...first], timeouts.short);
     transactions.set(connection, open);
     const keepalive = this.keepAlive(connection);
     let result: Value;
@@ -203,7 +194,7 @@ export class Database<Pool extends SqlPool> {
       clearInterval(keepalive);
       transactions.delete(connection);
     }
-    const ended = (await connection.query(result === false ? "ROLLBACK" : "COMMIT")) as
+    const ended = (await send(connection, result === false ? "ROLLBACK" : "COMMIT", limits)) as
       | { command?: string }
       | undefined;
     if (result === false) return result;
@@ -214,7 +205,16 @@ export class Database<Pool extends SqlPool> {
     return result;
   }
 
-  /** A transaction that has lasted too long is left to the server's own limits. */
+  private idleSettings(connection: SqlConnection): string[] {
+    const own = this.idleMilliseconds;
+    const isStricter = own > 0 && own < (knownSession(connection)?.idleMilliseconds ?? 0);
+    return this.isPostgreSql && isStricter ? [`idle_in_transaction_session_timeout = ${own}`] : [];
+  }
+
+  /**
+   * Its statements wait behind the user's own, so they also show whether those are lost. A transaction that has lasted too long is
+   * left to the server's own limits.
+   */
   private keepAlive(connection: SqlConnection): NodeJS.Timeout {
     const until = performance.now() + transactionMilliseconds;
     let isAsking = false;
@@ -223,20 +223,27 @@ export class Database<Pool extends SqlPool> {
       isAsking = true;
       const isLast = performance.now() > until;
       if (isLast) clearInterval(timer);
-      const sql = isLast && this.isPostgreSql ? "SET LOCAL idle_in_transaction_session_timeout TO DEFAULT" : "SELECT 1";
-      void Promise.allSettled([connection.query(sql)]).then(() => (isAsking = false));
+      const sql =
+        isLast && this.idleSettings(connection).length > 0
+          ? "SET LOCAL idle_in_transaction_session_timeout TO DEFAULT"
+          : "SELECT 1";
+      void Promise.allSettled([send(connection, sql, timeouts.none)]).then(() => (isAsking = false));
     }, keepaliveMilliseconds);
     return timer.unref();
   }
 
-  private async inTurn(connection: SqlConnection, statements: readonly Statement[]): Promise<Result[]> {
+  private async inTurn(
+    connection: SqlConnection,
+    statements: readonly Statement[],
+    limits: Timeouts,
+  ): Promise<Result[]> {
     if (this.isPostgreSql) {
       // PostgreSQL takes several statements at once only without parameters.
-      const answer = await connection.query(statements.map(withLiterals).join("; "));
-      return (Array.isArray(answer) ? answer : [answer]).map(resultOf);
+      const answer = await send(connection, statements.map(withLiterals).join("; "), limits);
+      return (Array.isArray(answer) ? answer : [answer]).map(postgreSqlResult);
     }
     const results: Result[] = [];
-    for (const [sql, values] of statements) results.push(await this.run(connection, sql, values));
+    for (const [sql, values] of statements) results.push(await this.run(connection, sql, values, limits));
     return results;
   }
 }
@@ -247,10 +254,7 @@ const beginning = (tenant: string | undefined, settings: readonly string[]): Sta
   ...(tenant === undefined ? [] : [["SET LOCAL omega.tenant_id = ?", [tenant]] as const]),
 ];
 
-function resultOf(answer: unknown): Result {
-  const { rows, rowCount } = answer as { rows: Row[]; rowCount: number | null };
-  return { rows, changed: rowCount ?? 0 };
-}
+const hasPostgreSqlPlanner = (connection: SqlConnection): boolean => knownSession(connection)?.product === "postgresql";
 
 function withLiterals([sql, values = []]: Statement): string {
   let index = 0;

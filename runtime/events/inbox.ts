@@ -13,6 +13,7 @@ import { isAlive, isDataError, isRolledBack, isUnavailable } from "./database-er
 import type { EventHandler } from "./delivery";
 import type { EventEnvelope } from "./envelope";
 import { InterruptionError, OutageError } from "./outage";
+import { send } from "./watchdog";
 
 export interface EventInboxOptions<Pool extends SqlPool> {
   /** Name of the service, because several can use the same database. */
@@ -80,7 +81,7 @@ export class EventInbox<Pool extends SqlPool = SqlPool> {
           if (isUnavailable(error)) throw new OutageError(messageOf(error), { cause: error });
           // After a rollback, statements that the handler didn't await would commit by themselves.
           const probe = isReusable ? "ROLLBACK" : "SELECT 1";
-          if (isStalled || isRolledBack(error) || !(await isAlive(connection.query(probe)))) {
+          if (isStalled || isRolledBack(error) || !(await isAlive(send(connection, probe)))) {
             throw new InterruptionError(messageOf(error), { cause: error });
           }
           if (isReusable) return { error };

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { isConflict, isRolledBack } from "./database-errors";
 
 /** Common methods of connections from `mysql2/promise` and `pg`. */
@@ -6,11 +7,15 @@ export interface SqlConnection {
 }
 
 export interface OpenTransaction {
+  /** The driver's own connection. */
+  lent: SqlConnection;
   committed: (() => void)[];
   /** Whether the work can't reach the connection after its end. */
   isBorrowed: boolean;
   /** The borrower's statements that have no answer yet. */
   pending: number;
+  /** Changes of which only a part may be written. */
+  unfinished: number;
 }
 
 /** Those that this library has begun. */
@@ -25,6 +30,24 @@ export const isBorrowed = (connection: SqlConnection): boolean => transactions.g
 
 export const isBusy = (connection: SqlConnection): boolean => (transactions.get(connection)?.pending ?? 0) > 0;
 
+/** Writes a row and its event. Once the row is written, the borrowed transaction doesn't commit without the event. */
+export async function writeBoth(
+  connection: SqlConnection,
+  row: () => Promise<unknown>,
+  event: () => Promise<unknown>,
+): Promise<void> {
+  const open = transactions.get(connection) ?? { unfinished: 0 };
+  open.unfinished += 1;
+  try {
+    await row();
+  } catch (error) {
+    open.unfinished -= 1;
+    throw error;
+  }
+  await event();
+  open.unfinished -= 1;
+}
+
 /**
  * Lends a connection for the time of the work. Calls that weren't awaited must not reach its next user. Statements are sent one at
  * a time, so that none runs after the server has rolled the transaction back.
@@ -37,7 +60,7 @@ export async function borrowing<Value>(
   work: (connection: SqlConnection) => Promise<Value>,
   signal?: AbortSignal,
 ): Promise<Value> {
-  const open = transactions.get(lent) ?? { committed: [], pending: 0 };
+  const open = transactions.get(lent) ?? { lent, committed: [], pending: 0, unfinished: 0 };
   let isOver = false;
   let aborted: unknown;
   let last: Promise<unknown> = Promise.resolve();
@@ -73,5 +96,12 @@ export async function borrowing<Value>(
     await last;
   }
   if (aborted !== undefined) throw aborted;
+  // The last answer may not have reached its caller yet.
+  if (open.unfinished > 0) await nextTurn();
+  if (open.unfinished > 0) {
+    throw new Error(
+      "Nothing was committed, because an entity was changed without its event. Await each change, and let its error pass.",
+    );
+  }
   return result;
 }

@@ -16,3 +16,6 @@ export class OutageError extends Error {
 export class InterruptionError extends OutageError {
   override readonly name = "InterruptionError";
 }
+
+/** The database didn't answer in time. After a COMMIT it isn't known whether that took effect. */
+export class SilenceError extends OutageError {}

@@ -8,10 +8,10 @@ import {
   type SqlConnection,
   type SqlPool,
   type Statement,
-  transactionMilliseconds,
 } from "./database";
 import type { EventEnvelope } from "./envelope";
 import { Rotation } from "./rotation";
+import { transactionMilliseconds } from "./watchdog";
 
 /** Undefined where tenants don't share the table. */
 export type Tenant = string | undefined;

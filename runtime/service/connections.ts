@@ -1,5 +1,7 @@
+import type { Socket } from "node:net";
 import type { SqlPool } from "../events";
-import { outliveConnections } from "../events/database";
+import { outliveConnections, socketOf, takeFrom } from "../events/drivers";
+import { orTimeout } from "../events/pause";
 
 export type Closable = SqlPool & { end(): Promise<unknown> };
 
@@ -21,7 +23,7 @@ interface Opened {
   allBack?: () => void;
 }
 
-/** How long a replaced pool waits for its connections. */
+/** How long a replaced or stopped pool waits for its connections. */
 const graceMilliseconds = 30_000;
 
 /** Connections that can be replaced while others use them. */
@@ -29,6 +31,7 @@ export class Connections {
   readonly pool: SqlPool;
   private current: Opened | undefined;
   private isReplacing = false;
+  private readonly sockets = new Set<Partial<Socket>>();
 
   constructor(
     isPostgreSql: boolean,
@@ -56,7 +59,10 @@ export class Connections {
   async stop(): Promise<void> {
     const old = this.current;
     this.current = undefined;
-    await (await old?.pool.catch(() => undefined))?.end();
+    const ended = old?.pool.then((pool) => pool.end()).catch(() => undefined);
+    if (ended !== undefined) await orTimeout(this.grace, ended);
+    // A silent one never closes, and would keep the process alive.
+    for (const socket of this.sockets) socket.unref?.();
   }
 
   private async lend(): Promise<Lent> {
@@ -85,7 +91,13 @@ export class Connections {
   private async take(opening: Promise<Closable>): Promise<Lent> {
     const pool = await opening;
     outliveConnections(pool);
-    return (await ("getConnection" in pool ? pool.getConnection() : pool.connect())) as Lent;
+    const connection = await takeFrom(pool);
+    const socket = socketOf(connection);
+    if (socket !== undefined && !this.sockets.has(socket)) {
+      this.sockets.add(socket);
+      socket.once?.("close", () => this.sockets.delete(socket));
+    }
+    return connection;
   }
 
   private async retire(old: Opened): Promise<void> {
@@ -100,6 +112,6 @@ export class Connections {
       if (connection.destroy === undefined) void connection.end?.();
       else connection.destroy();
     }
-    await pool.end().catch(() => undefined);
+    await orTimeout(this.grace, pool.end()).catch(() => undefined);
   }
 }

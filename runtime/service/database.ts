@@ -3,15 +3,16 @@ import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { bulkhead, type IPolicy } from "cockatiel";
 import type { EventDatabase, SqlConnection, SqlPool } from "../events";
-import { Database, type Row, type Selection } from "../events/database";
+import { Database, idleLimitOf, type Row, type Selection } from "../events/database";
 import { borrowing } from "../events/open-transaction";
 import { isReadOnly } from "../events/database-errors";
+import { CallerTimeouts, send, timeouts } from "../events/watchdog";
 import { awsPassword } from "./aws-password";
 import { type Closable, Connections } from "./connections";
 import { ServiceError } from "./errors";
 import { unlessAborted } from "./escalation";
 import { missing } from "./missing";
-import { lendLimited, type MySqlConnection } from "./mysql-sessions";
+import { lendLimited } from "./mysql-sessions";
 import { currentScope, type InnerScope, withScope } from "./scope";
 import type { DatabaseSettings } from "./settings";
 
@@ -34,6 +35,7 @@ export class ServiceDatabase {
   constructor(
     private readonly settings: DatabaseSettings,
     private readonly tenants: () => readonly string[],
+    private readonly idleTransactionMilliseconds?: number,
   ) {
     this.hasTenants = settings.DATABASE_TENANT_ISOLATION !== undefined;
     this.isPostgreSql = settings.DATABASE_DIALECT === "postgresql";
@@ -50,6 +52,7 @@ export class ServiceDatabase {
       pool: this.limited(this.writers, 0),
       tenants: this.hasTenants ? async () => tenants() : undefined,
       region: settings.DATABASE_REGION,
+      idleTransactionMilliseconds,
     };
     this.database = new Database(this.events);
     this.replica = new Database({ pool: this.limited(this.readers, 0) });
@@ -63,25 +66,26 @@ export class ServiceDatabase {
     if (scope.connection !== undefined) return work(scope.connection);
     const tenant = this.tenantOf(scope);
     const committed: NonNullable<InnerScope["committed"]> = [];
-    const outcome = await this.inClass(scope, () =>
-      this.database.connected(async (lent) => {
-        let ended: { result: Result } | { error: unknown } | undefined;
-        await this.database.transaction(lent, tenant, async () => {
-          try {
-            const inScope = (connection: SqlConnection) =>
-              withScope({ ...scope, connection, committed }, () => work(connection));
-            ended = { result: await unlessAborted(scope.signal, borrowing(lent, inScope, scope.signal)) };
-            return true;
-          } catch (error) {
-            // The connection is closed: work may still be running on it, or it leads to a server that isn't the writer any more.
-            if (scope.signal.aborted || isReadOnly(error)) throw error;
-            ended = { error };
-            return false;
-          }
-        });
-        return ended;
-      }),
-    );
+    const limits = new CallerTimeouts(scope);
+    const inScope = (connection: SqlConnection) =>
+      withScope({ ...scope, connection, committed }, () => work(connection));
+    const transact = async (lent: SqlConnection) => {
+      let ended: { result: Result } | { error: unknown } | undefined;
+      const attempt = async (): Promise<boolean> => {
+        try {
+          ended = { result: await unlessAborted(scope.signal, borrowing(lent, inScope, scope.signal)) };
+          return true;
+        } catch (error) {
+          // The connection is closed: work may still be running on it, or it leads to a server that isn't the writer any more.
+          if (scope.signal.aborted || isReadOnly(error)) throw error;
+          ended = { error };
+          return false;
+        }
+      };
+      await this.database.transaction(lent, tenant, attempt, [], limits);
+      return ended;
+    };
+    const outcome = await this.inClass(scope, () => this.database.connected(transact, limits));
     if (outcome === undefined || "error" in outcome) throw outcome?.error;
     for (const after of committed) await after();
     return outcome.result;
@@ -92,7 +96,9 @@ export class ServiceDatabase {
     const scope = scopeOf("An entity");
     if (scope.connection !== undefined) return (await this.run(scope.connection, sql, values)).rows;
     const tenant = this.tenantOf(scope);
-    const [result] = await this.inClass(scope, () => this.replica.runAll(tenant, [[sql, values]]));
+    const [result] = await this.inClass(scope, () =>
+      this.replica.runAll(tenant, [[sql, values]], [], new CallerTimeouts(scope)),
+    );
     return result?.rows ?? [];
   }
 
@@ -123,10 +129,11 @@ export class ServiceDatabase {
   /** @throws if a database can't be reached, or the one for writes only reads */
   async check(): Promise<void> {
     await this.database.connected(async (connection) => {
-      const { rows } = await this.run(connection, this.isPostgreSql ? readOnly.postgreSql : readOnly.mySql, []);
+      const sql = this.isPostgreSql ? readOnly.postgreSql : readOnly.mySql;
+      const { rows } = await this.database.run(connection, sql, [], timeouts.short);
       if (rows.length > 0) throw new Error(`${this.settings.DATABASE_WRITER_HOST} accepts no writes`);
     });
-    await this.replica.connected((connection) => connection.query("SELECT 1"));
+    await this.replica.connected((connection) => send(connection, "SELECT 1"));
   }
 
   /** New connections read the files and the password again. */
@@ -139,9 +146,10 @@ export class ServiceDatabase {
     await Promise.all([this.writers.stop(), this.readers.stop()]);
   }
 
-  private limited({ pool }: Connections, milliseconds: number): SqlPool {
+  private limited({ pool }: Connections, totalMilliseconds: number): SqlPool {
     if (!("getConnection" in pool)) return pool;
-    return { getConnection: () => lendLimited(() => pool.getConnection() as Promise<MySqlConnection>, milliseconds) };
+    const limits = { totalMilliseconds, idleMilliseconds: idleLimitOf(this.idleTransactionMilliseconds) };
+    return { getConnection: () => lendLimited(pool, limits) } as SqlPool;
   }
 
   /** Each class of work has its own share of the connections. */

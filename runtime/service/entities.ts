@@ -2,10 +2,11 @@ import { randomUUID } from "node:crypto";
 import type { AnySchemaObject } from "ajv/dist/2020";
 import { type EventSchemas, InvalidEventError, type NewEvent, type SqlConnection } from "../events";
 import { ownedBy } from "../events/database";
+import { writeBoth } from "../events/open-transaction";
 import { EventValidator } from "../events/schemas";
 import { type ServiceDatabase, scopeOf } from "./database";
 import { ServiceError } from "./errors";
-import { withRowLock } from "./row-lock";
+import { claimRow, withRowLock } from "./row-lock";
 import type { TenantStorage } from "./storage";
 import { behind, fixedBytes } from "./storage-scan";
 
@@ -59,7 +60,8 @@ interface EntityOptions {
 interface Change {
   record: EntityRecord;
   old: EntityRecord | undefined;
-  change: "created" | "updated" | undefined;
+  /** Undefined if nothing changes. */
+  write?: () => Promise<unknown>;
 }
 
 const maxRecords = 1_000;
@@ -90,13 +92,15 @@ export class Entities {
       const stored = await this.before(type, data, undefined);
       const record = { id, type, version: 1, createdAt: moment, updatedAt: moment, data: stored };
       this.assertRecord(record, "created");
-      this.options.storage?.grow(table, bytesOf(record));
       const sql = `INSERT INTO ${table} (${column}id, type, version, created_at, updated_at, data) VALUES (${mark}?, ?, ?, ?, ?, ?)`;
       const row = [...values, id, type, 1, now, now, JSON.stringify(stored)];
-      await this.options.database.run(connection, sql, row).catch((error: unknown) => {
-        throw isDuplicate(error) ? new ServiceError(409, `There is a ${type} with the id ${id}.`) : error;
-      });
-      return { record, old: undefined, change: "created" };
+      const write = () => {
+        this.options.storage?.grow(table, bytesOf(record));
+        return this.options.database.run(connection, sql, row).catch((error: unknown) => {
+          throw isDuplicate(error) ? new ServiceError(409, `There is a ${type} with the id ${id}.`) : error;
+        });
+      };
+      return { record, old: undefined, write };
     });
   }
 
@@ -150,19 +154,23 @@ export class Entities {
     const table = this.tableOf(type);
     assertId(id);
     return this.change(table, id, async (connection, { condition, values }) => {
+      const beforeWrite = claimRow(connection, table, id);
       const old = await this.find(table, id, " FOR UPDATE");
       if (old === undefined) throw new ServiceError(404, `There is no ${type} with the id ${id}.`);
       const next = await change(structuredClone(old.data) as Data);
-      if (next === undefined) return { record: old, old, change: undefined };
+      if (next === undefined) return { record: old, old };
       const stored = await this.before(type, next, old);
       // If the clock goes back, readers that continue after the last record would miss the change.
       const now = new Date(Math.max(Date.now(), Date.parse(old.updatedAt)));
       const record = { ...old, version: old.version + 1, updatedAt: now.toISOString(), data: stored };
       this.assertRecord(record, "updated");
-      this.options.storage?.grow(table, bytesOf(record) - bytesOf(old));
       const sql = `UPDATE ${table} SET version = ?, updated_at = ?, data = ? WHERE ${condition}id = ?`;
-      await this.options.database.run(connection, sql, [record.version, now, JSON.stringify(stored), ...values, id]);
-      return { record, old, change: "updated" };
+      const write = () => {
+        beforeWrite();
+        this.options.storage?.grow(table, bytesOf(record) - bytesOf(old));
+        return this.options.database.run(connection, sql, [record.version, now, JSON.stringify(stored), ...values, id]);
+      };
+      return { record, old, write };
     });
   }
 
@@ -176,9 +184,11 @@ export class Entities {
     assertId(id);
     return this.options.database.transaction((connection) =>
       withRowLock(connection, table, id, async () => {
+        const beforeWrite = claimRow(connection, table, id);
         const old = await this.find(table, id, " FOR UPDATE");
         if (old === undefined) return undefined;
         const { condition, values } = this.owner();
+        beforeWrite();
         await this.options.database.run(connection, `DELETE FROM ${table} WHERE ${condition}id = ?`, [...values, id]);
         this.options.storage?.grow(table, -bytesOf(old));
         return old;
@@ -192,17 +202,20 @@ export class Entities {
     work: (connection: SqlConnection, owner: ReturnType<typeof ownedBy>) => Promise<Change>,
   ): Promise<EntityRecord<never>> {
     return this.options.database.transaction(async (connection) => {
-      const { record, old, change } = await withRowLock(connection, table, id, async () => {
+      const { record, old, write } = await withRowLock(connection, table, id, async () => {
         const made = await work(connection, this.owner());
-        if (made.change !== undefined) {
-          const data = this.eventData(made.record, made.change);
-          await this.options.publish({ type: `${made.record.type}.${made.change}`, aggregateId: made.record.id, data });
-        }
+        if (made.write !== undefined) await writeBoth(connection, made.write, () => this.publish(made));
         return made;
       });
-      if (change !== undefined) await this.options.hooks[record.type]?.after?.(record, old);
+      if (write !== undefined) await this.options.hooks[record.type]?.after?.(record, old);
       return record as EntityRecord<never>;
     });
+  }
+
+  private publish({ record, old }: Change): Promise<unknown> {
+    const change = old === undefined ? "created" : "updated";
+    const data = this.eventData(record, change);
+    return this.options.publish({ type: `${record.type}.${change}`, aggregateId: record.id, data });
   }
 
   private async before(type: string, data: object, old: EntityRecord | undefined): Promise<EntityData> {

@@ -1,55 +1,59 @@
-import type { SqlConnection } from "../events";
-import { silenceMilliseconds } from "../events/database";
+import type { SqlConnection, SqlPool } from "../events";
+import { keepaliveMilliseconds } from "../events/database";
+import { isRefusedStatement } from "../events/database-errors";
+import { discard, keyOf, type PooledConnection, takeFrom } from "../events/drivers";
+import { sessionOf } from "../events/sessions";
+import { send } from "../events/watchdog";
 
-/** A connection as `mysql2/promise` lends it. Only the inner one is the same each time. */
-export interface MySqlConnection extends SqlConnection {
-  connection: object;
-  release(): void;
-  destroy(): void;
+export interface SessionLimits {
+  /** For a transaction's whole time. 0 leaves it to Vitess' tablet. */
+  totalMilliseconds: number;
+  /** For its silence. 0 leaves both limits to the server. */
+  idleMilliseconds: number;
 }
 
-interface Session {
-  isVitess: boolean;
-  /** Vitess' `transaction_timeout`. 0 leaves it to the tablet. */
-  milliseconds: number;
-  lentAt: number;
+interface LastLoan {
+  totalMilliseconds: number;
+  /** By `performance.now()`. After it the server may be closing the connection. */
+  usableUntil: number;
 }
 
-const sessions = new WeakMap<object, Session>();
+const loans = new WeakMap<object, LastLoan>();
 
 /**
  * Lends a connection whose transaction ends by itself if this process freezes. MySQL closes a silent connection. Vitess ignores
  * that setting, and can only limit a transaction's whole time.
- *
- * @param milliseconds that limit, or 0 if the work has none
  */
-export async function lendLimited(
-  lend: () => Promise<MySqlConnection>,
-  milliseconds: number,
-): Promise<MySqlConnection> {
-  const connection = await lend();
-  const known = sessions.get(connection.connection);
-  // The server may be closing it just now.
-  if (known?.isVitess === false && performance.now() - known.lentAt > silenceMilliseconds - 5_000) {
-    connection.destroy();
-    return lendLimited(lend, milliseconds);
+export async function lendLimited(pool: SqlPool, limits: SessionLimits): Promise<PooledConnection> {
+  const { totalMilliseconds, idleMilliseconds } = limits;
+  const connection = await takeFrom(pool);
+  if (idleMilliseconds === 0) return connection;
+  const last = loans.get(keyOf(connection));
+  if (last !== undefined && performance.now() > last.usableUntil) {
+    discard(connection);
+    return lendLimited(pool, limits);
   }
   try {
-    const session = known ?? (await begin(connection));
-    if (session.isVitess && session.milliseconds !== milliseconds) {
-      await connection.query(`SET transaction_timeout = ${milliseconds}`);
+    const session = await sessionOf(connection, pool);
+    const isVitess = session.product === "vitess";
+    if (isVitess && (last?.totalMilliseconds ?? 0) !== totalMilliseconds) {
+      await setIfKnown(connection, `transaction_timeout = ${totalMilliseconds}`);
     }
-    sessions.set(connection.connection, { isVitess: session.isVitess, milliseconds, lentAt: performance.now() });
+    if (last === undefined && idleMilliseconds < (session.idleMilliseconds ?? 0)) {
+      await setIfKnown(connection, `wait_timeout = ${Math.ceil(idleMilliseconds / 1_000)}`);
+    }
+    const usableUntil = isVitess ? Infinity : performance.now() + idleMilliseconds - keepaliveMilliseconds;
+    loans.set(keyOf(connection), { totalMilliseconds, usableUntil });
     return connection;
   } catch (error) {
-    connection.destroy();
+    discard(connection);
     throw error;
   }
 }
 
-async function begin(connection: SqlConnection): Promise<Omit<Session, "lentAt">> {
-  const [rows] = (await connection.query("SELECT @@version AS version")) as [{ version: string }[]];
-  const isVitess = rows[0]?.version.includes("Vitess") === true;
-  if (!isVitess) await connection.query(`SET wait_timeout = ${silenceMilliseconds / 1_000}`);
-  return { isVitess, milliseconds: 0 };
+/** Older versions of Vitess lack `transaction_timeout`: https://github.com/vitessio/vitess/pull/18560 */
+async function setIfKnown(connection: SqlConnection, setting: string): Promise<void> {
+  await send(connection, `SET ${setting}`).catch((error: unknown) => {
+    if (!isRefusedStatement(error)) throw error;
+  });
 }

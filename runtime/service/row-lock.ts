@@ -7,6 +7,8 @@ interface RowLock {
   released?: Promise<void>;
   /** Changes that the running change has started, and that haven't ended. */
   awaited: Set<{ lock: RowLock }>;
+  /** How often the transaction has written the row. */
+  writes: number;
 }
 
 /** By transaction and row. */
@@ -14,7 +16,7 @@ const locks = new WeakMap<SqlConnection, Map<string, RowLock>>();
 
 function lockOf(connection: SqlConnection, row: string): RowLock {
   const rows = locks.get(connection) ?? new Map<string, RowLock>();
-  const lock = rows.get(row) ?? { awaited: new Set() };
+  const lock = rows.get(row) ?? { awaited: new Set(), writes: 0 };
   locks.set(connection, rows.set(row, lock));
   return lock;
 }
@@ -27,7 +29,7 @@ function waitsFor(first: RowLock, held: RowLock): boolean {
 
 /**
  * Runs one transaction's changes of a row one after the other, e.g. those of a `Promise.all`. The database's lock keeps out only
- * other transactions. A change within a change of the same row doesn't wait.
+ * other transactions. A change within a change of the same row doesn't wait: `claimRow` guards those.
  *
  * @throws if changes would wait for each other
  */
@@ -59,4 +61,21 @@ export async function withRowLock<Result>(
   };
   lock.released = result.then(release, release);
   return result;
+}
+
+/**
+ * Call it just before reading a row, and its result just before writing the row. That throws if the transaction has written the row
+ * in between, e.g. from a callback or a hook.
+ */
+export function claimRow(connection: SqlConnection, table: string, id: string): () => void {
+  const lock = lockOf(connection, `${table}/${id}`);
+  const { writes } = lock;
+  return () => {
+    if (lock.writes !== writes) {
+      throw new Error(
+        `${table}/${id} was changed while its own callback or before hook ran, and that change would be lost. Make one change after the other, or use an after hook.`,
+      );
+    }
+    lock.writes += 1;
+  };
 }

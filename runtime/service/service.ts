@@ -34,6 +34,11 @@ export interface ServiceOptions {
   userOf?: (request: IncomingMessage) => string | undefined;
   /** Whether the circuit breakers of calls learn their thresholds, starting from the stack file's. Default false. */
   adaptiveBreakers?: boolean;
+  /**
+   * The database ends a transaction whose process is frozen, or blocks its event loop, for so long. Default 30,000, at least 10,000.
+   * 0 leaves it to the database.
+   */
+  idleTransactionMilliseconds?: number;
   /** Default: the process's. */
   environment?: NodeJS.ProcessEnv;
   /** Default: standard output. */
@@ -82,7 +87,7 @@ export class Service {
     this.calls = new ServiceCalls(name, this.settings.calls, options.adaptiveBreakers);
     this.readTenants = tenantsFile === undefined ? () => [] : tenantsReader(tenantsFile);
     if (database !== undefined) {
-      this.database = new ServiceDatabase(database, this.readTenants);
+      this.database = new ServiceDatabase(database, this.readTenants, options.idleTransactionMilliseconds);
     }
     if (this.database?.hasTenants === true && tenantsFile !== undefined) {
       this.storage = new TenantStorage({

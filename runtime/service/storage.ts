@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
 import type { Log } from "../events";
 import { metricText } from "../events/metrics";
+import { orTimeout } from "../events/pause";
 import { Rotation } from "../events/rotation";
 import { scopeOf, type ServiceDatabase } from "./database";
 import { messageOf, StorageQuotaError } from "./errors";
@@ -75,10 +76,10 @@ export class TenantStorage {
   /** Shares the last writes. Otherwise a tenant that has deleted data could be refused until the next scan. */
   async stop(): Promise<void> {
     this.stopping.abort();
-    await this.running;
+    await orTimeout(stopMilliseconds, Promise.resolve(this.running));
     const end = Date.now() + stopMilliseconds;
     for (const tenant of this.unshared.keys()) {
-      if (Date.now() < end) await this.share(tenant).catch(() => undefined);
+      if (Date.now() < end) await orTimeout(stopMilliseconds, this.share(tenant)).catch(() => undefined);
     }
   }
 

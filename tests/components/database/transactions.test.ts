@@ -1,7 +1,7 @@
 import { bulkheads, defaultTimeoutMilliseconds } from "../../../components/mesh/bulkheads";
 import { callBounds } from "../../../components/mesh/call-policy";
 import { routeBounds } from "../../../components/gateway/routes";
-import { transactionMilliseconds } from "../../../runtime/events/database";
+import { transactionMilliseconds } from "../../../runtime/events/watchdog";
 import { propsByName } from "../props";
 import { aurora, auroraCluster, build, vitess } from "./fixture";
 

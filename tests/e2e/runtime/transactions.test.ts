@@ -9,6 +9,7 @@ import { documentedTables, type Server, serviceTables, startMySql, startPostgreS
 import { orderCreated } from "../kafka/services";
 import { poolOf } from "../kafka/store";
 import { databaseSettings } from "./database-settings";
+import { testNestedChanges } from "./nested-changes";
 import { endReplicas, replicaOn, storageTables } from "./storage";
 
 jest.setTimeout(300_000);
@@ -169,4 +170,6 @@ describe.each([
     const changes = (await run("SELECT changes FROM aggregates"))?.map((row) => Number(row.changes));
     expect({ errors, changes }).toEqual({ errors: ["OutageError"], changes: [3, 3] });
   });
+
+  describe("nested changes", () => testNestedChanges(() => databaseSettings(server)));
 });
