@@ -90,6 +90,10 @@ const settings: readonly (readonly [ending: RegExp, values: RegExp])[] = [
     /^(aws|azure|basic|bearer|env|file|gcp|hashicorp|k8s|kubernetes|local|memory|opaque|secrets?-?manager|sops|ssm|vault)([_-][a-z]+)*$/i,
   ],
   [/_(ALGORITHM|ENCODER|HASH|HASHERS?)$/, /^(aes|argon2|bcrypt|[ehr]s\d{3}|md5|pbkdf2|scrypt|sha)[\w-]{0,10}$/i],
+  [
+    /_(ENCODING|ENCRYPTION|FORMAT|KIND|MECHANISM|METHOD|MODE|SCHEME|SOURCE|STRATEGY)$/,
+    /^(base64|md5|[a-z]+)([_-]([a-z]+|\d{1,3}))*$/i,
+  ],
   [/_REGION$/, /^([a-z]+-)+[a-z]*\d$/],
   [/_(DAYS|ITERATIONS|LENGTH|MINUTES|PORT|SECONDS|TIMEOUT|TTL|VERSION)$/, /^(v?[\d.]+[a-z]{0,2}|latest)$/],
   [/_(EMAIL|FROM|SENDER)$/, /^[\w.+-]+@[a-z\d.-]+\.[a-z]+$/i],

@@ -27,7 +27,13 @@ export const pinnedImages = definePolicy<ImageConfig>({
     return [
       ...containers.flatMap(({ container, path, isInjected }): Finding[] => {
         const problem = isInjected === false ? problemOfImage(at(container, "image"), requireDigest) : undefined;
-        return problem ? [{ resource, path: `${path}.image`, reason: problem, fix: versionFix(`${path}.image`) }] : [];
+        // The platform has added this container since 0.3.0, also to pods whose own images all have digests.
+        const isAdded =
+          at(container, "name") === "wait-for-connections" && !problemOfImage(at(container, "image"), false);
+        const since = isAdded ? "0.3.0" : undefined;
+        return problem
+          ? [{ resource, path: `${path}.image`, reason: problem, fix: versionFix(`${path}.image`), since }]
+          : [];
       }),
       ...ofKind([resource], aws.ecsTaskDefinition)
         .flatMap(({ props }) => list(parsedJson(at(props, "containerDefinitions"))))

@@ -13,6 +13,7 @@ import { suggestion } from "../../components/shared/suggestion";
 import type { Stack } from "../../stack-file/stack";
 import { type ConfigurationError, stackFileError } from "../configuration/configuration-error";
 import type { PatchSection } from "../schema/patches";
+import { warnOfShiftedIndex } from "./init-containers";
 import { withPatchedName } from "./job-names";
 import { dataDigestOf, withRestarts } from "./restarts";
 
@@ -69,13 +70,13 @@ export class ObjectPatches {
   private changed(object: Fields, { kind, patch }: PatchSection, at: string, { name }: Seen): unknown {
     if (!Array.isArray(patch)) return merged(object, patch, mergeKeysOf(kind));
     const title = typeof name === "string" ? `${kind} ${name}` : kind;
-    return patch.reduce<unknown>(
-      (before, operation, index) =>
-        operated(before, operation, (step) =>
-          this.report({ path: `${at}.patch[${index}].path`, reason: `${title} has no "${step}" there: ${seeObjects}` }),
-        ),
-      object,
-    );
+    return patch.reduce<unknown>((before, operation, index) => {
+      const path = `${at}.patch[${index}].path`;
+      warnOfShiftedIndex(before, operation, `${path}: in ${title}`);
+      return operated(before, operation, (step) =>
+        this.report({ path, reason: `${title} has no "${step}" there: ${seeObjects}` }),
+      );
+    }, object);
   }
 
   /** Restarts the pods that read patched data, and runs a patched Job again. */

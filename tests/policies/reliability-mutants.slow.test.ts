@@ -616,6 +616,9 @@ describe("sealed-bindings", () => {
   test.each([
     ["ALLOW_EMPTY_PASSWORD", "no"],
     ["SECRETS_BACKEND", "vault"],
+    ["SECRETS_SOURCE", "vault"],
+    ["PASSWORD_ENCRYPTION", "scram-sha-256"],
+    ["AZURE_CREDENTIAL_KIND", "workload-identity"],
     ["SECRET_NAMESPACE", "shop"],
     ["PASSWORD_HASH_ALGORITHM", "argon2"],
     ["AWS_SECRETS_MANAGER_REGION", "eu-west-1"],
@@ -643,6 +646,7 @@ describe("sealed-bindings", () => {
     ["AWS_SECRET_ACCESS_KEY", "hush"],
     ["SECRET_STRIPE", "sk_test_4eC39HqLyjWD"],
     ["SECRET_STRIPE", "hush"],
+    ["PASSWORD_SOURCE", "hunter2"],
     ["DB_PASSWORD_REPLICA", "correct horse battery staple"],
     ["PASSWORD_FOR_ADMIN", "Summer2026!"],
     ["API_KEY_MAPS", "abcdefghijklmnop"],

@@ -1,3 +1,6 @@
+import { waitContainerName } from "../../components/service/startup-wait";
+import type { Stack } from "../../stack-file/stack";
+import { ObjectPatches } from "../../stacks/patches/objects";
 import { evaluate } from "../policies/evaluate";
 import { errorsOf, image, objectOf, objectsOf, planOf } from "./extended";
 import { assortment, region } from "./teams/sections";
@@ -235,4 +238,21 @@ test("a team patches its own objects, but not what its region limits", async () 
       expect.stringContaining(`patches[${index}].patch: can't change ${field} of a team's`),
     ),
   ]);
+});
+
+test("a patch by an index that the platform's init container has shifted is named", () => {
+  const warn = jest.spyOn(console, "warn").mockImplementation(() => undefined);
+  const warningsOf = (names: string[], index: string) => {
+    const object = { spec: { initContainers: names.map((name) => ({ name, image })) } };
+    const patch = [{ op: "replace" as const, path: `/spec/initContainers/${index}/image`, value: image }];
+    warn.mockClear();
+    new ObjectPatches([{ kind: "Pod", patch }], {} as Stack).applyTo("Pod", object);
+    return warn.mock.calls.join();
+  };
+  expect(warningsOf([waitContainerName, "assets"], "0")).toMatch(
+    /patches\[0\].* is wait-for-connections.* it was assets/,
+  );
+  expect(warningsOf([waitContainerName, "assets"], "1")).toBe("");
+  expect(warningsOf(["schema", "assets"], "0")).toBe("");
+  warn.mockRestore();
 });
