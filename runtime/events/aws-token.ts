@@ -1,5 +1,3 @@
-import type { OauthbearerProviderResponse } from "kafkajs";
-
 /**
  * Tokens with which a service signs in to Amazon MSK with its IAM role. A token is a URL that is signed for the cluster's action
  * Connect, and is valid for 15 minutes. Credentials are found as in AWS' SDKs; in a pod on EKS they come from Pod Identity.
@@ -15,5 +13,10 @@ export function awsTokenProvider(region: string): TokenProvider {
   };
 }
 
+/** For OAUTHBEARER. */
+export interface Token {
+  value: string;
+}
+
 /** Returns a token whenever the client needs a new one, e.g. one signed for AWS IAM. */
-export type TokenProvider = () => Promise<OauthbearerProviderResponse>;
+export type TokenProvider = () => Promise<Token>;

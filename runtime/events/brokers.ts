@@ -1,13 +1,5 @@
-import {
-  Kafka,
-  type KafkaConfig,
-  KafkaJSNotImplemented,
-  KafkaJSProtocolError,
-  KafkaJSSASLAuthenticationError,
-  KafkaJSServerDoesNotSupportApiKey,
-  type Logger,
-  type PartitionMetadata,
-} from "kafkajs";
+import { Kafka, type KafkaConfig, KafkaJSProtocolError, type Logger, type PartitionMetadata } from "kafkajs";
+import { asBrokerError, isRefusal, reasonOf } from "./broker-errors";
 import { kafkaConfig, type Log } from "./kafka";
 import { addTo } from "./lists";
 import { backoff, pause } from "./pause";
@@ -16,25 +8,18 @@ import type { KafkaConnection } from "./settings";
 
 /** Added partitions are noticed after this time, as by Kafka's own client. */
 const metadataMilliseconds = 300_000;
+/** How long a client that stops waits for an answer. */
+export const closeMilliseconds = 10_000;
 /** Tries of the first requests, for about five seconds. */
 export const startTries = 8;
-
-/** Kafka's name of an error, e.g. `NOT_COORDINATOR_FOR_GROUP`. */
-export const typeOf = (error: unknown): string => (error instanceof KafkaJSProtocolError ? error.type : "");
-
-/** Whether repeating the request can't help. All other errors are outages. */
-export function isRefusal(error: unknown): boolean {
-  if (error instanceof KafkaJSProtocolError) return !error.retriable;
-  // kafkajs also reports a connection that is lost during the sign-in like this.
-  if (error instanceof KafkaJSSASLAuthenticationError) return !/connect|timed out/i.test(error.message);
-  return error instanceof KafkaJSNotImplemented || error instanceof KafkaJSServerDoesNotSupportApiKey;
-}
+/** MSK sometimes refuses a valid token: https://github.com/aws/aws-msk-iam-auth/issues/176 */
+const tokenTries = 4;
 
 const nameOf = ({ host, port }: Address): string => `${host}:${port}`;
 
 /** Connections to a cluster's brokers, and which of them leads each partition. */
 export class Brokers {
-  readonly logger: Logger;
+  private readonly logger: Logger;
   private readonly config: KafkaConfig;
   private readonly bootstrap: Address[];
   private nodes = new Map<number, Address>();
@@ -88,8 +73,21 @@ export class Brokers {
     return started;
   }
 
-  /** Sends requests once. A connection that fails isn't used again: it may hold half an answer. */
+  /** Sends requests. They are repeated only if a token is refused, with a new one. @throws BrokerError */
   async ask<Answer>(node: number | Address, request: (broker: Broker) => Promise<Answer>): Promise<Answer> {
+    for (let failures = 1; ; failures += 1) {
+      try {
+        return await this.askOnce(node, request);
+      } catch (error) {
+        const isRefusedToken = this.config.sasl?.mechanism === "oauthbearer" && reasonOf(error) === "unauthenticated";
+        if (!isRefusedToken || failures >= tokenTries) throw asBrokerError(error);
+        await this.waitAfter(error, failures);
+      }
+    }
+  }
+
+  /** A connection that fails isn't used again: it may hold half an answer. */
+  private async askOnce<Answer>(node: number | Address, request: (broker: Broker) => Promise<Answer>): Promise<Answer> {
     if (this.isClosed) throw new Error("The client is closed.");
     const address = typeof node === "number" ? this.nodes.get(node) : node;
     if (address === undefined) throw new Error("A partition has no leader.");
@@ -102,7 +100,7 @@ export class Brokers {
       if (!broker.isConnected()) throw new Error(`The broker ${name} has closed the connection.`);
       return await request(broker);
     } catch (error) {
-      if (broker === undefined || !(error instanceof KafkaJSProtocolError)) {
+      if (broker === undefined || !(error instanceof KafkaJSProtocolError) || reasonOf(error) === "unauthenticated") {
         if (this.connections.get(name) === connection) this.connections.delete(name);
         broker?.close();
       }

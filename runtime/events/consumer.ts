@@ -3,6 +3,8 @@ import type { EventHandler } from "./delivery";
 import { Fetcher } from "./fetcher";
 import { Group } from "./group";
 import { type Log, toStandardOutput } from "./kafka";
+import { metricText } from "./metrics";
+import type { FetchPosition, Reset } from "./offsets";
 import { type Handling, PartitionQueue } from "./partition-queue";
 import { covers } from "./patterns";
 import { RecordStore } from "./record-store";
@@ -10,6 +12,7 @@ import { failureHeaders } from "./retry";
 import { type EventSchemas, EventValidator } from "./schemas";
 import type { EventSettings, Subscription } from "./settings";
 import { Slots } from "./slots";
+import { stallMilliseconds, Stalls } from "./stalls";
 
 export interface EventConsumerOptions extends EventSettings {
   /** Name of the service. */
@@ -33,6 +36,12 @@ export interface EventConsumerOptions extends EventSettings {
 /** Time to store a failed event, and to join again. */
 const joinMilliseconds = 60_000;
 
+const resetMessages: Record<Reset["reason"], string> = {
+  retention: "events expired unread",
+  truncation: "partition lost its last events",
+  unknown: "partition is read from its beginning",
+};
+
 /**
  * Gives each event of the service's subscriptions to its handler. A failed event goes through the subscription's retry topics,
  * and in the end to its dead-letter topic, while the events behind it go on. After an `OutageError` its partition waits instead. An
@@ -54,6 +63,9 @@ export class EventConsumer {
   private readonly records: RecordStore;
   private readonly validator: EventValidator;
   private readonly log: Log;
+  private readonly stalls: Stalls;
+  private readonly handlerMilliseconds: number;
+  private expired = 0;
   private groups: Group[] = [];
   private stopped: Promise<void> | undefined;
 
@@ -65,6 +77,9 @@ export class EventConsumer {
     const unhandled = types.filter((type) => !handled.some((key) => covers(type, key) || covers(key, type)));
     if (unhandled.length > 0) throw new Error(`${service} subscribes to ${unhandled.join(", ")} and has no handler.`);
     this.log = log;
+    this.handlerMilliseconds = options.handlerMilliseconds ?? 60_000;
+    const waits = () => this.groups.flatMap((group) => group.waits);
+    this.stalls = new Stalls("consumer", waits, log, this.handlerMilliseconds + stallMilliseconds);
     this.records = new RecordStore(new Brokers(service, connection, log));
     this.validator = new EventValidator(schemas);
   }
@@ -76,20 +91,39 @@ export class EventConsumer {
     if (this.groups.length === 0) this.groups = this.options.routes.subscriptions.map((each) => this.groupOf(each));
     const { groups } = this;
     await this.records.connect();
+    this.stalls.start();
     await Promise.all(groups.map((group) => group.start()));
   }
 
-  /** Returns when the running handlers have ended. */
+  /** Returns when the running handlers have ended, or a minute after `handlerMilliseconds`. */
   stop(): Promise<void> {
     const { groups } = this;
     this.groups = [];
+    this.stalls.stop();
     this.stopped ??= Promise.all(groups.map((group) => group.stop())).then(() => this.records.disconnect());
     return this.stopped;
   }
 
+  /** For a health check. @throws while a partition makes no progress */
+  check(): void {
+    this.stalls.check();
+  }
+
+  /** In Prometheus' format. */
+  get metrics(): string {
+    const help = "Offsets that retention deleted before they were read.";
+    return this.stalls.metrics + metricText("omega_consumer_expired_events_total", help, [["", this.expired]]);
+  }
+
+  private reportReset({ topic, partition, fetchOffset }: FetchPosition, { reason, offset }: Reset): void {
+    const count = Math.abs(offset - Number(fetchOffset));
+    if (reason === "retention") this.expired += count;
+    this.log({ level: "error", message: resetMessages[reason], topic, partition, count, nextOffset: offset });
+  }
+
   private groupOf(subscription: Subscription): Group {
-    const { service, connection, handlers, concurrency = 10, handlerMilliseconds = 60_000, onFailure } = this.options;
-    const { log } = this;
+    const { service, connection, handlers, concurrency = 10, onFailure } = this.options;
+    const { log, handlerMilliseconds } = this;
     // Of its own, because a fetch occupies its connection while it waits.
     const brokers = new Brokers(service, connection, log);
     const handling: Handling = {
@@ -108,8 +142,13 @@ export class EventConsumer {
       topics: [subscription.topic, ...subscription.retryTopics.map((retry) => retry.topic)],
       rebalanceMilliseconds: handlerMilliseconds + joinMilliseconds,
       onFailure,
+      log,
       read: (positions, fail) =>
-        new Fetcher(brokers, positions, (each, on) => new PartitionQueue(each, handling, on), fail),
+        new Fetcher(brokers, positions, {
+          queueOf: (position, listeners) => new PartitionQueue(position, handling, listeners),
+          onFailure: fail,
+          onReset: (position, reset) => this.reportReset(position, reset),
+        }),
     });
     return group;
   }

@@ -1,13 +1,18 @@
-import { type EachBatchPayload, type Kafka, KafkaJSConnectionError, type KafkaMessage } from "kafkajs";
-import { GroupMember } from "./group-member";
+import type { Brokers } from "./brokers";
+import { Fetcher, type Queue, type QueueListeners } from "./fetcher";
+import { Group, type Position } from "./group";
+import type { Log } from "./kafka";
+import type { FetchedRecord } from "./record-batches";
 
-export type DeadLetter = KafkaMessage & { topic: string; partition: number };
+export type DeadLetter = FetchedRecord & { topic: string; partition: number };
 
 /** By partition, the offset after the last record. */
 export type Ends = ReadonlyMap<number, number>;
 
 export interface DeadLetterReading {
-  kafka: Kafka;
+  /** They are closed at the end. */
+  brokers: Brokers;
+  log: Log;
   groupId: string;
   topic: string;
   /** Offsets at which it stops. Only these partitions are read. At least one. */
@@ -30,89 +35,99 @@ export async function readDeadLetters(reading: DeadLetterReading): Promise<void>
   await new Reading(reading).run();
 }
 
-/** Brokers close a connection when its sign-in has expired. The next heartbeat uses a new one. */
-const unlessClosed = (error: unknown): void => {
-  if (!(error instanceof KafkaJSConnectionError)) throw error;
-};
+/** Time to finish a batch when another job joins. */
+const rebalanceMilliseconds = 60_000;
 
 class Reading {
+  /** Ends of the partitions that aren't finished. */
   private readonly waiting: Map<number, number>;
-  /** Once true, no more records are handled, even if the client still fetches some. */
+  /** By partition, where it goes on after a rebalance. */
+  private readonly offsets = new Map<number, string>();
+  /** Batches of all partitions take turns. */
+  private lastBatch: Promise<void> = Promise.resolve();
+  private idleTimer: NodeJS.Timeout | undefined;
+  private failure: unknown;
   private isOver = false;
-  private hasBegun = false;
+  private onEnd: (() => void) | undefined;
 
   constructor(private readonly reading: DeadLetterReading) {
     this.waiting = new Map(reading.ends);
   }
 
   async run(): Promise<void> {
-    const { kafka, groupId, topic, idleMilliseconds, signal } = this.reading;
-    let timer: NodeJS.Timeout | undefined;
-    let member: GroupMember | undefined;
-    try {
-      signal?.throwIfAborted();
-      await new Promise<void>((resolve, reject) => {
-        const end = (error?: unknown) => {
-          this.isOver = true;
-          clearTimeout(timer);
-          if (error === undefined) resolve();
-          else reject(error instanceof Error ? error : new Error(String(error)));
-        };
-        const causes =
-          "another job reads it too, or the brokers are unavailable. Run it again later: no letter is lost";
-        const giveUp = () => end(new Error(`Nothing was read of ${topic} for ${idleMilliseconds} ms: ${causes}`));
-        const wait = () => {
-          clearTimeout(timer);
-          if (!this.isOver) timer = setTimeout(giveUp, idleMilliseconds);
-        };
-        wait();
-        signal?.addEventListener("abort", () => end(signal.reason), { once: true });
-        const eachBatch = async (payload: EachBatchPayload) => {
-          clearTimeout(timer);
-          try {
-            await this.batch(payload);
-            if (this.waiting.size === 0) end();
-          } catch (error) {
-            end(error);
-          }
-          wait();
-        };
-        member = new GroupMember(kafka, {
-          consumer: { groupId },
-          topics: [topic],
-          run: { autoCommit: false, eachBatchAutoResolve: false, eachBatch },
-          onCrash: (error, restarts) => {
-            // It would start again from the beginning, and give handled letters a second time.
-            if (!restarts || this.hasBegun) end(error);
-          },
-        });
-        member.start().catch(end);
-      });
-    } finally {
-      // This waits for the current batch.
-      await member?.stop();
-    }
+    const { brokers, groupId, topic, signal, log } = this.reading;
+    signal?.throwIfAborted();
+    const onFailure = (error: unknown): void => this.end(error);
+    const interrupt = (): void => this.end(signal?.reason);
+    const queueOf = this.queueOf.bind(this);
+    const read = (positions: Position[]) => new Fetcher(brokers, positions, { queueOf, onFailure });
+    const group = new Group(brokers, { groupId, topics: [topic], rebalanceMilliseconds, read, onFailure, log });
+    signal?.addEventListener("abort", interrupt);
+    this.awaitRecords();
+    group.start().catch(onFailure);
+    await new Promise<void>((resolve) => (this.onEnd = resolve));
+    signal?.removeEventListener("abort", interrupt);
+    await this.lastBatch;
+    await group.stop();
+    if (this.failure !== undefined) throw this.failure;
   }
 
-  private async batch({ batch, heartbeat, pause, resolveOffset }: EachBatchPayload): Promise<void> {
-    const { topic, partition } = batch;
+  private end(failure?: unknown): void {
+    if (!this.isOver) this.failure = failure;
+    this.isOver = true;
+    clearTimeout(this.idleTimer);
+    this.onEnd?.();
+  }
+
+  private awaitRecords(): void {
+    if (this.isOver) return;
+    const { topic, idleMilliseconds } = this.reading;
+    const causes = "another job reads it too, or the brokers are unavailable. Run it again later: no letter is lost";
+    const giveUp = () => this.end(new Error(`Nothing was read of ${topic} for ${idleMilliseconds} ms: ${causes}`));
+    this.idleTimer = setTimeout(giveUp, idleMilliseconds);
+  }
+
+  /** It takes one batch at a time, and has no offset to commit. */
+  private queueOf({ topic, partition }: Position, { onRoom, onFailure }: QueueListeners): Queue {
+    const queue = {
+      topic,
+      partition,
+      offset: undefined,
+      fetchOffset: this.offsets.get(partition),
+      fetchEpoch: undefined,
+      hasRoom: this.waiting.has(partition),
+      stop: () => this.lastBatch,
+      add: (records: readonly FetchedRecord[], next: string): void => {
+        queue.hasRoom = false;
+        queue.fetchOffset = next;
+        this.offsets.set(partition, next);
+        const work = async (): Promise<void> => {
+          await this.batch(partition, records, Number(next));
+          queue.hasRoom = !this.isOver && this.waiting.has(partition);
+          onRoom();
+        };
+        this.lastBatch = this.lastBatch.then(work).catch(onFailure);
+      },
+    };
+    return queue;
+  }
+
+  private async batch(partition: number, records: readonly FetchedRecord[], next: number): Promise<void> {
+    const { topic, handle, handled } = this.reading;
     const end = this.waiting.get(partition) ?? 0;
-    const meant = batch.messages.filter(({ offset }) => Number(offset) < end);
     let before = 0;
+    clearTimeout(this.idleTimer);
     try {
-      for (const message of meant) {
+      for (const record of records.filter(({ offset }) => Number(offset) < end)) {
         if (this.isOver) return;
-        this.hasBegun = true;
-        await this.reading.handle({ ...message, topic, partition });
-        before = Number(message.offset) + 1;
-        resolveOffset(message.offset);
-        await heartbeat().catch(unlessClosed);
+        await handle({ ...record, topic, partition });
+        before = Number(record.offset) + 1;
       }
     } finally {
-      if (before > 0) await this.reading.handled?.(partition, before);
+      if (before > 0) await handled?.(partition, before);
     }
-    if (meant.length < batch.messages.length || before >= end) this.waiting.delete(partition);
-    // Newer records aren't touched.
-    if (!this.waiting.has(partition)) pause();
+    if (next >= end) this.waiting.delete(partition);
+    if (this.waiting.size === 0) this.end();
+    this.awaitRecords();
   }
 }

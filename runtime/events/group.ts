@@ -1,19 +1,26 @@
-import { AssignerProtocol, type Cluster, PartitionAssigners } from "kafkajs";
-import { type Brokers, byTopic, isRefusal, startTries, typeOf } from "./brokers";
+import { AssignerProtocol } from "kafkajs";
+import { assign, protocolsFor, topicsOf } from "./assignor";
+import { isRefusal, typeOf } from "./broker-errors";
+import { type Brokers, byTopic, closeMilliseconds, startTries } from "./brokers";
+import type { Log } from "./kafka";
 import { orTimeout, pause } from "./pause";
 import type { Address, Broker } from "./protocol";
+import type { Wait } from "./stalls";
 
 export interface Position {
-  topic: string;
-  partition: number;
+  readonly topic: string;
+  readonly partition: number;
   /** Of the next record. Undefined if the group has never read the partition. */
   offset: string | undefined;
+  /** Leader epoch of the log at that offset, if it is known. */
+  epoch?: number | undefined;
 }
 
 /** Work on the partitions that a member has until the next rebalance. */
 export interface Reading {
   /** What may be committed. */
   readonly positions: readonly Position[];
+  readonly waits: Wait[];
   /** Returns when the running handlers have ended. */
   stop(): Promise<void>;
 }
@@ -27,6 +34,7 @@ export interface GroupOptions {
   read: (positions: Position[], fail: (error: unknown) => void) => Reading;
   /** Called once, when the membership has ended for good. */
   onFailure: (error: Error) => void;
+  log: Log;
 }
 
 /** A rebalance stops all members until the last one has heard of it, with a heartbeat. Offsets are committed as often. */
@@ -35,6 +43,9 @@ const heartbeatMilliseconds = 1_000;
 const sessionMilliseconds = 30_000;
 /** Tries of the last commit and of leaving. */
 const leaveTries = 3;
+
+/** kafkajs' version of a commit has no field for the epoch, so it is kept in the commit's metadata. */
+const epochPrefix = "leader-epoch=";
 
 const rebalanceErrors = ["REBALANCE_IN_PROGRESS", "ILLEGAL_GENERATION", "UNKNOWN_MEMBER_ID"];
 
@@ -47,7 +58,10 @@ export class Group {
   private memberId = "";
   private generationId = -1;
   private heardAt = -Infinity;
-  private isJoining = false;
+  /** Undefined unless it is joining. */
+  private joiningSince: number | undefined;
+  private reading: Reading | undefined;
+  private readingEnd: Promise<true> | undefined;
   private readonly committed = new Map<Position, string | undefined>();
   private readonly stopping = new AbortController();
   private running: Promise<void> | undefined;
@@ -61,6 +75,11 @@ export class Group {
   /** False if the session may have expired, e.g. because the process was frozen. */
   get isMember(): boolean {
     return performance.now() - this.heardAt < sessionMilliseconds;
+  }
+
+  get waits(): Wait[] {
+    const since = this.joiningSince;
+    return since === undefined ? (this.reading?.waits ?? []) : [{ work: `joining ${this.options.groupId}`, since }];
   }
 
   /**
@@ -80,8 +99,10 @@ export class Group {
   /** Waits for the running handlers. It doesn't wait for a join, which can take minutes: the member leaves when that ends. */
   async stop(): Promise<void> {
     this.stopping.abort();
-    if (this.running === undefined) this.brokers.close();
-    else if (!this.isJoining) await this.running;
+    if (this.joiningSince !== undefined) return;
+    await this.endReading();
+    if (this.running !== undefined) await orTimeout(closeMilliseconds, this.running);
+    this.brokers.close();
   }
 
   private async run(joined: () => void): Promise<void> {
@@ -91,11 +112,13 @@ export class Group {
       this.stopping.abort();
     };
     while (!signal.aborted) {
-      this.isJoining = true;
+      this.joiningSince = performance.now();
       const positions = await this.brokers.retry(() => this.join(), Infinity, signal).catch(fail);
-      this.isJoining = false;
+      this.joiningSince = undefined;
       if (positions === undefined || signal.aborted) break;
       const reading = this.options.read(positions, fail);
+      this.reading = reading;
+      this.readingEnd = undefined;
       this.committed.clear();
       for (const position of reading.positions) this.committed.set(position, position.offset);
       joined();
@@ -111,17 +134,18 @@ export class Group {
 
   private async join(): Promise<Position[]> {
     const { groupId, topics, rebalanceMilliseconds: rebalanceTimeout } = this.options;
-    const cluster = { findTopicPartitionMetadata: (topic: string) => this.brokers.partitionsOf(topic) } as Cluster;
-    const assigner = PartitionAssigners.roundRobin({ cluster, groupId, logger: this.brokers.logger });
     const timeouts = { sessionTimeout: sessionMilliseconds, rebalanceTimeout };
-    const groupProtocols = [assigner.protocol({ topics })];
+    const groupProtocols = protocolsFor(topics);
     try {
-      const { memberId, generationId, leaderId, members } = await this.ask((broker) =>
+      const { memberId, generationId, members } = await this.ask((broker) =>
         broker.joinGroup({ groupId, memberId: this.memberId, groupProtocols, ...timeouts }),
       );
       Object.assign(this, { memberId, generationId, heardAt: performance.now() });
       await this.refresh();
-      const groupAssignment = memberId === leaderId ? await assigner.assign({ members, topics }) : [];
+      // Only the leader gets the members. Another version of the service may have further topics.
+      const further = new Set(members.flatMap(topicsOf).filter((topic) => !topics.includes(topic)));
+      await Promise.allSettled([...further].map((topic) => this.brokers.refresh(topic)));
+      const groupAssignment = assign(members, (topic) => this.brokers.partitionsOf(topic).length);
       const { memberAssignment } = await this.ask((broker) =>
         broker.syncGroup({ groupId, memberId, generationId, groupAssignment }),
       );
@@ -143,15 +167,16 @@ export class Group {
     if (topics.length === 0) return [];
     const { responses } = await this.ask((broker) => broker.offsetFetch({ groupId, topics }));
     return responses.flatMap(({ topic, partitions }) =>
-      partitions.map(({ partition, offset }) => ({
+      partitions.map(({ partition, offset, metadata }) => ({
         topic,
         partition,
         offset: Number(offset) < 0 ? undefined : offset,
+        epoch: metadata?.startsWith(epochPrefix) === true ? Number(metadata.slice(epochPrefix.length)) : undefined,
       })),
     );
   }
 
-  /** Returns when the group rebalances, partitions were added, or the member stops. @throws a refusal */
+  /** Returns when the group rebalances, the number of partitions has changed, or the member stops. @throws a refusal */
   private async stay(reading: Reading): Promise<void> {
     const { signal } = this.stopping;
     const partitions = (): number => this.options.topics.flatMap((topic) => this.brokers.partitionsOf(topic)).length;
@@ -161,7 +186,7 @@ export class Group {
       await this.commit(reading);
     };
     try {
-      while (partitions() <= before) {
+      while (partitions() === before) {
         await pause(heartbeatMilliseconds, signal);
         if (signal.aborted) return;
         await this.brokers.retry(beat, Infinity, signal);
@@ -173,9 +198,24 @@ export class Group {
 
   /** The next owner begins only when the handlers here have ended. Without the commit it would repeat the last second's events. */
   private async handOver(reading: Reading): Promise<void> {
-    const stopped = reading.stop().then(() => true);
+    const stopped = this.endReading();
     while ((await orTimeout(heartbeatMilliseconds, stopped)) !== true) await this.heartbeat().catch(() => undefined);
     await this.brokers.retry(() => this.commit(reading), leaveTries).catch(() => undefined);
+  }
+
+  /** Waits for the running handlers, as long as the group waits for a member. */
+  private endReading(): Promise<true> {
+    const { reading } = this;
+    const { groupId: group, rebalanceMilliseconds, log } = this.options;
+    const end = async (): Promise<true> => {
+      const stopped = Promise.resolve(reading?.stop()).then(() => true);
+      if ((await orTimeout(rebalanceMilliseconds, stopped)) !== true) {
+        log({ level: "error", message: "a handler has not ended, and its event will be handled again", group });
+      }
+      return true;
+    };
+    this.readingEnd ??= end();
+    return this.readingEnd;
   }
 
   private async heartbeat(): Promise<void> {
@@ -186,13 +226,14 @@ export class Group {
 
   private async commit({ positions }: Reading): Promise<void> {
     const moved = positions.flatMap((position) => {
-      const { topic, partition, offset } = position;
+      const { topic, partition, offset, epoch } = position;
+      const metadata = epoch === undefined ? null : `${epochPrefix}${epoch}`;
       return offset === undefined || offset === this.committed.get(position)
         ? []
-        : { position, topic, partition, offset };
+        : { position, topic, partition, offset, metadata };
     });
     if (moved.length === 0) return;
-    const topics = byTopic(moved, ({ partition, offset }) => ({ partition, offset }));
+    const topics = byTopic(moved, ({ partition, offset, metadata }) => ({ partition, offset, metadata }));
     await this.ask((broker) => broker.offsetCommit({ ...this.identity, topics }));
     for (const { position, offset } of moved) this.committed.set(position, offset);
   }

@@ -1,3 +1,5 @@
+export type { Token, TokenProvider } from "./aws-token";
+export { type BrokerError, isBrokerError } from "./broker-errors";
 export { EventConsumer, type EventConsumerOptions } from "./consumer";
 export type { ConnectionOf, EventDatabase, SqlConnection, SqlPool } from "./database";
 export type { EventHandler } from "./delivery";

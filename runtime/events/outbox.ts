@@ -6,6 +6,7 @@ import { metricText } from "./metrics";
 import { OutboxTable } from "./outbox-table";
 import type { EventPublisher } from "./publisher";
 import { Relay } from "./relay";
+import { Stalls } from "./stalls";
 
 export interface EventOutboxOptions<Pool extends SqlPool> {
   /** Starts before the outbox, and stops after it. */
@@ -32,12 +33,14 @@ export class EventOutbox<Pool extends SqlPool = SqlPool> {
   private readonly database: Database<Pool>;
   private readonly table: OutboxTable;
   private readonly relay: Relay;
+  private readonly stalls: Stalls;
 
   constructor(private readonly options: EventOutboxOptions<Pool>) {
     const { publisher, database, log = toStandardOutput } = options;
     this.database = new Database(database);
     this.table = new OutboxTable(this.database, publisher.service, database.region);
     this.relay = new Relay(this.table, publisher, log);
+    this.stalls = new Stalls("outbox", () => this.relay.waits, log);
   }
 
   /**
@@ -57,16 +60,25 @@ export class EventOutbox<Pool extends SqlPool = SqlPool> {
   /** Publishes all written events, also future ones. */
   start(): void {
     this.relay.start();
+    this.stalls.start();
   }
 
   /** First publishes what is written, because this may be the service's last replica. */
   async stop(): Promise<void> {
+    this.stalls.stop();
     await this.relay.stop();
   }
 
-  /** Age of the service's oldest unpublished event, in Prometheus' format. */
+  /** For a health check. @throws while the relay makes no progress */
+  check(): void {
+    this.stalls.check();
+  }
+
+  /** Age of the service's oldest unpublished event, and of a stall, in Prometheus' format. */
   get metrics(): string {
     const help = "Seconds since the oldest event was written that is not published.";
-    return metricText("omega_outbox_oldest_event_seconds", help, [["", this.table.oldestSeconds]]);
+    return (
+      this.stalls.metrics + metricText("omega_outbox_oldest_event_seconds", help, [["", this.table.oldestSeconds]])
+    );
   }
 }

@@ -1,9 +1,10 @@
-import type { KafkaMessage } from "kafkajs";
 import { deliver, type Receiver } from "./delivery";
+import type { Queue, QueueListeners } from "./fetcher";
 import type { Position } from "./group";
 import type { Log } from "./kafka";
 import { InterruptionError, OutageError } from "./outage";
 import { backoff, orTimeout, pause } from "./pause";
+import type { FetchedRecord } from "./record-batches";
 import { type Forward, waitOf } from "./retry";
 import type { Slots } from "./slots";
 
@@ -15,14 +16,8 @@ export interface Handling {
   /** False while the partition may belong to another replica. */
   isMember: () => boolean;
   /** Returns once a record is stored where it is forwarded to. */
-  store: (message: KafkaMessage, forward: Forward) => Promise<void>;
+  store: (message: FetchedRecord, forward: Forward) => Promise<void>;
   log: Log;
-}
-
-export interface QueueListeners {
-  /** The queue wants more records. */
-  onRoom: () => void;
-  onFailure: (error: unknown) => void;
 }
 
 /** Below this size of its records a queue gets the next ones, so that they are there in time. */
@@ -33,43 +28,45 @@ const membershipMilliseconds = 250;
 /** How long a queue that stops waits for the brokers to store a failed record. Otherwise the next owner gets the record again. */
 const storeMilliseconds = 5_000;
 
-const bytesOf = ({ value }: KafkaMessage): number => recordBytes + (value?.length ?? 0);
+const bytesOf = ({ value }: FetchedRecord): number => recordBytes + (value?.length ?? 0);
 
 /** Fetched records of one partition. They are handled one after the other, whatever other partitions do. */
-export class PartitionQueue implements Position {
+export class PartitionQueue implements Queue {
   readonly topic: string;
   readonly partition: number;
   /** All records before it are handled, or stored elsewhere. */
   offset: string | undefined;
-  /** Of the next fetch. Undefined stands for the oldest record. */
+  epoch: number | undefined;
   fetchOffset: string | undefined;
-  private readonly records: KafkaMessage[] = [];
+  fetchEpoch: number | undefined;
+  waitingSince: number | undefined;
+  private readonly records: FetchedRecord[] = [];
   private bytes = 0;
   private working: Promise<void> | undefined;
   private readonly stopping = new AbortController();
 
   constructor(
-    { topic, partition, offset }: Position,
+    { topic, partition, offset, epoch }: Position,
     private readonly handling: Handling,
     private readonly listeners: QueueListeners,
   ) {
     this.topic = topic;
     this.partition = partition;
     this.offset = this.fetchOffset = offset;
+    this.epoch = this.fetchEpoch = epoch;
   }
 
   get hasRoom(): boolean {
     return this.bytes < refillBytes;
   }
 
-  /** @param next offset after the fetched records, some of which may be left out */
-  add(records: readonly KafkaMessage[], next: string): void {
+  add(records: readonly FetchedRecord[], next: string): void {
     this.fetchOffset = next;
     for (const record of records) {
       this.records.push(record);
       this.bytes += bytesOf(record);
     }
-    if (this.records.length === 0) this.offset = next;
+    if (this.records.length === 0) this.advance();
     else this.working ??= this.work().catch(this.listeners.onFailure);
   }
 
@@ -79,23 +76,30 @@ export class PartitionQueue implements Position {
     await this.working;
   }
 
+  private advance(): void {
+    this.offset = this.records[0]?.offset ?? this.fetchOffset;
+    this.epoch = this.records[0]?.epoch ?? this.fetchEpoch;
+    this.waitingSince = undefined;
+  }
+
   private async work(): Promise<void> {
     for (let record = this.records[0]; record !== undefined; record = this.records[0]) {
       if (!(await this.handle(record))) return;
       const { hasRoom } = this;
       this.records.shift();
       this.bytes -= bytesOf(record);
-      this.offset = this.records[0]?.offset ?? this.fetchOffset;
+      this.advance();
       if (!hasRoom && this.hasRoom) this.listeners.onRoom();
     }
     this.working = undefined;
   }
 
   /** @returns false if the queue was stopped first */
-  private async handle(message: KafkaMessage): Promise<boolean> {
+  private async handle(message: FetchedRecord): Promise<boolean> {
     const { receiver, slots, isMember, log } = this.handling;
     const { topic, partition, stopping } = this;
     const record = { topic, partition, offset: message.offset, headers: message.headers };
+    this.waitingSince = performance.now() + waitOf(receiver.subscription, record, Date.now());
     let outages = 0;
     let interruptions = 0;
     while (!stopping.signal.aborted) {
@@ -121,7 +125,7 @@ export class PartitionQueue implements Position {
   }
 
   /** @returns false if the queue was stopped first */
-  private async forward(message: KafkaMessage, forward: Forward): Promise<boolean> {
+  private async forward(message: FetchedRecord, forward: Forward): Promise<boolean> {
     const stored = this.handling.store(message, forward).then(() => true);
     do {
       if ((await orTimeout(storeMilliseconds, stored)) === true) return true;

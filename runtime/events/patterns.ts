@@ -5,6 +5,7 @@ export function covers(pattern: string, type: string): boolean {
 
 /** The entry for a type, or else the one for all types of its subject. */
 export function entryFor<Value>(byPattern: Readonly<Record<string, Value>>, type: string): Value | undefined {
-  const [subject] = type.split(".");
-  return [type, `${subject}.*`].filter((pattern) => Object.hasOwn(byPattern, pattern)).map((key) => byPattern[key])[0];
+  if (Object.hasOwn(byPattern, type)) return byPattern[type];
+  const all = `${type.split(".")[0]}.*`;
+  return Object.hasOwn(byPattern, all) ? byPattern[all] : undefined;
 }

@@ -1,4 +1,4 @@
-// Kafka's wire protocol, TLS and SASL, from kafkajs. Only this file knows its internals, which is why its version is pinned.
+// Kafka's wire protocol, TLS and SASL, from kafkajs. Only this file and answers.ts know its internals, which is why its version is pinned.
 import { promisify } from "node:util";
 import { gzip, gzipSync, unzip, unzipSync } from "node:zlib";
 import {
@@ -9,17 +9,15 @@ import {
   type GroupMemberAssignment,
   type GroupState,
   type KafkaConfig,
-  type KafkaMessage,
   type Logger,
 } from "kafkajs";
 // @ts-expect-error It has no types.
 import UntypedBroker from "kafkajs/src/broker/index.js";
 // @ts-expect-error It has no types.
-import filterAbortedMessages from "kafkajs/src/consumer/filterAbortedMessages.js";
-// @ts-expect-error It has no types.
 import ConnectionPool from "kafkajs/src/network/connectionPool.js";
 // @ts-expect-error It has no types.
 import socketFactory from "kafkajs/src/network/socketFactory.js";
+import { epochExchange, type Exchange, type Fetched, withOwnReader } from "./answers";
 
 export interface Address {
   host: string;
@@ -36,22 +34,16 @@ interface Member {
   memberId: string;
 }
 
-export interface FetchedPartition {
-  partition: number;
-  lastStableOffset: string;
-  messages: (KafkaMessage & { isControlRecord?: boolean })[];
-}
-
 /** The requests that one broker takes. */
-export interface Broker extends Pick<PublicBroker, "metadata" | "produce" | "offsetCommit" | "offsetFetch"> {
+export interface Broker extends Pick<PublicBroker, "metadata" | "produce" | "offsetCommit"> {
   connect(): Promise<void>;
   isConnected(): boolean;
   /** Requests that are under way fail. */
   close(): void;
   initProducerId(request: { transactionalId: null; transactionTimeout: number }): Promise<ProducerId>;
-  fetch(
-    request: Parameters<PublicBroker["fetch"]>[0],
-  ): Promise<{ responses: { topicName: string; partitions: FetchedPartition[] }[] }>;
+  fetch(request: Parameters<PublicBroker["fetch"]>[0]): Promise<Fetched>;
+  /** The offset after the epoch's last record, or -1 if the partition hasn't reached that epoch. */
+  endOfEpoch(topic: string, partition: number, epoch: number): Promise<{ endOffset: number }>;
   listOffsets(request: {
     topics: { topic: string; partitions: { partition: number; timestamp: number }[] }[];
   }): Promise<{ responses: { topic: string; partitions: { partition: number; offset: string }[] }[] }>;
@@ -62,6 +54,9 @@ export interface Broker extends Pick<PublicBroker, "metadata" | "produce" | "off
   syncGroup(
     request: Member & { generationId: number; groupAssignment: GroupMemberAssignment[] },
   ): Promise<{ memberAssignment: Buffer }>;
+  offsetFetch(request: Parameters<PublicBroker["offsetFetch"]>[0]): Promise<{
+    responses: { topic: string; partitions: { partition: number; offset: string; metadata: string | null }[] }[];
+  }>;
   heartbeat(request: Member & { groupGenerationId: number }): Promise<unknown>;
   leaveGroup(request: Member): Promise<unknown>;
 }
@@ -89,12 +84,14 @@ export function brokerAt(address: Address, config: KafkaConfig, logger: Logger):
       void connection.disconnect();
     }
   };
-  return Object.assign(new UntypedBroker({ connectionPool, logger, allowAutoTopicCreation: false }), { close });
+  const send: (exchange: Exchange) => Promise<unknown> = connectionPool.send.bind(connectionPool);
+  connectionPool.send = (exchange: Exchange) => send(withOwnReader(exchange));
+  const endOfEpoch = (topic: string, partition: number, epoch: number) => send(epochExchange(topic, partition, epoch));
+  return Object.assign(new UntypedBroker({ connectionPool, logger, allowAutoTopicCreation: false }), {
+    close,
+    endOfEpoch,
+  });
 }
-
-/** Without the markers of transactions, and without the records of aborted ones. */
-export const committedRecords = (fetched: FetchedPartition): KafkaMessage[] =>
-  (filterAbortedMessages(fetched) as FetchedPartition["messages"]).filter((record) => record.isControlRecord !== true);
 
 /** Up to this size, handing a batch to another thread costs more than gzip itself. */
 const inlineBytes = 131_072;

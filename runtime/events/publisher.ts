@@ -1,16 +1,22 @@
 import { gzipSync } from "node:zlib";
+import { asBrokerError } from "./broker-errors";
 import { Brokers } from "./brokers";
 import { envelopeOf, type EventEnvelope, type NewEvent } from "./envelope";
 import { type Log, toStandardOutput } from "./kafka";
+import { OutageError } from "./outage";
 import { entryFor } from "./patterns";
+import { orTimeout } from "./pause";
 import { batchOverheadBytes, RecordStore, type Series } from "./record-store";
 import { type EventSchemas, EventValidator, InvalidEventError } from "./schemas";
 import type { EventSettings } from "./settings";
+import { Stalls } from "./stalls";
 
 export interface EventPublisherOptions extends EventSettings {
   /** Name of the service, which becomes the source of its events. */
   service: string;
   schemas: EventSchemas;
+  /** After this time `publish` throws `OutageError`. The event may still be stored. Default: it waits until `stop`. */
+  deliveryTimeoutMilliseconds?: number;
   /** Default: standard output. */
   log?: Log;
 }
@@ -28,27 +34,33 @@ export interface EventPublisherOptions extends EventSettings {
 export class EventPublisher {
   private readonly records: RecordStore;
   private readonly validator: EventValidator;
+  private readonly stalls: Stalls;
 
   constructor(private readonly options: EventPublisherOptions) {
     const { service, connection, schemas, routes, log = toStandardOutput } = options;
     this.records = new RecordStore(new Brokers(service, connection, log), { maxMessageBytes: routes.maxMessageBytes });
     this.validator = new EventValidator(schemas);
+    this.stalls = new Stalls("publisher", () => this.records.waits, log);
   }
 
   /** @throws if the brokers can't be reached, or refuse access */
   async start(): Promise<void> {
     await this.records.connect();
+    this.stalls.start();
   }
 
   /**
    * Resolves once all in-sync replicas have the event. It keeps trying while brokers are down, so use an outbox if you can't
-   * wait.
+   * wait, or set `deliveryTimeoutMilliseconds`.
    *
    * @throws InvalidEventError
    */
   async publish<Data extends object>(event: NewEvent<Data>): Promise<EventEnvelope<Data>> {
     const envelope = this.envelope(event);
-    await this.send(envelope, event.aggregateId);
+    const { deliveryTimeoutMilliseconds: limit } = this.options;
+    await (limit === undefined
+      ? this.send(envelope, event.aggregateId)
+      : this.sendWithin(limit, envelope, event.aggregateId));
     return envelope;
   }
 
@@ -78,12 +90,35 @@ export class EventPublisher {
   }
 
   async stop(): Promise<void> {
+    this.stalls.stop();
     await this.records.disconnect();
+  }
+
+  /** For a health check. @throws while a partition takes no events */
+  check(): void {
+    this.stalls.check();
+  }
+
+  /** In Prometheus' format. */
+  get metrics(): string {
+    return this.stalls.metrics;
   }
 
   /** Name of the service. */
   get service(): string {
     return this.options.service;
+  }
+
+  private async sendWithin(milliseconds: number, envelope: EventEnvelope, aggregateId: string): Promise<void> {
+    const series: Series = {};
+    const sent = this.send(envelope, aggregateId, series).then(() => true);
+    if ((await orTimeout(milliseconds, sent)) === true) return;
+    const error = asBrokerError(
+      new OutageError(`The brokers haven't confirmed ${envelope.type} in ${milliseconds} ms.`),
+    );
+    // It isn't sent any more, unless it is under way.
+    series.refusal = error;
+    throw error;
   }
 
   /** In an outbox, an event that the brokers refuse would hold up all later ones of its aggregate. */

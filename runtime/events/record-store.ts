@@ -1,8 +1,11 @@
 import { setMaxListeners } from "node:events";
 import { CompressionTypes, type Message, Partitioners } from "kafkajs";
 import { addTo } from "./lists";
-import { type Brokers, byTopic, isRefusal, startTries, typeOf } from "./brokers";
+import { asBrokerError, isRefusal, typeOf } from "./broker-errors";
+import { type Brokers, byTopic, closeMilliseconds, startTries } from "./brokers";
+import { orTimeout } from "./pause";
 import type { ProducerId } from "./protocol";
+import type { Wait } from "./stalls";
 
 /** All in-sync replicas must have a record before it counts as stored. */
 const acknowledgedByAll = -1;
@@ -33,6 +36,8 @@ interface Queue {
   waiting: Waiting[];
   /** A partition has one batch under way, so a repeated one can't be overtaken. */
   isSending: boolean;
+  /** By `performance.now()`, when it became active or last had an answer. */
+  since: number;
 }
 
 /** Brokers recognise a repeated batch by the producer's id and the batch's sequence number. */
@@ -68,6 +73,9 @@ export class RecordStore {
   private readonly active = new Set<Queue>();
   /** Records of topics whose partitions aren't known yet. */
   private readonly unplaced = new Map<string, Waiting[]>();
+  /** Since when each of these topics is looked for. */
+  private readonly searches = new Map<string, number>();
+  private answers = 0;
   private readonly busyLeaders = new Set<number>();
   private producer: Producer = { sequences: new Map() };
   private stopping = new AbortController();
@@ -88,20 +96,29 @@ export class RecordStore {
     await this.brokers.retry(() => this.idOf(this.producer), startTries, this.stopping.signal);
   }
 
-  /** Records that wait get one more try. */
+  get waits(): Wait[] {
+    return [
+      ...[...this.active].map(({ topic, partition, since }) => ({ work: `${topic}/${partition}`, since })),
+      ...[...this.searches].map(([work, since]) => ({ work, since })),
+    ];
+  }
+
+  /** Records that wait get one more try, while brokers answer. */
   async disconnect(): Promise<void> {
     this.stopping.abort();
-    await new Promise<void>((resolve) => {
-      this.onIdle.push(resolve);
-      this.schedule();
-    });
+    const idle = new Promise<true>((resolve) => this.onIdle.push(() => resolve(true)));
+    this.schedule();
+    for (let before = -1; before < this.answers;) {
+      before = this.answers;
+      if ((await orTimeout(closeMilliseconds, idle)) === true) break;
+    }
     this.brokers.close();
   }
 
   /** Resolves once all in-sync replicas have it. */
   store(topic: string, message: Message, series?: Series): Promise<void> {
     return new Promise((resolve, reject) => {
-      if (this.stopping.signal.aborted) throw new Error("The producer is disconnected.");
+      if (this.stopping.signal.aborted) throw asBrokerError(new Error("The producer is disconnected."));
       const record = { message, series, resolve, reject };
       if (this.queues.has(topic)) return this.enqueue(topic, record);
       if (!this.unplaced.has(topic)) void this.find(topic);
@@ -110,6 +127,7 @@ export class RecordStore {
   }
 
   private async find(topic: string): Promise<void> {
+    this.searches.set(topic, performance.now());
     let place = (record: Waiting): void => this.enqueue(topic, record);
     try {
       await this.retry(() => this.brokers.refresh(topic));
@@ -119,6 +137,7 @@ export class RecordStore {
     }
     this.unplaced.get(topic)?.forEach(place);
     this.unplaced.delete(topic);
+    this.searches.delete(topic);
     this.schedule();
   }
 
@@ -126,7 +145,8 @@ export class RecordStore {
     const partitionMetadata = this.brokers.partitionsOf(topic);
     const partition = this.partitionOf({ topic, partitionMetadata, message: record.message });
     const queues = this.queues.get(topic) ?? [];
-    const queue = (queues[partition] ??= { topic, partition, waiting: [], isSending: false });
+    const queue = (queues[partition] ??= { topic, partition, waiting: [], isSending: false, since: 0 });
+    if (!this.active.has(queue)) queue.since = performance.now();
     queue.waiting.push(record);
     this.active.add(queue);
     this.schedule();
@@ -190,9 +210,10 @@ export class RecordStore {
     const { topic, queue, records } = batch;
     try {
       await this.retry(async () => {
-        // It also fails if another partition of the topic has no leader.
+        // The leader may answer although no other broker does.
         await this.brokers.refresh(topic).catch(() => undefined);
-        await this.produce(this.brokers.leaderOf(queue), [batch], producer);
+        if (queue.partition >= this.brokers.partitionsOf(topic).length) this.placeAgain(batch);
+        else await this.produce(this.brokers.leaderOf(queue), [batch], producer);
       });
     } catch (error) {
       // An earlier try may have been stored. The broker would then take the next batch for a repetition, and drop it.
@@ -204,6 +225,12 @@ export class RecordStore {
       queue.isSending = false;
     }
     this.schedule();
+  }
+
+  /** The topic was made again, with fewer partitions. */
+  private placeAgain({ topic, queue, records }: Batch): void {
+    for (const record of [...records, ...queue.waiting.splice(0)]) this.enqueue(topic, record);
+    queue.isSending = false;
   }
 
   private async produce(leader: number, batches: readonly Batch[], producer: Producer): Promise<void> {
@@ -219,7 +246,9 @@ export class RecordStore {
     await this.brokers.ask(leader, (broker) =>
       broker.produce({ ...id, topicData, acks: acknowledgedByAll, compression }),
     );
+    this.answers += 1;
     for (const { queue, records } of batches) {
+      queue.since = performance.now();
       sequences.set(queue, ((sequences.get(queue) ?? 0) + records.length) % 2 ** 31);
       queue.isSending = false;
       for (const { resolve } of records) resolve();

@@ -161,10 +161,17 @@ class DeadLetterJob {
     handle: (letter: DeadLetter) => Promise<void>,
     handled?: (partition: number, before: number) => Promise<void>,
   ): Promise<void> {
-    const { operator, subscription, idleMilliseconds = 60_000, signal } = this.options;
+    const { operator, connection, log, subscription, idleMilliseconds = 60_000, signal } = this.options;
     const { group, deadLetterTopic: topic } = subscription;
     await readDeadLetters({
-      ...{ kafka: this.kafka, groupId: `${operator}.${group}`, topic, ends, idleMilliseconds, signal, handle },
+      brokers: new Brokers(operator, connection, log),
+      log,
+      groupId: `${operator}.${group}`,
+      topic,
+      ends,
+      idleMilliseconds,
+      signal,
+      handle,
       handled,
     });
   }

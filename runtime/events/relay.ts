@@ -4,6 +4,7 @@ import { type Lease, leaseMilliseconds, type OutboxTable, type Tenant, type Unpu
 import { orTimeout, pause } from "./pause";
 import type { EventPublisher } from "./publisher";
 import type { Series } from "./record-store";
+import type { Wait } from "./stalls";
 
 /** Events of one round. */
 const batchSize = 100;
@@ -45,6 +46,9 @@ export class Relay {
   private stopping = new AbortController();
   private stopped: Promise<void> = Promise.resolve();
   private published = 0;
+  /** Since when a tenant's rounds haven't succeeded, and since when sweeps haven't. */
+  private readonly roundsSince = new Map<Tenant, number>();
+  private sweepsSince: number | undefined;
   /** Until when other replicas are taken to work on the same backlog. */
   private sharedUntil = 0;
 
@@ -53,6 +57,16 @@ export class Relay {
     private readonly publisher: Pick<EventPublisher, "send">,
     private readonly log: Log,
   ) {}
+
+  get waits(): Wait[] {
+    const rounds = [...this.roundsSince].map(([tenant, since]) => ({
+      work: `events of ${tenant ?? "the service"}`,
+      since,
+    }));
+    return this.sweepsSince === undefined
+      ? rounds
+      : [...rounds, { work: "search for events", since: this.sweepsSince }];
+  }
 
   start(): void {
     if (this.state !== "stopped") return;
@@ -103,7 +117,13 @@ export class Relay {
   /** @returns the number of tenants */
   private async sweep(): Promise<number> {
     try {
+      this.sweepsSince ??= performance.now();
       const { found, tenants } = await this.table.sweep();
+      this.sweepsSince = undefined;
+      for (const tenant of this.roundsSince.keys()) {
+        // Another replica has published them.
+        if (!this.rounds.has(tenant) && !found.includes(tenant)) this.roundsSince.delete(tenant);
+      }
       for (const tenant of found) this.add(tenant, undefined, Infinity);
       return tenants;
     } catch (error) {
@@ -143,7 +163,9 @@ export class Relay {
       if (this.rounds.size >= concurrency) return;
       if (this.rounds.has(tenant)) continue;
       this.due.delete(tenant);
+      if (!this.roundsSince.has(tenant)) this.roundsSince.set(tenant, performance.now());
       const round = this.round(tenant, work)
+        .then(() => void this.roundsSince.delete(tenant))
         .catch((error: unknown) => this.report(error))
         .finally(() => {
           this.rounds.delete(tenant);

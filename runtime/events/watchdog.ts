@@ -73,7 +73,9 @@ class Watchdog {
   constructor(private readonly connection: SqlConnection) {}
 
   /** @throws SilenceError, after which the connection is destroyed */
-  guard<Answer>(answer: Promise<Answer>, limits: Timeouts): Promise<Answer> {
+  guard<Answer>(sent: Promise<Answer>, limits: Timeouts): Promise<Answer> {
+    // A query builder's `then` would send the statement each time.
+    const answer = Promise.resolve(sent);
     return new Promise((resolve, reject) => {
       const entry = { limits, seconds: 0, reject };
       const settle = (): void => {

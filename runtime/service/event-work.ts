@@ -44,6 +44,7 @@ export interface EventWorkOptions {
   database: ServiceDatabase | undefined;
   handlers: Readonly<Record<string, EventHandler>>;
   log: Log;
+  deliveryTimeoutMilliseconds?: number | undefined;
   onFailure: (error: Error) => void;
 }
 
@@ -62,7 +63,10 @@ export class EventWork {
     const { settings, environment, schemas, database, log, onFailure } = options;
     const events = eventSettings(environment);
     const common = { service: settings.name, schemas, log, ...events };
-    this.publisher = new EventPublisher(common);
+    this.publisher = new EventPublisher({
+      ...common,
+      deliveryTimeoutMilliseconds: options.deliveryTimeoutMilliseconds,
+    });
     this.sagas = sagaSettings(environment);
     if (this.sagas.length > 0 && database === undefined) {
       throw new Error(`${settings.name} leads a saga, and needs a database for those that are open.`);
@@ -123,11 +127,16 @@ export class EventWork {
     return published.finally(() => own?.delete(published));
   }
 
-  /** Ages of the oldest unpublished event and of the oldest open saga, for Prometheus. */
+  /** @throws while events make no progress */
+  check(): void {
+    for (const part of [this.publisher, this.outbox, this.consumer]) part?.check();
+  }
+
+  /** In Prometheus' format. */
   async metrics(): Promise<string> {
-    const outbox = this.outbox?.metrics ?? "";
-    if (this.openSagas === undefined || this.sagas.length === 0) return outbox;
-    return outbox + (await sagaMetrics(this.sagas, this.openSagas, new Date()));
+    const own = [this.publisher, this.outbox, this.consumer].map((part) => part?.metrics ?? "").join("");
+    if (this.openSagas === undefined || this.sagas.length === 0) return own;
+    return own + (await sagaMetrics(this.sagas, this.openSagas, new Date()));
   }
 
   /** Handlers of a type: the service's own, the saga's answer, and the audit. */

@@ -39,6 +39,8 @@ export interface ServiceOptions {
    * 0 leaves it to the database.
    */
   idleTransactionMilliseconds?: number;
+  /** Without a database, `publish` throws `OutageError` after this time. Default: it waits for the brokers until `stop`. */
+  deliveryTimeoutMilliseconds?: number;
   /** Default: the process's. */
   environment?: NodeJS.ProcessEnv;
   /** Default: standard output. */
@@ -99,6 +101,7 @@ export class Service {
       this.events = new EventWork({
         ...{ settings: this.settings, environment, log, schemas: this.schemas(schemas), database: this.database },
         handlers: options.handlers ?? {},
+        deliveryTimeoutMilliseconds: options.deliveryTimeoutMilliseconds,
         onFailure: (error) => this.fail(error),
       });
     }
@@ -345,7 +348,7 @@ export class Service {
   }
 
   private dependencies(): Record<string, Dependency> {
-    const { database, options, calls } = this;
+    const { database, options, calls, events } = this;
     const reload = async () => options.reload?.();
     const own = Object.entries(options.checks ?? {}).map(([name, check]) => [name, { check, heal: reload }] as const);
     const called = calls.names.map((name) => {
@@ -372,6 +375,7 @@ export class Service {
             // The client reconnects by itself. Meanwhile other replicas may have removed values that this one still has.
             cache: { check: async () => this.cache?.check(), heal: reload, recovered: () => this.cache?.clear() },
           }),
+      ...(events === undefined ? {} : { "event-flow": { check: async () => events.check() } }),
       ...Object.fromEntries([...called, ...own]),
     };
   }

@@ -14,7 +14,7 @@ import {
 import { condaProgram } from "../../cli/rehearsal/toolchain/conda";
 import { debianPackages } from "../../cli/rehearsal/toolchain/debian";
 import { goProgram } from "../../cli/rehearsal/toolchain/go";
-import { mavenArchive } from "../../cli/rehearsal/toolchain/maven";
+import { mavenArchive, mavenJars } from "../../cli/rehearsal/toolchain/maven";
 import { provideFrom, type ProvideOptions, type Tools } from "../../cli/rehearsal/toolchain/provide";
 import { wheels } from "../../cli/rehearsal/toolchain/pypi";
 import type { Tool } from "../../cli/rehearsal/toolchain/tool";
@@ -126,6 +126,13 @@ export const catalog = {
     sources: [mavenArchive("io.apicurio:apicurio-registry-app", "all")],
     files: true,
     diskMegabytes: 168,
+  },
+  // Its consumer is the reference for the library's.
+  "kafka-tools": {
+    version: ofRehearsals.kafka.version,
+    sources: [mavenJars([{ name: "org.apache.kafka:kafka-tools" }])],
+    files: true,
+    diskMegabytes: 43,
   },
   // An ingress controller that a cluster has.
   traefik: {

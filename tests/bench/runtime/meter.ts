@@ -2,6 +2,7 @@
 
 import { createRequire } from "node:module";
 import { Socket } from "node:net";
+import type { Fetched } from "../../../runtime/events/answers";
 
 /** Sums since the process began. `done` counts operations, and `cpu` microseconds. */
 export type Counts = Record<string, number>;
@@ -31,9 +32,10 @@ watch(load("pg").Client.prototype, "query", (_, query) => {
 watch(load("ioredis").Redis.prototype, "sendCommand", () => count("redisTrips"));
 watch(load("kafkajs/src/network/connection").prototype, "send", () => count("kafkaTrips"));
 watch(load("kafkajs/src/broker").prototype, "fetch", (answer) => {
-  (answer as Promise<{ responses: { partitions: { messages: unknown[] }[] }[] }>)
-    .then(({ responses }) => {
-      for (const { messages } of responses.flatMap(({ partitions }) => partitions)) count("unpacked", messages.length);
+  (answer as Promise<Partial<Fetched> & { responses?: { partitions: { messages: unknown[] }[] }[] }>)
+    .then(({ partitions = [], responses = [] }) => {
+      for (const { records } of partitions.flatMap(({ batches }) => batches)) count("unpacked", records.length);
+      for (const { messages } of responses.flatMap((topic) => topic.partitions)) count("unpacked", messages.length);
     })
     .catch(() => undefined);
 });

@@ -1,9 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { CompressionCodecs, CompressionTypes, KafkaJSConnectionError, KafkaJSError } from "kafkajs";
+import { CompressionCodecs, CompressionTypes, KafkaJSConnectionError } from "kafkajs";
 import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { type EventRoutes, failureHeaders, type Subscription } from "../../../runtime/events";
-import { GroupMember } from "../../../runtime/events/group-member";
 import type { Broker } from "../../../runtime/events/protocol";
 import { EventValidator } from "../../../runtime/events/schemas";
 import type { KafkaCluster } from "../../../cli/rehearsal/operators/kafka/cluster";
@@ -261,8 +260,8 @@ test("a backlog is fetched once, and an event that takes long holds up only its 
   );
   fetches.mockRestore();
   const unpacked = answers
-    .flatMap((answer) => (answer.status === "fulfilled" ? answer.value.responses : []))
-    .flatMap(({ partitions }) => partitions.flatMap(({ messages }) => messages))
+    .flatMap((answer) => (answer.status === "fulfilled" ? answer.value.partitions : []))
+    .flatMap(({ batches }) => batches.flatMap(({ records }) => records))
     .filter(({ key }) => String(key).startsWith("backlog-"));
   expect(unpacked).toHaveLength(6_001);
 });
@@ -321,47 +320,6 @@ test("a consumer skips aborted transactions, and goes on after records that rete
   await services.consumer({ service: "shipping-service", handler: async ({ id }) => void handled.push(id) });
   await waitFor("the committed event", async () => handled.length > 0, 60);
   expect(handled).toEqual([committed?.id]);
-});
-
-test("the dead letters' reader restarts after a temporary error, and one that is stopped while it joins reads nothing", async () => {
-  const groupId = "restarting";
-  const admin = cluster.client().admin();
-  await admin.connect();
-  const group = async () => (await admin.describeGroups([groupId])).groups[0];
-  const made = (eachMessage: () => Promise<void>, onCrash: (error: Error, restarts: boolean) => void) =>
-    new GroupMember(cluster.client(), {
-      ...{ consumer: { groupId, heartbeatInterval: 200, maxWaitTimeInMs: 100 }, topics: ["orders"], onCrash },
-      run: { autoCommit: false, eachMessage },
-    });
-
-  // A temporary error: it joins again and gets the same record.
-  const crashes: boolean[] = [];
-  let release: (() => void) | undefined;
-  const first = made(
-    async () => {
-      if (crashes.length === 0) throw new KafkaJSError("the disk is busy", { retriable: true });
-      if (release === undefined) await new Promise<void>((resolve) => (release = resolve));
-    },
-    (_, restarts) => crashes.push(restarts),
-  );
-  await (await services.publisher("order-service")).publish(orderCreated("order-1"));
-  await first.start();
-  await waitFor("the record after the restart", async () => release !== undefined, 120);
-  expect(crashes).toEqual([true]);
-
-  // The group waits for that handler, so the next member's join lasts.
-  const read = jest.fn(async () => undefined);
-  const second = made(read, (_, restarts) => crashes.push(restarts));
-  const joined = second.start();
-  await waitFor("the rebalance", async () => (await group())?.state === "PreparingRebalance", 60);
-  await second.stop();
-  release?.();
-  await first.stop();
-  await joined;
-  await waitFor("an empty group", async () => (await group())?.members.length === 0, 60);
-  await admin.disconnect();
-  expect(read).not.toHaveBeenCalled();
-  expect(crashes).toEqual([true]);
 });
 
 test("what was stored is there once after a broker is killed, and consumers go on", async () => {

@@ -1,7 +1,7 @@
-import type { KafkaMessage } from "kafkajs";
 import type { EventHandler } from "../../../runtime/events/delivery";
 import { InterruptionError, OutageError } from "../../../runtime/events/outage";
 import { type Handling, PartitionQueue } from "../../../runtime/events/partition-queue";
+import type { FetchedRecord } from "../../../runtime/events/record-batches";
 import { failureHeaders } from "../../../runtime/events/retry";
 import { EventValidator } from "../../../runtime/events/schemas";
 import { Slots } from "../../../runtime/events/slots";
@@ -38,7 +38,7 @@ function queueOf(
     headers,
     value: value === null ? null : Buffer.from(value),
   }));
-  queue.add(records as KafkaMessage[], String(values.length + 1));
+  queue.add(records as FetchedRecord[], String(values.length + 1));
   return { queue, forwarded, ...listeners };
 }
 

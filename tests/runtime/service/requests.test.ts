@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { inspect } from "node:util";
 import { ServiceError } from "../../../runtime/service/errors";
 import { boundedListener, type Listener } from "../../../runtime/service/requests";
 import { currentScope, traceparentOf } from "../../../runtime/service/scope";
@@ -159,4 +160,11 @@ test("a scope that is first read after the answer has the headers as they came, 
   const traceparent = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
   await answerOf(url, { "x-omega-tenant": "acme", traceparent });
   expect(seen).toEqual(["acme", traceparent, true]);
+});
+
+test("a logged context doesn't show the request", async () => {
+  const url = await start((_, response) => response.end(inspect(currentScope(), { depth: null, showHidden: true })));
+  const text = await (await fetch(url, { headers: { authorization: "Bearer made-up" } })).text();
+  expect(text).toContain("correlationId");
+  expect(text).not.toContain("made-up");
 });
