@@ -175,6 +175,12 @@ export const longParts: Record<string, LongPart> = {
     files: ["long/event-faults"],
     tools: [...kafka, "postgres", "mysqld"],
   },
+  library: {
+    covers: "the Kafka client, or what the library returns. It runs beside Kafka's Java consumer, and beside each release",
+    files: ["long/kafka-reference", "long/released-library"],
+    tools: [...kafka, "kafka-tools", "postgres", "redis-server"],
+    isSerial: true,
+  },
   vitess: {
     covers: "resharding, or Vitess' backups",
     files: ["long/resharding", "long/vitess-backups"],

@@ -4,15 +4,17 @@ import { join, relative } from "node:path";
 import { buildSync } from "esbuild";
 import { projectRoot } from "../../cli/shared/paths";
 
-/** The working tree's library for services, or that of release 0.2.0. */
-export type Library = "current" | "0.2.0";
+const commits: Record<string, string> = { "0.2.0": "d5e7cdf", "0.3.0": "e4d1193" };
 
-const release = "d5e7cdf";
+/** The working tree's library for services, or that of a release. */
+export type Library = "current" | "0.2.0" | "0.3.0";
+
 /** Inside the project, so that the bundles find its packages. */
 const folder = join(projectRoot, ".rehearsal/libraries");
 
-function sourceOf(library: Library): string {
+function sourceOf(library: string): string {
   if (library === "current") return join(projectRoot, "runtime");
+  const release = commits[library] ?? library;
   const unpacked = join(folder, release);
   if (!existsSync(join(unpacked, "runtime"))) {
     mkdirSync(unpacked, { recursive: true });
@@ -22,8 +24,13 @@ function sourceOf(library: Library): string {
   return join(unpacked, "runtime");
 }
 
-/** Compiles a program that imports `omega-platform/runtime`. @returns its file */
-export function bundleWith(library: Library, program: string): string {
+/**
+ * Compiles a program that imports `omega-platform/runtime`.
+ *
+ * @param library a `Library`, or a commit
+ * @returns its file
+ */
+export function bundleWith(library: string, program: string): string {
   const source = sourceOf(library);
   const outfile = join(folder, library, `${relative(projectRoot, program)}.js`);
   buildSync({
