@@ -93,10 +93,3 @@ export async function startBed(): Promise<Bed> {
     },
   };
 }
-
-/** As the stack's defaults, but each read asks Redis. */
-export const cacheVariables = ({ redisPort }: Pick<Bed, "redisPort">): Record<string, string> => ({
-  ...{ CACHE_HOST: "127.0.0.1", CACHE_PORT: String(redisPort), CACHE_TLS: "false", CACHE_CLUSTERED: "false" },
-  ...{ CACHE_TTL_SECONDS: "300", CACHE_STALE_SECONDS: "60", CACHE_LOCK_MILLISECONDS: "5000", CACHE_EARLY_REFRESH: "1" },
-  ...{ CACHE_JITTER_PERCENT: "10", CACHE_GENERATION_SECONDS: "0", CACHE_BROWSER_CONTROL: "", CACHE_EDGE_CONTROL: "" },
-});

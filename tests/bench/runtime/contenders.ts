@@ -137,6 +137,11 @@ const works: Record<string, () => Promise<unknown>> = {
     const { send } = platformatic();
     ready(() => callers(1, () => send(Array.from({ length: 100 }, () => record())), 100));
   },
+  "fetch library": async () => ready(() => consume(async () => count("done"))),
+  "fetch platformatic": async () => {
+    const client = platformatic();
+    ready(() => client.consume(async () => count("done")));
+  },
   "backlog library": async () => ready(() => consume(() => sleep(10).then(() => count("done")))),
   "inbox library": async () => {
     const handler = new EventInbox({ service: randomUUID(), database: { pool: pool() } }).once(async ({ id }, sql) => {

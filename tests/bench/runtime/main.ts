@@ -1,4 +1,4 @@
-/** The library for services beside release 0.2.0 and its peers, in turns, on real Kafka, PostgreSQL and Redis. */
+/** The library for services beside release 0.3.0 and its peers, in turns, on real Kafka, PostgreSQL and Redis. */
 
 import { createRequire } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -7,14 +7,15 @@ import { rightsIn } from "../../../cli/rehearsal/operators/kafka/operators";
 import { freePort } from "../../../cli/rehearsal/shared/ports";
 import { orderCreated } from "../../e2e/kafka/services";
 import { databaseSettings, databaseVariables } from "../../e2e/runtime/database-settings";
+import { cacheVariables } from "../../e2e/runtime/redis";
 import { mountedFiles } from "../../e2e/runtime/storage";
 import { settingsOf } from "../../runtime/service/fixture";
-import { type Bed, cacheVariables, startBed, streamers } from "./bed";
+import { type Bed, startBed, streamers } from "./bed";
 import type { Counts } from "./meter";
 import type { Contender } from "./processes";
 import { ask, load, runShop } from "./shop";
 
-const libraries = ["current", "0.2.0"] as const;
+const libraries = ["current", "0.3.0"] as const;
 const rounded = (value: number): string =>
   Number(value.toPrecision(3)).toLocaleString("en", { maximumFractionDigits: 3 });
 
@@ -82,6 +83,17 @@ async function empty(bed: Bed, topic: string): Promise<void> {
   await admin.disconnect();
 }
 
+async function fillBacklog(bed: Bed, events: number): Promise<void> {
+  await empty(bed, "backlog");
+  const publisher = await bed.services.publisher("reader");
+  for (let sent = 0; sent < events; sent += 100) {
+    await Promise.all(
+      Array.from({ length: 100 }, (_, index) => publisher.publish(orderCreated(`order-${sent + index}`))),
+    );
+  }
+  await bed.services.stop();
+}
+
 async function drain(
   bed: Bed,
   contender: Contender,
@@ -123,21 +135,25 @@ const sections: Record<string, (bed: Bed) => Promise<void>> = {
     const run = (delay: number) => (contender: Contender) =>
       steady(bed, "publish", contender, environmentOf(bed, "writer", delay));
     // Until the JVM has optimized the brokers.
-    const warming = await bed.start("publish", "0.2.0", [environmentOf(bed, "writer")]);
+    const warming = await bed.start("publish", "0.3.0", [environmentOf(bed, "writer")]);
     await warming.ask("go").then(() => sleep(60_000));
     await warming.stop();
     await inTurns("publish", [...libraries, "kafkajs", "platformatic"], run(0));
     for (const library of libraries) print(`publish at 5 ms, ${library}`, await run(5)(library));
   },
+  async fetch(bed) {
+    const backlog = 100_000;
+    await fillBacklog(bed, backlog);
+    await inTurns("backlog with an empty handler", [...libraries, "platformatic"], async (contender) => {
+      const reader = await bed.start("fetch", contender, [
+        { ...environmentOf(bed, "reader"), ...(await inNewGroup(bed, "reader")) },
+      ]);
+      return reader.during(() => reader.ask("go").then(() => reader.until(backlog, 120))).finally(() => reader.stop());
+    });
+  },
   async consume(bed) {
-    const publisher = await bed.services.publisher("reader");
     const backlog = 12_000;
-    for (let sent = 0; sent < backlog; sent += 100) {
-      await Promise.all(
-        Array.from({ length: 100 }, (_, index) => publisher.publish(orderCreated(`order-${sent + index}`))),
-      );
-    }
-    await bed.services.stop();
+    await fillBacklog(bed, backlog);
     for (const library of libraries) {
       const reader = async (work: string, delay: number) =>
         bed.start(work, library, [{ ...environmentOf(bed, "reader", delay), ...(await inNewGroup(bed, "reader")) }]);
@@ -147,7 +163,7 @@ const sections: Record<string, (bed: Bed) => Promise<void>> = {
         await slow.during(() => slow.ask("go").then(() => slow.until(backlog, 25))),
       );
       await slow.stop();
-      for (const delay of library === "current" ? [0, 1, 5] : [0, 5]) {
+      for (const delay of [0, 1, 5]) {
         const inbox = await reader("inbox", delay);
         await sleep(1_000);
         print(
@@ -159,8 +175,8 @@ const sections: Record<string, (bed: Bed) => Promise<void>> = {
     }
   },
   async outbox(bed) {
-    for (const rows of [20_000, 200_000]) await drain(bed, "current", rows, 300);
-    for (const contender of ["0.2.0", "graphile-worker"] as const) await drain(bed, contender, 200_000, 15);
+    for (const library of libraries) for (const rows of [20_000, 200_000]) await drain(bed, library, rows, 300);
+    await drain(bed, "graphile-worker", 200_000, 15);
     for (const library of libraries) for (const relays of [1, 3]) await drain(bed, library, 200_000, 15, relays, 5);
   },
   async tenants(bed) {
@@ -184,7 +200,7 @@ const sections: Record<string, (bed: Bed) => Promise<void>> = {
         const service = await bed.start("latency", library, [environment]);
         // Until each tenant's storage has been counted once.
         const isBusy = async () => ((await service.during(() => sleep(16_000))).sqlTrips ?? 0) > 1_000;
-        while (library === "current" && count > 0 && (await isBusy()));
+        while (count > 0 && (await isBusy()));
         print(`idle with ${count} tenants, ${library}`, await service.during(() => sleep(15_000)), "seconds");
         await service.ask("go");
         await service.until(5, 10);
@@ -218,7 +234,7 @@ const sections: Record<string, (bed: Bed) => Promise<void>> = {
     for (const [library, hasAllEvents] of [
       ["current", true],
       ["current", false],
-      ["0.2.0", true],
+      ["0.3.0", true],
     ] as const) {
       const name = `${library}${hasAllEvents ? ", all events" : ""}`;
       for (const [index, counts] of (await runShop(bed, library, customers, hasAllEvents)).entries()) {

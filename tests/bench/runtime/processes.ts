@@ -8,7 +8,7 @@ import type { Counts } from "./meter";
 
 export type Contender = Library | "kafkajs" | "platformatic" | "graphile-worker" | "fastify" | "node:http";
 
-export const isLibrary = (name: Contender): name is Library => name === "current" || name === "0.2.0";
+export const isLibrary = (name: Contender): name is Library => name === "current" || name === "0.3.0";
 
 /** Measured processes that work together. */
 export class Processes {

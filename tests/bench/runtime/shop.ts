@@ -34,7 +34,7 @@ export async function load(callers: number, seconds: number, work: () => Promise
 }
 
 /**
- * @param hasAllEvents whether entities also publish the events that the shop has switched off. With 0.2.0 they always do
+ * @param hasAllEvents whether entities also publish the events that the shop has switched off
  * @returns what the services did, for each number of customers
  */
 export async function runShop(
