@@ -42,12 +42,20 @@ export const knownSession = (connection: SqlConnection): Session | undefined => 
 export async function sessionOf(connection: SqlConnection, pool: SqlPool): Promise<Session> {
   const known = knownSession(connection);
   if (known !== undefined) return known;
+  // A user's wrapper may be a new object for each loan, so the first one answers for its pool.
+  const isWrapper = announcedIdOf(connection) === undefined;
+  const session = (isWrapper ? sessions.get(pool) : undefined) ?? (await examine(connection, pool));
+  if (isWrapper) sessions.set(pool, session);
+  sessions.set(keyOf(connection), session);
+  return session;
+}
+
+async function examine(connection: SqlConnection, pool: SqlPool): Promise<Session> {
   // The kernel then notices a lost host, also during a user's own statement.
   socketOf(connection)?.setKeepAlive?.(true, 1_000 * timeouts.short.quietSeconds);
   const describe = "getConnection" in pool ? describeMySql : describePostgreSql;
   const { inquiry, ...session } = await describe(asking(connection, pool, timeouts.short), announcedIdOf(connection));
   if (inquiry !== undefined) watchdogOf(connection).remote = remoteSession(pool, inquiry);
-  sessions.set(keyOf(connection), session);
   return session;
 }
 

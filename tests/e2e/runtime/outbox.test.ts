@@ -314,8 +314,8 @@ describe("the inbox", () => {
     const database = { pool: watched(shared, trips), tenants: async () => ["acme"] };
     const [handler, one] = [new EventInbox({ service: "payment", database }).once(handle), event()];
     for (const each of [one, one]) await handler(each);
-    // The first is the hourly search for expired ids.
-    expect([trips.length, handle.mock.calls.length]).toEqual([1 + 4, 1]);
+    // Two ask what the server is, once. The next is the hourly search for expired ids.
+    expect([trips.length, handle.mock.calls.length]).toEqual([2 + 1 + 4, 1]);
   });
 
   test("tells an outage from a fault of the event", async () => {
