@@ -176,7 +176,8 @@ export const longParts: Record<string, LongPart> = {
     tools: [...kafka, "postgres", "mysqld"],
   },
   library: {
-    covers: "the Kafka client, or what the library returns. It runs beside Kafka's Java consumer, and beside each release",
+    covers:
+      "the Kafka client, or what the library returns. It runs beside Kafka's Java consumer, and beside each release",
     files: ["long/kafka-reference", "long/released-library"],
     tools: [...kafka, "kafka-tools", "postgres", "redis-server"],
     isSerial: true,

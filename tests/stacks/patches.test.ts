@@ -246,7 +246,7 @@ test("a patch by an index that the platform's init container has shifted is name
     const object = { spec: { initContainers: names.map((name) => ({ name, image })) } };
     const patch = [{ op: "replace" as const, path: `/spec/initContainers/${index}/image`, value: image }];
     warn.mockClear();
-    new ObjectPatches([{ kind: "Pod", patch }], {} as Stack).applyTo("Pod", object);
+    new ObjectPatches([{ kind: "Pod", patch }], {} as Stack).applyTo("Pod", object, {});
     return warn.mock.calls.join();
   };
   expect(warningsOf([waitContainerName, "assets"], "0")).toMatch(
