@@ -52,8 +52,9 @@ export function routesOf(services: readonly RoutedService[]): GatewayRoute[] {
       backends,
     })),
   );
+  const pools = services.filter(({ pool }) => pool !== undefined);
   return routes.map((route) => {
-    const tierBackends = tiersOf(route, routes, services).map((tier) => ({
+    const tierBackends = tiersOf(route, routes, pools).map((tier) => ({
       tier,
       backends: withPorts(route.backends.map((backend) => ({ ...backend, service: poolOr(backend.service, tier) }))),
     }));
@@ -75,7 +76,7 @@ function tiersOf(
   routes: readonly GatewayRoute[],
   services: readonly RoutedService[],
 ): string[] {
-  if (isPublic === true) return [];
+  if (isPublic === true || services.length === 0) return [];
   const reached = routes
     .filter((route) => route.path === path)
     .flatMap(({ backends }) => backends.map(({ service }) => service));
@@ -106,8 +107,18 @@ function defaultName(
   return name;
 }
 
-export const isRouted = (service: string, services: readonly RoutedService[]): boolean =>
-  routesOf(services).some((route) => allBackends(route).some((backend) => backend.service === service));
+/** Each service asks, and the routes take long to compute. Nobody changes a list of services. */
+const routedNames = new WeakMap<readonly RoutedService[], Set<string>>();
+
+export function isRouted(service: string, services: readonly RoutedService[]): boolean {
+  let names = routedNames.get(services);
+  if (names === undefined) {
+    const backends = routesOf(services).flatMap((route) => allBackends(route));
+    names = new Set(backends.map((backend) => backend.service));
+    routedNames.set(services, names);
+  }
+  return names.has(service);
+}
 
 /**
  * Arguments of the component, from the section and the services' routes.

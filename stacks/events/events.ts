@@ -180,7 +180,7 @@ export interface Events {
   plan: EventPlan;
   /** Undefined for a service without events. */
   connectionOf(service: string): StoreConnection | undefined;
-  /** Its account and all topics. Empty for a service without events. */
+  /** Its account and the topics that it uses. Empty for a service without events. */
   requiredBy(service: string): pulumi.Resource[];
   /** Undefined for a service that consumes nothing. */
   lagOf(service: string, messagesPerReplica: number): ConsumerLag | undefined;
@@ -237,6 +237,7 @@ export function buildEvents(
     const args = { bus, topic, subscriptions, protectData };
     return { ...topic, resource: new EventTopic(topic.name, args, withBus) };
   });
+  const topicsByName = new Map(topics.map(({ name, resource }) => [name, resource]));
   const accounts = new Map<string, EventClient>();
   for (const client of plan.clients) {
     const isMeasured = config.services.some(
@@ -278,7 +279,9 @@ export function buildEvents(
     },
     requiredBy: (service) => {
       const account = accounts.get(service);
-      return account === undefined ? [] : [account, ...topics.map(({ resource }) => resource)];
+      // A topic's component also has its retry and dead-letter topics.
+      const used = clientOf(service)?.topics.flatMap(({ topic }) => topicsByName.get(topic) ?? []) ?? [];
+      return account === undefined ? [] : [account, ...used];
     },
     lagOf: (service, messagesPerReplica) => {
       const client = clientOf(service);
