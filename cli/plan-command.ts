@@ -33,6 +33,7 @@ export async function plan(stack: string, folder: string | undefined): Promise<v
   const judgement = {
     verdicts,
     policies: rules.policies.length,
+    workloads: rules.describeWorkloads(rules.workloadsOf(planned.resources, judged, packConfig)),
     summary: rules.sumUp(planned.resources, judged),
     unseen: rules.notChecked(planned.resources),
     production: rules.describeStacks(planned.resources, packConfig),

@@ -8,8 +8,16 @@ import { evaluate, policies, type Verdict } from "./rules";
 
 /** All violations that the engine or `check` may report for a stack, by its inputs or by its outputs. */
 export function violationsIn({ inputs, outputs, environment }: StackContent, config: PackConfig): Verdict[] {
-  return [inputs, outputs].flatMap((resources) => evaluate(resources, config, new Date(), { environment }));
+  const today = new Date();
+  return [
+    ...evaluate(inputs, config, today, { environment }),
+    ...evaluate(outputs, config, today, { environment }),
+    ...evaluate(inputs, config, today, { environment, outputs }),
+  ].flatMap(partsOf);
 }
+
+const partsOf = (verdict: Verdict): Verdict[] =>
+  verdict.parts?.map((part) => ({ ...part, level: verdict.level })) ?? [verdict];
 
 type Terms = Pick<Exemption, "reason" | "expires">;
 
@@ -65,10 +73,12 @@ export function renewBaseline(config: PackConfig, stack: StackContent): { config
 }
 
 function exempt(verdicts: readonly Verdict[], { reason, expires }: Terms): Exemption[] {
-  const exemptions = verdicts.map(({ urn, path, fingerprint }): [string, Exemption] => [
-    `${urn} ${fingerprint}`,
-    { resource: urn, path: withoutPositions(path), fingerprint, reason, expires },
-  ]);
+  const exemptions = verdicts
+    .flatMap(partsOf)
+    .map(({ urn, path, fingerprint }): [string, Exemption] => [
+      `${urn} ${fingerprint}`,
+      { resource: urn, path: withoutPositions(path), fingerprint, reason, expires },
+    ]);
   return [...new Map(exemptions).values()];
 }
 

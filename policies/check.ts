@@ -8,7 +8,7 @@ import { isEnforced, packName } from "./pack/pack-settings";
 import type { PrincipleSum } from "./pack/principles";
 import { markAdded, type Production, productionsOf } from "./pack/production";
 import { type Unchecked, uncheckedIn } from "./pack/unchecked";
-import { byPrinciple, evaluate, judge, unreadTypes, type Verdict } from "./rules";
+import { byPrinciple, evaluate, judge, unreadTypes, type Verdict, type WorkloadRow, workloadsOf } from "./rules";
 
 export interface LocatedVerdict extends Verdict {
   location?: Location;
@@ -20,6 +20,7 @@ export interface Report {
   /** The number of resources that the stack manages. */
   resources: number;
   stacks: Production[];
+  workloads: WorkloadRow[];
   violations: LocatedVerdict[];
   principles: PrincipleSum[];
   exempt: Exempt[];
@@ -40,15 +41,15 @@ export interface CheckOptions {
 /** Checks a stack as the engine does: each resource by its inputs, and the whole stack by its outputs. */
 export function check(stack: StackContent, config: PackConfig, options: CheckOptions = {}): Report {
   const { from = "inputs", project, today = new Date() } = options;
-  const { environment } = stack;
+  const { environment, formerly } = stack;
   const pack = packSettingsIn(config);
   const resources = stack[from];
   const { verdicts: found, exempt } = judge(resources, config, today, { outputs: stack.outputs, environment });
   const isCurrent = isEnforced("0.2.0", pack);
   const judged =
-    isCurrent || !found.some(isMandatory)
+    isCurrent || formerly === undefined || !found.some(isMandatory)
       ? found
-      : markAdded(found, () => evaluate(stack.formerly(from), config, today, { environment })).map((verdict): Verdict =>
+      : markAdded(found, () => evaluate(formerly(from), config, today, { environment })).map((verdict): Verdict =>
           isEnforced(verdict.since, pack) ? verdict : { ...verdict, level: "advisory" },
         );
   // Violations that differ only in their evidence read the same.
@@ -66,6 +67,7 @@ export function check(stack: StackContent, config: PackConfig, options: CheckOpt
     passed: !verdicts.some(isMandatory) && !stopsForTypes && !(isCurrent && stack.hasFailed),
     resources: resources.length,
     stacks,
+    workloads: workloadsOf(resources, { verdicts, exempt }, config, { outputs: stack.outputs, environment }),
     violations: verdicts.map((verdict) => ({ ...verdict, location: project?.locate(verdict, stack) })),
     principles: byPrinciple(verdicts),
     exempt,

@@ -1,10 +1,11 @@
 import type { PolicyResource, ReportViolation, ResourceValidationPolicy, StackValidationPolicy } from "@pulumi/policy";
 import { AnalyzerService } from "@pulumi/pulumi/proto/analyzer_grpc_pb";
+import { EnforcementLevel } from "@pulumi/pulumi/proto/analyzer_pb";
 import type { PackConfig, Settings } from "./pack/config";
 import { exemptCollector, staleBaselineWarnings } from "./pack/exemptions";
 import { assertLevels, packSettingsIn, uncheckedTypesName } from "./pack/levels";
 import { advisoryUntil, isEnforced, packName, packSettings } from "./pack/pack-settings";
-import { type Policy, type ResourceUnderTest, stackOf, type Violation } from "./pack/policy";
+import { type Policy, type ResourceUnderTest, stackOf, type Violation, withoutRepeats } from "./pack/policy";
 import { nameOf, withGivenNames } from "./pack/preview-names";
 import {
   describeProduction,
@@ -16,7 +17,9 @@ import {
   withEnvironmentsOf,
 } from "./pack/production";
 import { withoutProxy } from "./pack/properties";
+import { announcePack } from "./pack/running-packs";
 import { describeUnchecked, describeUnreadTypes, uncheckedIn } from "./pack/unchecked";
+import { describeWorkloads, workloadRows } from "./pack/workload-table";
 import { printable } from "./resources/values";
 import { policies, sumUp, unreadTypes } from "./rules";
 
@@ -28,6 +31,9 @@ const environments = new Map<string, Environments>();
 const { onExempt, all: exempt } = exemptCollector();
 /** For the summary. Both rules of a policy may report the same violation. */
 const reported = new Map<string, Violation>();
+/** Names of the policies whose rule for the stack has run, and of those that the configuration makes mandatory. */
+const enabled = new Set<string>();
+let mandatory = new Set<string>();
 const configuredEnvironment = readEnvironment();
 
 const productionIn = (stack: string): Production =>
@@ -70,7 +76,10 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
       validateStack: (args, report) => {
         const subjects = toStack(args.resources);
         const run = runnerFor([...new Set(subjects.map(stackOf))], () => args.getConfig());
-        run((given) => stack(subjects, given, new Date(), onExempt)).forEach(reportTo(report));
+        const found = run((given) => stack(subjects, given, new Date(), onExempt));
+        const others = (): Violation[] => (mandatory.has(metadata.name) ? [] : [...reported.values(), ...exempt()]);
+        withoutRepeats(found, metadata, others).forEach(reportTo(report));
+        enabled.add(metadata.name);
       },
     }),
   };
@@ -111,8 +120,11 @@ export const packPolicy: StackValidationPolicy = {
     const [first] = subjects;
     if (first === undefined) return;
     const name = stackOf(first);
+    const violations = [...reported.values()];
+    const results = { config, productions: [productionIn(name)], enabled, violations, exempt: exempt() };
     const notes = [
-      ...sumUp(subjects, { verdicts: [...reported.values()], exempt: exempt() }),
+      ...describeWorkloads(workloadRows(toStack(resources), results)),
+      ...sumUp(subjects, { verdicts: violations, exempt: exempt() }),
       describeProduction(productionIn(name), printable),
       ...staleBaselineWarnings(config, name).map((warning) => `Warning: ${warning}`),
       ...describeUnchecked(uncheckedIn(subjects, unreadTypes(subjects)), printable),
@@ -137,10 +149,12 @@ export function readConfiguration(): void {
     const map = request.getPolicyconfigMap();
     const names = [...map.keys()];
     config = Object.fromEntries(names.map((name) => [name, map.get(name)?.getProperties()?.toJavaScript() ?? {}]));
+    mandatory = new Set(names.filter((name) => map.get(name)?.getEnforcementlevel() === EnforcementLevel.MANDATORY));
     request.getPolicyconfigMap = new Proxy(request.getPolicyconfigMap, {
       apply: (method, target, argv) => {
         assertLevels(Object.fromEntries(names.map((name) => [name, {}])), policies);
         pack = packSettingsIn(config);
+        announcePack(pack);
         const groups = names.filter((name) => name.includes(":"));
         if (groups.length === 0) return Reflect.apply(method, target, argv);
         throw new Error(
@@ -182,15 +196,25 @@ function toInputs(delivered: Delivered): ResourceUnderTest {
 }
 
 /** The same list for each policy. */
-function toStack(resources: readonly Delivered[]): readonly ResourceUnderTest[] {
+function toStack(resources: readonly PolicyResource[]): readonly ResourceUnderTest[] {
   const subjects = resources.map(toResourceUnderTest);
   const isLatest =
     subjects.length === latest.subjects.length && subjects.every((each, index) => each === latest.subjects[index]);
   if (!isLatest) {
-    const stack = withGivenNames(subjects, givenNames).map((each) => ({ ...each, declared: inputs.get(each.urn) }));
+    const stack = withGivenNames(subjects, givenNames).map((each, index) => {
+      // The engine sends these only with the whole stack.
+      const propertyDependencies = sourcesOf(resources[index]);
+      const declared = inputs.get(each.urn);
+      return { ...each, propertyDependencies, declared: declared && { ...declared, propertyDependencies } };
+    });
     latest = { subjects, stack };
   }
   return latest.stack;
+}
+
+function sourcesOf(resource: PolicyResource | undefined): Record<string, string[]> {
+  const properties = Object.entries(resource?.propertyDependencies ?? {});
+  return Object.fromEntries(properties.map(([property, sources]) => [property, sources.map(({ urn }) => urn)]));
 }
 
 function reportTo(report: ReportViolation): (violation: Violation) => void {

@@ -42,6 +42,9 @@ jobs:
         with:
           pulumi-version: 3.250.0
       - run: pulumi preview --stack "$STACK" --json --show-sames > preview.json
+        # A program that checks itself would end the job before the report.
+        env:
+          OMEGA_SKIP_POLICIES: "true"
       - name: Annotate the pull request
         run: node_modules/.bin/omega-policies check preview.json --config policies.json --format github
       - name: Comment with the report

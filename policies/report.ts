@@ -1,10 +1,11 @@
-import type { Report } from "./check";
+import type { LocatedVerdict, Report } from "./check";
 import { describeExceptions } from "./pack/exceptions";
 import { describeExempt } from "./pack/exemptions";
 import { advisoryUntil } from "./pack/pack-settings";
 import { describePrinciples } from "./pack/principles";
 import { describeProduction } from "./pack/production";
 import { describeUnchecked, describeUnreadTypes, firstThree } from "./pack/unchecked";
+import { describeOtherRows, describeWorkloads, shownRows, statusTexts, tableHeader } from "./pack/workload-table";
 import { count, printable } from "./resources/values";
 import { policies, type Verdict } from "./rules";
 
@@ -70,19 +71,26 @@ export function textReport(report: Report, hasDetails: boolean): string {
     return `${start}  ${firstThree(resources, printable)}`;
   });
   const details = [
-    ...violations.map(
-      ({ level, location, message }) =>
-        `  [${level}] ${location ? `${location.file}:${location.line}: ` : ""}${message}`,
-    ),
+    ...violations.map(violationLine),
     ...report.exempt.map(({ exemption, message }) => `  [exempt until ${exemption.expires}] ${message}`),
     ...report.exceptions.map(({ name, resource, reason }) => `  [exception] ${name}: ${resource}: ${reason}`),
   ].map(printable);
   return [
+    ...describeWorkloads(report.workloads, hasDetails ? Infinity : shownRows),
     headline(report),
     ...(hasDetails ? details : lines),
     ...(violations.length > 0 && !hasDetails ? ["Each violation with its fix: --details"] : []),
     ...notesOf(report, printable, hasDetails ? (names) => names.map(printable).join(", ") : firstThree),
   ].join("\n");
+}
+
+const violationLine = ({ level, location, message }: LocatedVerdict): string =>
+  `  [${level}] ${location ? `${location.file}:${location.line}: ` : ""}${message}`;
+
+/** The report of a program that checks itself: each violation with its fix. */
+export function programReport(report: Report): string {
+  const violations = report.violations.map(violationLine).map(printable);
+  return [...describeWorkloads(report.workloads), headline(report), ...violations, ...notesOf(report)].join("\n");
 }
 
 /** The report as commands of GitHub Actions, which annotate the lines of a pull request. */
@@ -107,12 +115,14 @@ export function markdownReport(report: Report): string {
     "| level | severity | policy | violations | resources | fix |",
     "| --- | --- | --- | --- | --- | --- |",
   ];
-  const most = 100;
+  // Two rows of workloads take the room of one violation.
+  const most = 100 - Math.ceil(Math.min(report.workloads.length, shownRows) / 2);
   const details = verdicts.slice(0, most).map(({ message }) => `- ${code(message.slice(0, 500))}`);
   const rest = verdicts.length > most ? [`- and ${verdicts.length - most} more`] : [];
   return [
     "### Policies",
     "",
+    ...markdownWorkloads(report),
     headline(report),
     ...(rows.length > 0 ? ["", ...header, ...rows] : []),
     ...(rows.length > 0
@@ -121,6 +131,15 @@ export function markdownReport(report: Report): string {
     ...notesOf(report, code).flatMap((note) => ["", note]),
     "",
   ].join("\n");
+}
+
+function markdownWorkloads({ workloads }: Report): string[] {
+  if (workloads.length === 0) return [];
+  const rows = workloads
+    .slice(0, shownRows)
+    .map((row) => [code(row.name.slice(0, 60)), code(row.kind), ...statusTexts(row)]);
+  const lines = [tableHeader, tableHeader.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`);
+  return [...lines, "", ...describeOtherRows(workloads.slice(shownRows)).flatMap((line) => [line, ""])];
 }
 
 /** Formats a text as code, so that it can't contain mentions, links, HTML or the end of a table cell. */

@@ -5,10 +5,11 @@ import { needsPolicy } from "./pack/ignored-types";
 import { about, readJson } from "./pack/json-file";
 import { assertLevels, expandedConfig, levelOf, packSettingsIn, settingsOf } from "./pack/levels";
 import { isEnforced } from "./pack/pack-settings";
-import { type Policy, type ResourceUnderTest, type Violation, withoutDuplicates } from "./pack/policy";
+import { type Policy, type ResourceUnderTest, type Violation, withoutDuplicates, withoutRepeats } from "./pack/policy";
 import { describePrinciples, type PrincipleSum, sumByPrinciple } from "./pack/principles";
 import { describeProduction, inProduction, productionsOf } from "./pack/production";
 import { describeUnchecked, describeUnreadTypes, uncheckedIn } from "./pack/unchecked";
+import { type WorkloadRow, workloadRows } from "./pack/workload-table";
 import * as all from "./policies";
 import { isChecked } from "./resources/kubernetes";
 import { printable } from "./resources/values";
@@ -16,6 +17,7 @@ import { printable } from "./resources/values";
 export type { Exemption, Level, PackConfig } from "./pack/config";
 export type { Exempt } from "./pack/exemptions";
 export type { Policy, ResourceUnderTest, Violation } from "./pack/policy";
+export { describeWorkloads, type WorkloadRow } from "./pack/workload-table";
 
 export const policies: readonly Policy[] = Object.values(all).sort((one, other) =>
   one.metadata.name.localeCompare(other.metadata.name),
@@ -58,8 +60,7 @@ export function judge(
   assertLevels(config, policies);
   // The policies share caches for this list, and the caller may change its own.
   const resources = [...given];
-  const inputs = new Map(resources.map((each) => [each.urn, each]));
-  const whole = outputs?.map((each) => ({ ...each, declared: inputs.get(each.urn) })) ?? resources;
+  const whole = withOutputs(resources, outputs);
   const errors: string[] = [];
   const configured = policies.map((policy) => {
     const settings = settingsOf(config, policy.metadata.name);
@@ -74,7 +75,7 @@ export function judge(
   const pack = packSettingsIn(config);
   const productions = productionsOf(resources, pack, environment);
   const { onExempt, all: exempt } = exemptCollector();
-  const verdicts = configured.flatMap(({ policy, settings: own }): Verdict[] => {
+  const byPolicy = configured.map(({ policy, settings: own }): Verdict[] => {
     const { metadata, resource, stack } = policy;
     const level = levelOf(config, metadata);
     if (level === "disabled") {
@@ -95,7 +96,35 @@ export function judge(
       level: isEnforced(violation.since, pack) ? level : "advisory",
     }));
   });
+  const everything = (): Violation[] => [...byPolicy.flat(), ...exempt()];
+  const verdicts = policies.flatMap(({ metadata }, index) => {
+    const own = byPolicy[index] ?? [];
+    return levelOf(config, metadata) === "advisory" ? withoutRepeats(own, metadata, everything) : own;
+  });
   return { verdicts, exempt: exempt() };
+}
+
+/** What the rules for the whole stack get. */
+function withOutputs(
+  resources: readonly ResourceUnderTest[],
+  outputs: readonly ResourceUnderTest[] | undefined,
+): readonly ResourceUnderTest[] {
+  const inputs = new Map(resources.map((each) => [each.urn, each]));
+  return outputs?.map((each) => ({ ...each, declared: inputs.get(each.urn) })) ?? resources;
+}
+
+/** Each workload, and whether it has replicas, a health check and a bulkhead. It takes what `judge` took and returned. */
+export function workloadsOf(
+  resources: readonly ResourceUnderTest[],
+  { verdicts, exempt }: Judgement,
+  config: PackConfig = {},
+  { outputs, environment }: EvaluateOptions = {},
+): WorkloadRow[] {
+  const running = policies.filter(({ metadata }) => levelOf(config, metadata) !== "disabled");
+  const enabled = new Set(running.map(({ metadata }) => metadata.name));
+  const productions = productionsOf(resources, packSettingsIn(config), environment);
+  const stack = withOutputs([...resources], outputs);
+  return workloadRows(stack, { config, productions, enabled, violations: verdicts, exempt });
 }
 
 const principleByPolicy = new Map(policies.map(({ metadata }) => [metadata.name, metadata.principle]));

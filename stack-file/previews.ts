@@ -15,6 +15,7 @@ const inherited = [
   "sagas",
   "allowClusterChange",
   "strictPreviews",
+  "hasZones",
   "ingress",
 ];
 

@@ -37,6 +37,8 @@ export interface PlannedResource {
   deleteBeforeReplace?: boolean;
   replaceOnChanges?: string[];
   ignoreChanges?: string[];
+  /** For each property the URNs of the resources that its value comes from. */
+  propertyDependencies?: Record<string, string[]>;
   /** URN of its provider. Empty: the default one. */
   provider: string;
   /** How long the provider waits for its creation, e.g. `90m`. Empty: the default. */
@@ -163,10 +165,20 @@ function plannedOf(request: RegisterResourceRequest, urn: string, formerUrns: st
     deleteBeforeReplace: request.getDeletebeforereplace(),
     ignoreChanges: request.getIgnorechangesList(),
     replaceOnChanges: request.getReplaceonchangesList(),
+    propertyDependencies: sourcesOf(request),
     provider: providerUrn(request.getProvider()),
     createTimeout: request.getCustomtimeouts()?.getCreate() ?? "",
     secretProperties: properties.filter(([, value]) => isRpcSecret(value)).map(([name]) => name),
     // Without marks for secrets, because policies and reports read the values. A plan has no real ones.
     props: Object.fromEntries(properties.map(([name, value]) => [name, unwrapRpcSecret(value)])),
   };
+}
+
+function sourcesOf(request: RegisterResourceRequest): Record<string, string[]> {
+  const sources: Record<string, string[]> = {};
+  request.getPropertydependenciesMap().forEach((dependencies, property) => {
+    const urns = dependencies.getUrnsList();
+    if (urns.length > 0) sources[property] = [...urns].sort();
+  });
+  return sources;
 }

@@ -11,6 +11,8 @@ export interface PureRules {
   policies: object[];
   evaluate(resources: object[], config?: object): { message: string; level: string }[];
   judge(resources: object[], config?: object): { verdicts: { message: string; level: string }[] };
+  workloadsOf(resources: object[], judged: object, config?: object): object[];
+  describeWorkloads(rows: object[]): string[];
   sumUp(resources: object[], judged: object): string[];
   readConfig(file: string): object;
   engineConfig(config: object): object;

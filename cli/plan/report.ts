@@ -17,6 +17,8 @@ export interface Judgement {
   verdicts: Verdict[];
   /** How many there are. */
   policies: number;
+  /** The table of workloads, line by line. */
+  workloads?: string[];
   /** The violations by principle, and the counts of exemptions and exceptions. */
   summary?: string[];
   /** What they couldn't see, one line for each reason. */
@@ -43,7 +45,7 @@ export function planReport(
   stack: string,
   { resources: all, shownOutputs: outputs, unchecked }: Pick<Plan, "resources" | "shownOutputs" | "unchecked">,
   lines: Lines,
-  { verdicts, policies, summary: sums = [], unseen, production = [] }: Judgement,
+  { verdicts, policies, workloads = [], summary: sums = [], unseen, production = [] }: Judgement,
 ): string {
   // Providers and references to stacks create nothing.
   const resources = all.filter(({ type }) => !type.startsWith("pulumi:"));
@@ -58,6 +60,7 @@ export function planReport(
     ...tree(resources),
     ...section("Secrets that must exist, and that this stack doesn't make", awaitedSecrets(resources)),
     ...section("Not checked", uncheckedLines(unchecked, leftOpen)),
+    ...section("Replicas, health checks and bulkheads", workloads),
     "",
     `Policies: ${policies} checked`,
     ...(verdicts.length === 0 ? ["  no violation"] : [...violations, ...advice].map(lineOf)),

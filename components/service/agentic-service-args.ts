@@ -7,6 +7,7 @@ import type { TenantTier } from "../shared/tenant-tier";
 import type { DeepInput } from "../shared/inputs";
 import type { Autoscaling, ConsumerLag, Replicas } from "./autoscaling";
 import type { ContractArgs } from "./contract-args";
+import type { ServiceExceptions } from "./exceptions";
 import type { ServiceVolume } from "./files";
 import type { Isolation } from "./isolation";
 import type { FurtherPort } from "./ports";
@@ -29,6 +30,8 @@ export interface AgenticServiceArgs extends WorkloadArgs {
    * has pods only while `consumerLag` shows events.
    */
   replicas?: Replicas;
+  /** Reasons for one replica, for scaling to zero or for no health check. The policies ask for them in production. Default none. */
+  exceptions?: DeepInput<ServiceExceptions>;
   /** When the autoscaler adds replicas. */
   autoscaling?: DeepInput<Autoscaling>;
   /** False: there are always `replicas.min` replicas. Default true. */

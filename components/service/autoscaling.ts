@@ -171,10 +171,6 @@ export interface ScaledObjectSpec {
  */
 export const allowKedaTakeover = { "validations.keda.sh/hpa-ownership": "false" };
 
-/** Annotations of an autoscaler that may go below two replicas, with the reason that the policy `minimum-replicas` asks for. */
-export const idleAnnotations = ({ min }: Replicas): Record<string, string> | undefined =>
-  min < 2 ? { "omega-policies/idle": `its configuration says replicas.min: ${min}` } : undefined;
-
 /**
  * KEDA creates the HorizontalPodAutoscaler `keda-hpa-<name>` from it. It scales by the same use and by the lag of each topic, and
  * the highest result counts.

@@ -39,6 +39,7 @@ export type { ExternalDependency, HealthCheck, ServiceContract, ServiceDependenc
 export type { ContractArgs, ExternalDependencyArgs } from "./contract-args";
 export { callersOf } from "./contract-graph";
 export { ContractRegistry, type ContractRegistryArgs, type RegisteredService } from "./contract-registry";
+export type { ServiceExceptions } from "./exceptions";
 export type { ServiceFile, ServiceVolume } from "./files";
 export { dedicatedPlacement, type DedicatedPlacement, Isolation, isolationLabel } from "./isolation";
 export { Egress, type EgressArgs } from "./egress";

@@ -14,7 +14,6 @@ import {
   defaultAutoscaling,
   defaultReplicas,
   horizontalPodAutoscalerSpec,
-  idleAnnotations,
   isSingle,
   isStopped,
   ScaledObject,
@@ -27,6 +26,7 @@ import { contractAnnotations, healthBounds, metricsPath } from "./contract";
 import { filledContract } from "./contract-args";
 import { calledServices } from "./contract-graph";
 import { credentialsAnnotations, credentialsChangedAt } from "./credentials";
+import { idleAnnotation, singleReplicaAnnotation, unprobedAnnotation } from "./exceptions";
 import { probes } from "./health";
 import { Isolation, isolationLabel } from "./isolation";
 import { networkPolicySpec } from "./network-policy";
@@ -186,12 +186,12 @@ export function createDeployment(
     {
       metadata: {
         ...metadata,
-        annotations: derived(probed, (known) => ({
+        annotations: derived({ ...probed, exceptions: service.exceptions }, (known) => ({
           ...contractAnnotations(known.contract),
           ...annotations,
-          ...(service.isSingle ? { "omega-policies/single-replica": "its configuration says exactly one" } : {}),
+          ...(service.isSingle ? singleReplicaAnnotation(known.exceptions) : {}),
           ...(scalesToZero(replicas) ? { [scaleToZeroAnnotation]: "true" } : {}),
-          ...(isProbed(known) ? {} : { "omega-policies/unprobed": "it has no port, and its configuration no command" }),
+          ...(isProbed(known) ? {} : unprobedAnnotation(known.exceptions)),
         })),
       },
       spec: {
@@ -255,15 +255,22 @@ export function createAutoscaler(service: ServiceObjects, deployment: pulumi.Res
     ...(service.release === undefined ? {} : { target: rolloutKind }),
   }));
   const options = { ...child, dependsOn: [deployment] };
-  const annotations = idleAnnotations(replicas);
+  const exceptions = service.exceptions ?? {};
   if (consumerLag !== undefined) {
     const spec = derived(scaling, (known) => unwrapped(consumerLag, (lag) => scaledObjectSpec(known, lag)));
+    const annotations = derived(exceptions, (reasons) => idleAnnotation(replicas.min, reasons));
     new ScaledObject(`${name}-scaled-object`, { metadata: { ...metadata, annotations }, spec }, options);
   } else if (!service.isSingle) {
     new kubernetes.autoscaling.v2.HorizontalPodAutoscaler(
       `${name}-autoscaler`,
       {
-        metadata: { ...metadata, annotations: { ...allowKedaTakeover, ...annotations } },
+        metadata: {
+          ...metadata,
+          annotations: derived(exceptions, (reasons) => ({
+            ...allowKedaTakeover,
+            ...idleAnnotation(replicas.min, reasons),
+          })),
+        },
         spec: derived(scaling, horizontalPodAutoscalerSpec),
       },
       options,

@@ -1,5 +1,6 @@
 import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { aws } from "../resources/aws";
+import { type Consumer, consumersOf } from "../resources/consumers";
 import { stores } from "../resources/data-stores";
 import {
   accessRulesOf,
@@ -11,12 +12,13 @@ import {
   type Topic,
   topicsOf,
 } from "../resources/kafka";
-import { kindOf, ofKind } from "../resources/kubernetes";
+import { hasReason, kindOf, ofKind } from "../resources/kubernetes";
 import { mskSubscriptionsOf } from "../resources/msk";
 import { checkRequirements, isSetTo } from "../resources/requirements";
 import {
   type Answer,
   at,
+  equal,
   isMissing,
   isRecord,
   parsedJson,
@@ -40,7 +42,8 @@ export const deadLetters = definePolicy<object>({
   resource: (resource) => addedIn("0.2.0", checkDelivery(resource)),
   stack: (resources) => {
     const topics = topicsOf(resources);
-    const inStrimzi = subscriptionsOf(resources, topics).flatMap(({ user, ...subscription }) =>
+    const ofUsers = subscriptionsOf(resources, topics);
+    const inStrimzi = ofUsers.flatMap(({ user, ...subscription }) =>
       checkSubscription(topics, {
         ...subscription,
         resource: user,
@@ -49,22 +52,26 @@ export const deadLetters = definePolicy<object>({
         grant: "add an ACL that allows Write for",
       }),
     );
-    const inMsk = mskSubscriptionsOf(resources)
-      .filter(({ topic, clusterArn }) => hasTopic(topics, topic, clusterArn) === true)
-      .flatMap(({ policy, clusterArn, ...subscription }) =>
-        checkSubscription(topics, {
-          ...subscription,
-          resource: policy,
-          path: "policy",
-          cluster: clusterArn,
-          grant: "allow kafka-cluster:WriteData for",
-        }),
-      );
+    const ofRoles = mskSubscriptionsOf(resources).filter(
+      ({ topic, clusterArn }) => hasTopic(topics, topic, clusterArn) === true,
+    );
+    const inMsk = ofRoles.flatMap(({ policy, clusterArn, ...subscription }) =>
+      checkSubscription(topics, {
+        ...subscription,
+        resource: policy,
+        path: "policy",
+        cluster: clusterArn,
+        grant: "allow kafka-cluster:WriteData for",
+      }),
+    );
+    const subscribers = new Set([...ofUsers.map(({ user }) => user), ...ofRoles.map(({ policy }) => policy)]);
+    const others = consumersOf(resources).filter(({ resource }) => !subscribers.has(resource));
     return [
       ...topics.flatMap((topic) => checkRetries(topic, topics)),
       ...checkQueues(resources),
       ...inStrimzi,
       ...addedIn("0.2.0", inMsk),
+      ...others.flatMap((consumer) => checkConsumer(consumer, topics)),
     ];
   },
 });
@@ -93,6 +100,27 @@ function checkSubscription(topics: readonly Topic[], subscriber: Subscriber): Fi
   return exists === true && mayWrite(name) === false
     ? [{ resource, path, reason, fix: `${grant} the topic ${name}` }]
     : [];
+}
+
+/** As Kafka Connect, Spring and others call them. */
+const usualDeadLetters = /dead[-_.]?letter|(^|[-_.])(dlq|dlt|dead|errors?|failed|failures|parking[-_.]?lot)($|[-_.])/i;
+
+/** For a consumer whose group doesn't say what it reads, any dead-letter topic that it may write to is enough. */
+function checkConsumer({ resource, path, cluster, exceptions, may }: Consumer, all: readonly Topic[]): Finding[] {
+  const topics = all.filter((topic) => equal(topic.cluster, cluster) !== false);
+  if (hasReason(exceptions, "no-dead-letters") !== false || topics.some(({ name }) => name === unknown)) return [];
+  const names = topics.map(({ name }) => textOf(name)).sort();
+  if (names.some((name) => usualDeadLetters.test(name) && may("Write", name) !== false)) return [];
+  // A topic that it also writes is its own state, as a schema registry's is.
+  const read = names.find(
+    (name) => !usualDeadLetters.test(name) && may("Read", name) === true && may("Write", name) === false,
+  );
+  if (read === undefined) return [];
+  const reason = "lets it consume, but it may write to no dead-letter topic for messages that it can't process";
+  const fix =
+    `create a topic such as ${read}.dead-letter, and let the consumer write to it; if it skips such messages or keeps ` +
+    "them elsewhere, say so in the annotation or tag omega-policies/no-dead-letters";
+  return [{ resource, path, reason, fix, since: "0.4.0" }];
 }
 
 const isQueueArn = isSetTo("the ARN of a dead-letter queue");

@@ -40,14 +40,14 @@ export const encryptedStorage = definePolicy<StorageConfig>({
     },
   },
   resource: (resource, { requireOwnKeys }) => [
-    ...checkRequirements(resource, requirements),
+    ...checkStore(resource, requirements),
     // A read replica has the encryption of its source.
     ...ofKind([resource], stores.rdsInstance)
       .filter(({ props }) => isFilled(at(props, "replicateSourceDb")) === false)
       .flatMap((database) =>
-        checkRequirements(database, { [stores.rdsInstance]: [["storageEncrypted", isTrue, unencryptedReason]] }),
+        checkStore(database, { [stores.rdsInstance]: [["storageEncrypted", isTrue, unencryptedReason]] }),
       ),
-    ...(requireOwnKeys ? checkRequirements(resource, ownKeyRequirements) : []),
+    ...(requireOwnKeys ? checkStore(resource, ownKeyRequirements) : []),
     ...ofKind([resource], stores.storageClass).flatMap(checkClass),
   ],
   // S3 always encrypts, by default with its own key.
@@ -57,7 +57,7 @@ export const encryptedStorage = definePolicy<StorageConfig>({
       ...(some(
         ofKind(resources, aws.encryptionByDefault).map(({ props }) => equal(at(props, "enabled") ?? true, true)),
       ) === false
-        ? resources.flatMap((resource) => checkRequirements(resource, diskRequirements))
+        ? resources.flatMap((resource) => checkStore(resource, diskRequirements))
         : []),
       ...(requireOwnKeys
         ? ofKind(resources, stores.bucket, stores.bucketV2)
@@ -73,6 +73,15 @@ export const encryptedStorage = definePolicy<StorageConfig>({
     ];
   },
 });
+
+/** Types whose encryption an update changes without replacing anything. */
+const changedInPlace = /^aws:(s3|sqs|kinesis|redshift|ec2\/launchTemplate)/;
+
+const replacementWarning =
+  "if it exists already, that may replace it with an empty one, so restore a copy of its data instead";
+
+const checkStore = (store: Resource, wanted: Requirements): Finding[] =>
+  checkRequirements(store, wanted, changedInPlace.test(store.type) ? undefined : replacementWarning);
 
 const unencryptedReason = "so everybody with access to a disk or a snapshot can read the data";
 

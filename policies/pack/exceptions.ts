@@ -1,4 +1,5 @@
-import { count, isRecord, type Value } from "../resources/values";
+import { at, count, isRecord, list, textOf, type Value } from "../resources/values";
+import { isPlatformNote } from "../resources/platform-notes";
 import { valuesAt } from "../resources/requirements";
 import { exceptionNames } from "../resources/resource";
 import { isSupported, type ResourceUnderTest, toResource } from "./policy";
@@ -11,12 +12,13 @@ export interface Exception {
   reason: string;
 }
 
-/** Where policies look for exceptions in Kubernetes and AWS. */
+/** Where policies look for exceptions in Kubernetes and the clouds. */
 const maps = [
   "metadata.annotations",
   "spec.template.metadata.annotations",
   "spec.jobTemplate.spec.template.metadata.annotations",
   "spec.kafka.listeners[].configuration.bootstrap.annotations",
+  "annotations",
   "tags",
 ];
 
@@ -28,12 +30,13 @@ export function exceptionsIn(resources: readonly ResourceUnderTest[]): Exception
     const { type, name: resource, urn, props } = toResource(subject);
     const entries = type.startsWith("cloudflare:")
       ? texts.flatMap((path) => valuesAt(props, path)).flatMap(({ value }) => entriesInText(value))
-      : maps
-          .flatMap((path) => valuesAt(props, path))
-          .flatMap(({ value }) => (isRecord(value) ? Object.entries(value) : []));
+      : maps.flatMap((path) => valuesAt(props, path)).flatMap(({ value }) => entriesOf(value));
     return entries.flatMap(([key, reason]): Exception[] => {
-      const name = names.get(key);
-      return name !== undefined && typeof reason === "string" && reason.trim() !== ""
+      const name = names.get(key.replace(":", "/"));
+      return name !== undefined &&
+        typeof reason === "string" &&
+        reason.trim() !== "" &&
+        !isPlatformNote(subject, reason)
         ? [{ name, resource, urn, reason }]
         : [];
     });
@@ -41,6 +44,10 @@ export function exceptionsIn(resources: readonly ResourceUnderTest[]): Exception
 }
 
 const names = new Map(exceptionNames.map((name) => [`omega-policies/${name}`, name]));
+
+/** The tags of an Auto Scaling group are a list. */
+const entriesOf = (map: Value): [key: string, reason: Value][] =>
+  isRecord(map) ? Object.entries(map) : list(map).map((tag) => [textOf(at(tag, "key")), at(tag, "value")]);
 
 const entriesInText = (text: Value): [key: string, reason: Value][] =>
   typeof text === "string"

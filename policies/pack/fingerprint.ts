@@ -11,7 +11,7 @@ export const withoutPositions = (path: string): string => path.replace(/\[\d+\]/
  *
  * A finding's extent follows after a dash, if it is known.
  */
-export function fingerprintOf({ resource, path, reason, evidence, extent }: Finding): string {
+export function fingerprintOf({ resource, path, reason, formerReason = reason, evidence, extent }: Finding): string {
   const items = itemsOnPath(resource.props, path).filter(isRecord);
   const identities = items.map((item, index): Value => {
     const name = at(item, "name");
@@ -19,7 +19,12 @@ export function fingerprintOf({ resource, path, reason, evidence, extent }: Find
     // Subjects of a role binding can have the same name.
     return { name, kind: at(item, "kind"), namespace: at(item, "namespace") };
   });
-  const parts = [withoutPositions(path), withoutPositions(reason), ...identities.map(canonical), canonical(evidence)];
+  const parts = [
+    withoutPositions(path),
+    withoutPositions(formerReason),
+    ...identities.map(canonical),
+    canonical(evidence),
+  ];
   const what = hashOf(JSON.stringify(parts));
   return extent === undefined || hasUnknown(extent) ? what : `${what}-${hashOf(canonical(extent))}`;
 }

@@ -2,7 +2,7 @@ import { withPlaintexts } from "../resources/values";
 import type { ResourceUnderTest } from "./policy";
 
 /** A resource in the CLI's files. */
-interface Stored {
+export interface Stored {
   urn?: unknown;
   type?: unknown;
   parent?: unknown;
@@ -10,6 +10,7 @@ interface Stored {
   outputs?: unknown;
   protect?: unknown;
   ignoreChanges?: string[];
+  propertyDependencies?: ResourceUnderTest["propertyDependencies"];
   /** Whether the stack only reads it. */
   external?: unknown;
   /** Whether it is replaced, and will be deleted. */
@@ -31,8 +32,8 @@ export interface StackContent {
   inputs: ResourceUnderTest[];
   /** With ids, and with the defaults of providers and API servers. */
   outputs: ResourceUnderTest[];
-  /** What version 0.1.0 read: also resources that the stack only reads, but no secrets. */
-  formerly(from: "inputs" | "outputs"): ResourceUnderTest[];
+  /** What version 0.1.0 read of a file: also resources that the stack only reads, but no secrets. */
+  formerly?: (from: "inputs" | "outputs") => ResourceUnderTest[];
   /** By URN. */
   origins: Map<string, Origin>;
   /** Resources that a preview left out because they don't change. */
@@ -111,9 +112,13 @@ function fromStates(states: readonly Stored[]): Omit<StackContent, "unchangedRes
   };
 }
 
-function toResource({ urn, type, protect, ignoreChanges }: Named, given: unknown): ResourceUnderTest {
+function toResource(
+  { urn, type, protect, ignoreChanges, propertyDependencies }: Named,
+  given: unknown,
+): ResourceUnderTest {
   const props = typeof given === "object" && given !== null ? { ...given } : {};
-  return { type, name: urn.split("::").slice(3).join("::"), urn, props, isProtected: protect === true, ignoreChanges };
+  const name = urn.split("::").slice(3).join("::");
+  return { type, name, urn, props, isProtected: protect === true, ignoreChanges, propertyDependencies };
 }
 
 function originOf(state: Stored): Origin {

@@ -1,6 +1,7 @@
 import type { Severity } from "@pulumi/policy";
 import { type Finding, isLater, later, type Resource, type Version } from "../resources/resource";
-import { isRecord, matchesPattern, toValue, unknown } from "../resources/values";
+import { append, isRecord, matchesPattern, toValue, unknown } from "../resources/values";
+import { workloadKindOf } from "../workload-kinds";
 import {
   assertConfig,
   defaultsOf,
@@ -27,6 +28,8 @@ export interface Metadata {
   readonly level?: Level;
   /** The version that added the policy. It is advisory until the setting `enforceVersion` reaches that version. */
   readonly since?: Version;
+  /** A policy that reports some of the same properties. While this one is advisory, it leaves those out. */
+  readonly yieldsTo?: string;
   readonly principle: Principle;
   readonly severity: Severity;
   /** What the policy requires, in one sentence. */
@@ -49,6 +52,8 @@ export interface ResourceUnderTest {
   declared?: ResourceUnderTest;
   /** Paths in the option `ignoreChanges`. */
   ignoreChanges?: readonly string[];
+  /** For each property the URNs of the resources that its value comes from. */
+  propertyDependencies?: Record<string, readonly string[] | null>;
 }
 
 /** Marks findings of a check that this version added. */
@@ -68,6 +73,8 @@ export interface Violation {
   fingerprint: string;
   /** The version that added the check, if it wasn't the first. */
   since?: Version;
+  /** The violations that this one sums up. Exemptions name their paths and fingerprints. */
+  parts?: Violation[];
 }
 
 /** Gets each violation that isn't reported, with the exemption that covers it. */
@@ -132,16 +139,19 @@ export function definePolicy<C>({ settings: own, resource, stack, ...metadata }:
   };
 }
 
-/** Whether rules can check the resource. They know Kubernetes, AWS and Cloudflare, and the AWS provider itself. */
+/** Whether rules can check the resource. They know Kubernetes, AWS and Cloudflare, the AWS provider itself, and workloads in other clouds. */
 export function isSupported(resource: ResourceUnderTest): boolean {
-  return /^((kubernetes|aws|cloudflare):|pulumi:providers:aws$)/.test(resource.type);
+  return (
+    /^((kubernetes|aws|cloudflare):|pulumi:providers:aws$)/.test(resource.type) ||
+    workloadKindOf(resource) !== undefined
+  );
 }
 
 /** Caches, because every policy checks the same resources. Nobody may change a list that was checked. */
 const converted = new WeakMap<ResourceUnderTest, Resource>();
 const convertedLists = new WeakMap<readonly ResourceUnderTest[], Resource[]>();
 
-function toResources(subjects: readonly ResourceUnderTest[]): Resource[] {
+export function toResources(subjects: readonly ResourceUnderTest[]): Resource[] {
   const before = convertedLists.get(subjects);
   if (before !== undefined) return before;
   const resources = subjects.filter(isSupported).map(toResource);
@@ -165,6 +175,7 @@ export function toResource(subject: ResourceUnderTest): Resource {
     isProtected,
     declared,
     ignoreChanges: subject.ignoreChanges,
+    propertyDependencies: subject.propertyDependencies,
   };
   converted.set(subject, resource);
   return resource;
@@ -179,26 +190,55 @@ function toViolations(
 ): Violation[] {
   if (findings.length === 0) return [];
   const day = today.toISOString().slice(0, 10);
-  const violations = findings.flatMap((finding) => {
-    const { resource, path, reason, fix = metadata.fix } = finding;
-    const since = later(finding.since, metadata.since);
-    const fingerprint = fingerprintOf(finding);
+  const groups = new Map<string | Finding, Reported[]>();
+  for (const finding of findings) {
+    const { resource, path, group } = finding;
+    const violation = violationOf(metadata, finding);
+    const { fingerprint, since } = violation;
     const matching = exempt.filter(
       (exemption) =>
-        isSameViolation(exemption.fingerprint ?? fingerprint, fingerprint) && applies(exemption, resource, path),
+        isSameViolation(exemption.fingerprint ?? fingerprint, fingerprint) &&
+        [path, group?.path ?? path].some((place) => applies(exemption, resource, place)),
     );
     const valid = matching.find((exemption) => day <= exemption.expires);
-    const expired = (valid === undefined ? matching : []).map(
-      (exemption) => ` Its exemption ("${exemption.reason}") expired on ${exemption.expires}.`,
-    );
-    const { type, name, urn } = resource;
-    const message = `${metadata.name}: ${name} (${type}) ${path}: ${reason}.${expired.join("")} Fix: ${fix}.`;
-    const violation = { policy: metadata.name, resource: name, type, urn, path, message, fix, fingerprint, since };
-    if (valid === undefined) return [violation];
-    onExempt?.(violation, valid);
-    return [];
-  });
-  return withoutDuplicates(violations);
+    if (valid !== undefined) onExempt?.(violation, valid);
+    else append(groups, group ? `${resource.urn} ${group.path} ${since}` : finding, { finding, expired: matching });
+  }
+  return withoutDuplicates([...groups.values()].flatMap((members) => summedUp(metadata, members)));
+}
+
+interface Reported {
+  finding: Finding;
+  expired: Exemption[];
+}
+
+function summedUp(metadata: Metadata, members: readonly Reported[]): Violation[] {
+  const parts = members.map(({ finding, expired }) => violationOf(metadata, finding, expired));
+  const findings = members.map(({ finding }) => finding);
+  const [first] = findings;
+  if (first?.group === undefined || parts.length === 1) return parts;
+  const { resource, group, since } = first;
+  const sum = { resource, path: group.path, since, ...group.sumUp(findings) };
+  const expired = members.flatMap((member) => member.expired);
+  return [{ ...violationOf(metadata, sum, expired), parts }];
+}
+
+function violationOf(metadata: Metadata, finding: Finding, expired: readonly Exemption[] = []): Violation {
+  const { resource, path, reason, fix = metadata.fix } = finding;
+  const { type, name, urn } = resource;
+  const notes = new Set(expired.map((each) => ` Its exemption ("${each.reason}") expired on ${each.expires}.`));
+  const message = `${metadata.name}: ${name} (${type}) ${path}: ${reason}.${[...notes].join("")} Fix: ${fix}.`;
+  const fingerprint = fingerprintOf(finding);
+  const since = later(finding.since, metadata.since);
+  return { policy: metadata.name, resource: name, type, urn, path, message, fix, fingerprint, since };
+}
+
+/** Leaves out the violations at places where the policy `yieldsTo` has found one. */
+export function withoutRepeats<V extends Violation>(own: V[], { yieldsTo }: Metadata, others: () => Violation[]): V[] {
+  if (yieldsTo === undefined || own.length === 0) return own;
+  const placeOf = ({ urn, path }: Violation): string => `${urn} ${path}`;
+  const taken = new Set(others().flatMap((other) => (other.policy === yieldsTo ? [placeOf(other)] : [])));
+  return own.filter((violation) => !taken.has(placeOf(violation)));
 }
 
 /** If an old and a new check report the same violation, it counts as old. */

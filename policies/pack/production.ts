@@ -1,3 +1,4 @@
+import { later } from "../resources/resource";
 import { at, matchesPattern, parsedJson, toValue } from "../resources/values";
 import { formerProduction } from "./config";
 import { packName, type PackSettings } from "./pack-settings";
@@ -103,7 +104,10 @@ export function inProduction(policy: Policy, settings: object, all: readonly Pro
   if (labelled.length === productions.length) return run;
   const now = { ...settings, stacks: productions.map(({ stack }) => stack) };
   return (rule) =>
-    withoutDuplicates([...run(rule), ...rule(now).map((each): Violation => ({ ...each, since: "0.3.0" }))]);
+    withoutDuplicates([
+      ...run(rule),
+      ...rule(now).map((each): Violation => ({ ...each, since: later(each.since, "0.3.0") })),
+    ]);
 }
 
 /** Version 0.1.0 knew only names that begin with `prod`, so by default the violations of further stacks count as added later. */

@@ -97,7 +97,7 @@ function checkVolumes(resource: Resource, pod: Pod): Finding[] {
         resource,
         path: `${pod.path}.volumes[${index}].${key}`,
         reason: "is set, so the node mounts storage that no administrator has provided",
-        fix: `use persistentVolumeClaim in place of ${key}`,
+        fix: `use persistentVolumeClaim in place of ${key}, bound to the same storage so that its data stays`,
       })),
   );
 }

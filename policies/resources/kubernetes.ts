@@ -51,15 +51,20 @@ export const isChecked = (resource: Pick<Resource, "type">): boolean => checkedK
 const byKind = new WeakMap<readonly Resource[], Map<string, Resource[]>>();
 
 export function ofKind(resources: readonly Resource[], ...kinds: string[]): readonly Resource[] {
-  const [only = "", ...others] = kinds;
   kinds.forEach(markAsChecked);
-  if (others.length > 0 || resources.length === 1) return resources.filter((each) => kinds.includes(kindOf(each)));
-  const before = byKind.get(resources);
-  if (before !== undefined) return before.get(only) ?? none;
-  const sorted = new Map<string, Resource[]>();
-  for (const resource of resources) append(sorted, kindOf(resource), resource);
-  byKind.set(resources, sorted);
-  return sorted.get(only) ?? none;
+  const select = (): Resource[] => resources.filter((each) => kinds.includes(kindOf(each)));
+  if (resources.length === 1) return select();
+  const index = byKind.get(resources) ?? indexKinds(resources);
+  const key = kinds.join(" ");
+  if (kinds.length > 1 && !index.has(key)) index.set(key, select());
+  return index.get(key) ?? none;
+}
+
+function indexKinds(resources: readonly Resource[]): Map<string, Resource[]> {
+  const index = new Map<string, Resource[]>();
+  for (const resource of resources) append(index, kindOf(resource), resource);
+  byKind.set(resources, index);
+  return index;
 }
 
 const none: readonly Resource[] = [];

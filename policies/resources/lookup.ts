@@ -2,7 +2,20 @@
 import type { Resource } from "./resource";
 import { namespaceOf, objectName, ofKind, perList, selects } from "./kubernetes";
 import { podOf } from "./pods";
-import { type Answer, append, at, equal, every, isRecord, textOf, type Unknown, unknown, type Value } from "./values";
+import {
+  type Answer,
+  append,
+  at,
+  equal,
+  every,
+  isRecord,
+  list,
+  present,
+  textOf,
+  type Unknown,
+  unknown,
+  type Value,
+} from "./values";
 
 /** Finds an object. The answer is unknown if it may be one whose name or namespace is unknown. */
 export type NameIndex = (namespace: Value, name: Value) => Resource | Unknown | undefined;
@@ -61,3 +74,24 @@ export const podLabels = (resource: Resource): Value => at(podOf(resource)?.meta
 export const withPods = perList((resources) => resources.filter((resource) => podOf(resource) !== undefined));
 
 export const podsByLabels = perList((resources) => byLabels(withPods(resources), podLabels));
+
+/** The Services that certainly lead to each workload's pods. */
+export const servicesByWorkload = perList((resources) => {
+  const services = new Map<Resource, Resource[]>();
+  for (const service of ofKind(resources, "core:Service")) {
+    const matchLabels = at(service.props, "spec", "selector");
+    if (!isRecord(matchLabels) || Object.keys(matchLabels).length === 0) continue;
+    for (const [workload, isSelected] of podsByLabels(resources)(namespaceOf(service), { matchLabels })) {
+      if (isSelected === true) append(services, workload, service);
+    }
+  }
+  return services;
+});
+
+/** Namespaces whose LimitRange gives containers a memory limit. */
+export const namespacesWithMemoryDefault = perList((resources) => {
+  const ranges = ofKind(resources, "core:LimitRange").filter(({ props }) =>
+    list(at(props, "spec", "limits")).some((limit) => present(at(limit, "default", "memory")) !== false),
+  );
+  return new Set(ranges.map(namespaceOf));
+});

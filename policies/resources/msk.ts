@@ -12,14 +12,18 @@ export interface MskSubscription {
   mayWrite: (topic: string) => Answer;
 }
 
-export function mskSubscriptionsOf(resources: readonly Resource[]): MskSubscription[] {
-  // The inline policies of a role add up.
+/** The inline policies of a role add up. */
+export function policiesByRole(resources: readonly Resource[]): Resource[][] {
   const byRole = new Map<Value | Resource, Resource[]>();
   for (const policy of ofKind(resources, aws.iamRolePolicy, aws.iamPolicy)) {
     const role = at(policy.props, "role");
     append(byRole, typeof role === "string" ? role : policy, policy);
   }
-  return [...byRole.values()].flatMap((policies) =>
+  return [...byRole.values()];
+}
+
+export function mskSubscriptionsOf(resources: readonly Resource[]): MskSubscription[] {
+  return policiesByRole(resources).flatMap((policies) =>
     policies.flatMap((policy) =>
       allowedResources(policy, "kafka-cluster:AlterGroup").flatMap((arn): MskSubscription[] => {
         const [, account, cluster, consumer, topic] =
@@ -39,7 +43,7 @@ export function mskSubscriptionsOf(resources: readonly Resource[]): MskSubscript
   );
 }
 
-function allowedResources(policy: Resource, action: string): Value[] {
+export function allowedResources(policy: Resource, action: string): Value[] {
   return statementsIn(policy, "policy").flatMap((statement): Value[] => {
     if (statement === unknown) return [unknown];
     const isAllowed =

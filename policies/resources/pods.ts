@@ -136,3 +136,10 @@ export function mayBeCalled(workload: Resource): boolean {
   const hasPort = containersOf(pod).some(({ container }) => list(at(container, "ports")).length > 0);
   return hasPort || !kindOf(workload).startsWith("batch:");
 }
+
+/** A bare pod that isn't always restarted ends, as a Job's pod does. */
+export function runsToItsEnd(workload: Resource): boolean {
+  const kind = kindOf(workload);
+  if (kind !== "core:Pod") return kind.startsWith("batch:");
+  return (at(workload.props, "spec", "restartPolicy") ?? "Always") !== "Always";
+}

@@ -11,6 +11,8 @@ export interface Resource {
   declared?: Resource;
   /** Paths in the option `ignoreChanges`. */
   ignoreChanges?: readonly string[];
+  /** For each property the URNs of the resources that its value comes from. */
+  propertyDependencies?: Record<string, readonly string[] | null>;
 }
 
 /** A property of a resource that breaks a rule. */
@@ -18,6 +20,10 @@ export interface Finding {
   resource: Resource;
   path: string;
   reason: string;
+  /** The released wording of the reason, whose hash baselines store. */
+  formerReason?: string;
+  /** Findings of one group are reported as one violation. Exemptions and baselines still name each. */
+  group?: FindingGroup;
   /** Replaces the policy's general fix. */
   fix?: string;
   /** What could get worse while path and reason stay the same, e.g. a rule's ports. Baselines store its hash. Never a secret. */
@@ -28,8 +34,15 @@ export interface Finding {
   since?: Version;
 }
 
+export interface FindingGroup {
+  /** Identifies the group within its resource. */
+  path: string;
+  /** The reason and the fix for two or more of its findings. */
+  sumUp: (findings: readonly Finding[]) => { reason: string; fix?: string };
+}
+
 /** The versions of the pack that added checks, oldest first. */
-export const versions = ["0.1.0", "0.2.0", "0.3.0"] as const;
+export const versions = ["0.1.0", "0.2.0", "0.3.0", "0.4.0"] as const;
 
 export type Version = (typeof versions)[number];
 
@@ -62,6 +75,10 @@ export const exceptionNames = [
   "shared",
   "one-pool",
   "no-proxy",
+  "unbounded",
+  "unscraped",
+  "overlapping",
+  "no-dead-letters",
 ] as const;
 
 export type ExceptionName = (typeof exceptionNames)[number];

@@ -13,6 +13,7 @@ import {
 } from "../resources/istio";
 import { ofKind } from "../resources/kubernetes";
 import { at, isMissing, isRecord, textOf, unknown, type Value } from "../resources/values";
+import { brokenPromises, promiseDefaults } from "../workload-kinds";
 
 /** The limits of a class. A subset with its name must keep to them, any other connection pool to those of one class. */
 interface TrafficClass {
@@ -23,6 +24,7 @@ interface TrafficClass {
 
 interface BulkheadConfig extends MeshConfig {
   classes: TrafficClass[];
+  maxInstances: number;
 }
 
 const limitSchema = { type: "integer", minimum: 1 } as const;
@@ -32,12 +34,18 @@ export const bulkheadLimits = definePolicy<BulkheadConfig>({
   family: "traffic",
   principle: "Ω6",
   severity: "high",
-  description: "Every DestinationRule limits the requests in flight and in the queue, also in its subsets and ports.",
-  protects: "one slow dependency that uses up all connections and threads of its callers",
+  description:
+    "Every workload has a limit on its memory, its scale or its concurrent requests. Every DestinationRule limits the requests in flight and in the queue, also in its subsets and ports.",
+  protects: "one slow or overloaded workload that uses up the connections, the memory or the quota of all others",
   fix: "set connectionPool.tcp.maxConnections and connectionPool.http.http1MaxPendingRequests, and for HTTP/2 maxConcurrentStreams",
   url: "https://istio.io/latest/docs/reference/config/networking/destination-rule/#ConnectionPoolSettings",
   settings: {
     ...meshSettings,
+    maxInstances: {
+      ...limitSchema,
+      default: promiseDefaults.maxInstances,
+      description: "Highest maximum of instances, or of a function's concurrent calls, that counts as a limit.",
+    },
     classes: {
       type: "array",
       minItems: 1,
@@ -63,27 +71,32 @@ export const bulkheadLimits = definePolicy<BulkheadConfig>({
         ...(declaresHttp2(pool.value) ? checkStreams(rule, pool) : []),
       ]),
     ),
-  // Often only the Service's ports show which protocol a connection pool carries.
-  stack: (resources, mesh) => {
-    const rules = destinationRules(resources);
-    const servicesOf = new Map<Resource, Resource[]>(rules.map((rule) => [rule, []]));
-    for (const service of ofKind(resources, "core:Service")) {
-      for (const rule of candidatesFor(rules, hostOfRule, service, mesh.clusterDomain)) {
-        if (matchRule(rule, service, mesh).answer === true) servicesOf.get(rule)?.push(service);
-      }
-    }
-    return rules.flatMap((rule) => {
-      const fitting = servicesOf.get(rule) ?? [];
-      const [http, http2] = [fitting.flatMap(httpPorts), fitting.flatMap(http2Ports)];
-      const isFor = ({ port }: TrafficSetting, ports: Value[]): boolean =>
-        port === undefined ? ports.length > 0 : ports.includes(port);
-      return trafficSettingsOf(rule, "connectionPool").flatMap((pool) => [
-        ...(isFor(pool, http2) && !declaresHttp2(pool.value) ? checkStreams(rule, pool) : []),
-        ...(isFor(pool, http) && isForTcp(pool.value) ? [unlimitedFinding(rule, pool, pendingField)] : []),
-      ]);
-    });
-  },
+  stack: (resources, config) => [
+    ...checkProtocols(resources, config),
+    ...brokenPromises("bulkhead", resources, config),
+  ],
 });
+
+/** Often only the Service's ports show which protocol a connection pool carries. */
+function checkProtocols(resources: readonly Resource[], mesh: MeshConfig): Finding[] {
+  const rules = destinationRules(resources);
+  const servicesOf = new Map<Resource, Resource[]>(rules.map((rule) => [rule, []]));
+  for (const service of ofKind(resources, "core:Service")) {
+    for (const rule of candidatesFor(rules, hostOfRule, service, mesh.clusterDomain)) {
+      if (matchRule(rule, service, mesh).answer === true) servicesOf.get(rule)?.push(service);
+    }
+  }
+  return rules.flatMap((rule) => {
+    const fitting = servicesOf.get(rule) ?? [];
+    const [http, http2] = [fitting.flatMap(httpPorts), fitting.flatMap(http2Ports)];
+    const isFor = ({ port }: TrafficSetting, ports: Value[]): boolean =>
+      port === undefined ? ports.length > 0 : ports.includes(port);
+    return trafficSettingsOf(rule, "connectionPool").flatMap((pool) => [
+      ...(isFor(pool, http2) && !declaresHttp2(pool.value) ? checkStreams(rule, pool) : []),
+      ...(isFor(pool, http) && isForTcp(pool.value) ? [unlimitedFinding(rule, pool, pendingField)] : []),
+    ]);
+  });
+}
 
 function declaresHttp2(pool: Value): boolean {
   return at(pool, "http", "h2UpgradePolicy") === "UPGRADE" || at(pool, "http", "useClientProtocol") === true;

@@ -1,14 +1,12 @@
-import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { aws } from "../resources/aws";
+import { checksIn, hasStatusCheck, isInside, lengthsOf } from "../resources/chaos-workflows";
 import { kindOf, markAsChecked, ofKind } from "../resources/kubernetes";
 import { checkRequirements, describeValue, isLike, isSetTo, type Requirements } from "../resources/requirements";
 import {
   type Answer,
-  append,
   at,
   empty,
-  equal,
-  every,
   isMissing,
   isRecord,
   list,
@@ -121,7 +119,7 @@ function checkWorkflow(resource: Resource, path: string): Finding[] {
   const ends = (each: Value): Answer => present(at(each, "deadline"));
   const isWatched = isInside(templates, hasStatusCheck(templates));
   const isEnded = isInside(templates, ends);
-  return templates.flatMap((template, index) => {
+  const findings = templates.flatMap((template, index) => {
     const type = at(template, "templateType");
     if (typeof type !== "string" || harmlessTemplates.includes(type)) return [];
     const place = `${path}.templates[${index}]`;
@@ -144,6 +142,47 @@ function checkWorkflow(resource: Resource, path: string): Finding[] {
       isProblem ? [{ resource, path: `${place}.${field}`, reason, fix }] : [],
     );
   });
+  if (findings.length > 0) return findings;
+  const gaps = [...checkTasks(resource, path, templates, isWatched), ...checkEarlyEnds(resource, path, templates)];
+  return addedIn("0.4.0", gaps);
+}
+
+/** A Task may cause faults too, e.g. by requests with a header. It counts as one if a status check runs beside it, or beside one like it. */
+function checkTasks(
+  resource: Resource,
+  path: string,
+  templates: readonly Value[],
+  isWatched: (template: Value) => Answer,
+): Finding[] {
+  const imageOf = (task: Value): Value => at(task, "task", "container", "image");
+  const tasks = templates.filter((each) => at(each, "templateType") === "Task");
+  const faultImages = new Set(tasks.filter((task) => isWatched(task) === true).map(imageOf));
+  const isBesideCheck = isInside(templates, (around) => checksIn(around, templates).length > 0);
+  return tasks
+    .filter((task) => isWatched(task) === false && imageOf(task) !== unknown)
+    .filter((task) => isBesideCheck(task) === true || faultImages.has(imageOf(task)))
+    .map((task) => ({
+      resource,
+      path: `${path}.templates[${templates.indexOf(task)}].templateType`,
+      reason: "is a Task of the experiment that no status check can abort",
+      fix: "run it in a Parallel template, next to a Continuous StatusCheck with abortWithStatusCheck: true",
+    }));
+}
+
+/** A check that ends before the steps beside it can abort only the first faults. */
+function checkEarlyEnds(resource: Resource, path: string, templates: readonly Value[]): Finding[] {
+  const lengthOf = lengthsOf(templates);
+  const isWatched = isInside(templates, hasStatusCheck(templates));
+  return templates.flatMap((around): Finding[] => {
+    const checks = checksIn(around, templates).filter((check) => at(check, "abortWithStatusCheck") === true);
+    const watched = Math.max(...checks.map(lengthOf));
+    const length = lengthOf(around);
+    if (checks.length === 0 || isWatched(around) !== false || !(watched < length && length < Infinity)) return [];
+    const place = `${path}.templates[${templates.indexOf(checks[0])}]`;
+    const reason = `ends after ${watched} s, but the steps beside it take ${length} s, so it can't abort the last ones`;
+    const fix = `let its deadline and its statusCheck.duration last ${length} s`;
+    return [{ resource, path: place, reason, fix }];
+  });
 }
 
 /** Checks the selector. Its field has the name of the template's type, with other capitals. */
@@ -163,69 +202,4 @@ function problemOfSelector(
   const path = `${field}.selector.namespaces`;
   const reason = "is not set, so it may affect every pod of the cluster";
   return [path, named === false, reason, `list the namespaces in ${place}.${path}`];
-}
-
-/**
- * Whether a template runs inside one for which the test is true, directly or in further levels. If several templates run it, the test
- * must be true for each. Every round passes the answers on by one level; if the templates are in order, one round is enough.
- */
-function isInside(templates: readonly Value[], test: (around: Value) => Answer): (template: Value) => Answer {
-  const nameOf = (template: Value): Value => at(template, "name");
-  const parts = templates.map(childrenOf);
-  if (parts.some((each) => each.includes(unknown)) || templates.some((each) => nameOf(each) === unknown)) {
-    return () => unknown;
-  }
-  const parents = new Map<Value, Value[]>();
-  templates.forEach((template, index) => {
-    for (const part of new Set(parts[index])) append(parents, part, template);
-  });
-  const holds = new Map<Value, Answer>(templates.map((template) => [template, test(template)]));
-  const answers = new Map<Value, Answer>();
-  const answer = (name: Value): Answer => {
-    const around = parents.get(name) ?? [];
-    return (
-      around.length > 0 &&
-      every(around.map((each) => some([holds.get(each) ?? false, answers.get(nameOf(each)) ?? false])))
-    );
-  };
-  const names = [...new Set(templates.map(nameOf))];
-  for (let isSettled = false; !isSettled; names.reverse()) {
-    isSettled = true;
-    for (const name of names) {
-      const next = answer(name);
-      if (next !== (answers.get(name) ?? false)) isSettled = false;
-      answers.set(name, next);
-    }
-  }
-  return (template): Answer => answers.get(nameOf(template)) ?? false;
-}
-
-/** Names of the templates that a template runs. An unknown list becomes one unknown name. */
-function childrenOf(template: Value): Value[] {
-  const children = at(template, "children");
-  const branches = at(template, "conditionalBranches");
-  const own: Value[] = children === unknown ? [unknown] : list(children);
-  const targets: Value[] = branches === unknown ? [unknown] : list(branches).map((branch) => at(branch, "target"));
-  return [...own, ...targets];
-}
-
-/** Whether a template runs a status check in parallel that can stop the whole workflow. */
-function hasStatusCheck(templates: readonly Value[]): (template: Value) => Answer {
-  const checks = templates
-    .map((each): { name: Value; ends: Answer } => ({
-      name: at(each, "name"),
-      ends: every([
-        equal(at(each, "templateType"), "StatusCheck"),
-        equal(at(each, "abortWithStatusCheck"), true),
-        equal(at(each, "statusCheck", "mode"), "Continuous"),
-      ]),
-    }))
-    .filter(({ ends }) => ends !== false);
-  const byName = new Map<Value, Answer>();
-  for (const { name, ends } of checks) byName.set(name, some([byName.get(name) ?? false, ends]));
-  return (template) =>
-    every([
-      equal(at(template, "templateType"), "Parallel"),
-      some(childrenOf(template).map((child) => (child === unknown ? unknown : (byName.get(child) ?? false)))),
-    ]);
 }

@@ -1,5 +1,6 @@
-import { definePolicy } from "../pack/policy";
-import { checkRequirements, isAtLeast, isLike, type Requirement } from "../resources/requirements";
+import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
+import { hasReason } from "../resources/kubernetes";
+import { checkRequirements, isAtLeast, isLike, isOneOf, type Requirement } from "../resources/requirements";
 import { at } from "../resources/values";
 
 export const cronjobDeadlines = definePolicy<object>({
@@ -8,8 +9,10 @@ export const cronjobDeadlines = definePolicy<object>({
   principle: "Ω3",
   severity: "low",
   since: "0.2.0",
-  description: "Every CronJob has a deadline for a late start, and one for a run that blocks later runs.",
-  protects: "runs at the wrong time after an outage, and a schedule that stops unnoticed",
+  description:
+    "Every CronJob has a deadline for a late start, and one for a run that blocks later runs. Its runs don't overlap.",
+  protects:
+    "runs at the wrong time after an outage, runs that pile up or do the same work twice, and a schedule that stops unnoticed",
   fix: "set spec.startingDeadlineSeconds, and activeDeadlineSeconds in the Job's template",
   url: "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/",
   settings: {},
@@ -17,7 +20,8 @@ export const cronjobDeadlines = definePolicy<object>({
     const blocks = at(resource.props, "spec", "concurrencyPolicy") === "Forbid";
     const podEnds =
       at(resource.props, "spec", "jobTemplate", "spec", "template", "spec", "activeDeadlineSeconds") !== undefined;
-    return checkRequirements(resource, { "batch:CronJob": blocks && !podEnds ? [start, end] : [start] });
+    const deadlines = checkRequirements(resource, { "batch:CronJob": blocks && !podEnds ? [start, end] : [start] });
+    return [...deadlines, ...addedIn("0.4.0", checkOverlap(resource))];
   },
 });
 
@@ -33,3 +37,17 @@ const end: Requirement = [
   isLike(3600, isAtLeast(1)),
   "so a run that hangs blocks all later ones",
 ];
+
+const oneAtATime: Requirement = [
+  "spec.concurrencyPolicy",
+  isOneOf("Forbid", "Replace"),
+  "so a run starts while the one before it still works",
+];
+
+function checkOverlap(resource: Resource): Finding[] {
+  // A suspended CronJob starts no run.
+  if (at(resource.props, "spec", "suspend")) return [];
+  if (hasReason(at(resource.props, "metadata", "annotations"), "overlapping") !== false) return [];
+  const alternative = "if runs may overlap, say why in its annotation omega-policies/overlapping";
+  return checkRequirements(resource, { "batch:CronJob": [oneAtATime] }, alternative);
+}

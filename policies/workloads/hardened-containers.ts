@@ -142,5 +142,20 @@ function checkField(
   const place = [isOwn ? path : pod.path, "securityContext", field, part].filter(Boolean).join(".");
   const shown = Array.isArray(value) ? `[${value.map(String).join()}]` : textOf(value ?? "not set");
   const fix = withAlternative(`set ${place}: ${example}`, isAboutRoot ? rootExplanation : undefined);
-  return [{ resource, path: place, reason: `is ${shown}, must be ${wanted}; otherwise ${risk}`, fix }];
+  // A field of the pod is wrong once for all of its containers.
+  const group = isOwn ? { path: `${path}.securityContext`, sumUp } : undefined;
+  return [{ resource, path: place, reason: `is ${shown}, must be ${wanted}; otherwise ${risk}`, fix, group }];
+}
+
+/** One finding for all fields of a securityContext. */
+function sumUp(findings: readonly Finding[]): { reason: string; fix: string } {
+  const unmet = requirements.filter(({ field }) => findings.some(({ path }) => path.includes(`Context.${field}`)));
+  const values = unmet.map(
+    ({ field, part, wanted, example = wanted }) => `${field}${part ? `.${part}` : ""}: ${example}`,
+  );
+  const fix = `give it ${values.join(", ")}. Try the image with these first: it may need a runAsUser, or an emptyDir where it writes`;
+  return {
+    reason: `isn't hardened: ${unmet.map(({ risk }) => risk).join("; ")}`,
+    fix: withAlternative(fix, unmet.some(({ isAboutRoot }) => isAboutRoot) ? rootExplanation : undefined),
+  };
 }

@@ -1,6 +1,7 @@
-import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
-import { hasReason, kindOf } from "../resources/kubernetes";
-import { type Container, containersOf, podOf, portsOf } from "../resources/pods";
+import { stacksSetting } from "../pack/config";
+import { addedIn, definePolicy, type Finding, isInStacks, type Resource } from "../pack/policy";
+import { hasReason } from "../resources/kubernetes";
+import { type Container, containersOf, podOf, portsOf, runsToItsEnd } from "../resources/pods";
 import {
   type Answer,
   at,
@@ -14,9 +15,11 @@ import {
   unknown,
   type Value,
 } from "../resources/values";
+import { brokenPromises } from "../workload-kinds";
 
 interface ProbesConfig {
   probes: string[];
+  stacks: string[];
 }
 
 export const healthProbes = definePolicy<ProbesConfig>({
@@ -25,7 +28,7 @@ export const healthProbes = definePolicy<ProbesConfig>({
   principle: "Ω3",
   severity: "high",
   description:
-    "Every long-running container has a startup, a readiness and a liveness probe. They use ports of the pod, and readiness fails before liveness.",
+    "Every long-running workload has a health check. In Kubernetes each container has a startup, a readiness and a liveness probe. They use ports of the pod, and readiness fails before liveness.",
   protects: "traffic to pods that can't serve it, and hung pods that are never restarted",
   fix: "give the container a startupProbe, a readinessProbe and a livenessProbe; for a worker that can't be probed, say why in its annotation omega-policies/unprobed",
   url: "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/",
@@ -37,11 +40,13 @@ export const healthProbes = definePolicy<ProbesConfig>({
       default: ["startupProbe", "readinessProbe", "livenessProbe"],
       description: "Probes that every long-running container must have.",
     },
+    stacks: stacksSetting("Stacks in which a service of the platform needs a person's reason to have no probes"),
   },
   resource: (resource, { probes }) => [
     ...(hasUnprobedReason(resource) === false ? checkProbes(resource, probes) : []),
     ...addedIn("0.2.0", [...checkPorts(resource), ...checkEqualProbes(resource)]),
   ],
+  stack: (resources, { stacks }) => brokenPromises("health", resources, {}, (each) => isInStacks(each, stacks)),
 });
 
 /** What happens without a probe. */
@@ -57,12 +62,24 @@ const probeHandlers = ["exec", "grpc", "httpGet", "tcpSocket"];
 const hasUnprobedReason = ({ props }: Resource): Answer => hasReason(at(props, "metadata", "annotations"), "unprobed");
 
 const checkProbes = (resource: Resource, probes: readonly string[]): Finding[] =>
-  longRunningContainers(resource).flatMap(({ container, path }) =>
-    probes.flatMap((probe): Finding[] => {
+  longRunningContainers(resource).flatMap(({ container, path }) => {
+    const hasLiveness = !isMissing(at(container, "livenessProbe"));
+    const group = { path, sumUp: sumUpProbes };
+    return probes.flatMap((probe): Finding[] => {
       const problem = problemOfProbe(at(container, probe));
-      return problem ? [{ resource, path: `${path}.${probe}`, reason: `${problem}, so ${consequences[probe]}` }] : [];
-    }),
-  );
+      if (problem === undefined) return [];
+      const formerReason = `${problem}, so ${consequences[probe]}`;
+      const isStartAlone = probe === "startupProbe" && !hasLiveness;
+      const reason = isStartAlone ? `${problem}, so it isn't restarted if its start hangs` : formerReason;
+      return [{ resource, path: `${path}.${probe}`, reason, formerReason, group }];
+    });
+  });
+
+function sumUpProbes(findings: readonly Finding[]): { reason: string } {
+  const probes = findings.map(({ path }) => path.replace(/.*\./, ""));
+  const results = probes.filter((probe) => probe !== "startupProbe").map((probe) => consequences[probe]);
+  return { reason: `has no working ${probes.join(" or ")}, so ${results.join(", and ")}` };
+}
 
 function problemOfProbe(probe: Value): string | undefined {
   if (isMissing(probe)) {
@@ -132,13 +149,7 @@ function secondsToFail(probe: Value): number {
   return typeof period === "number" && typeof failures === "number" ? period * failures : Number.NaN;
 }
 
-const taskKinds = new Set(["batch:Job", "batch:CronJob"]);
-
 function longRunningContainers(resource: Resource): Container[] {
   const pod = podOf(resource);
-  const kind = kindOf(resource);
-  // A bare pod that isn't always restarted ends, as a Job's pod does.
-  const ends =
-    taskKinds.has(kind) || (kind === "core:Pod" && (at(pod?.spec, "restartPolicy") ?? "Always") !== "Always");
-  return pod === undefined || ends ? [] : containersOf(pod).filter(({ runsOn }) => runsOn);
+  return pod === undefined || runsToItsEnd(resource) ? [] : containersOf(pod).filter(({ runsOn }) => runsOn);
 }

@@ -1,8 +1,9 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
-import { namespaceOf, ofKind } from "../resources/kubernetes";
+import { namespaceOf } from "../resources/kubernetes";
+import { namespacesWithMemoryDefault } from "../resources/lookup";
 import { containersOf, podAndContainers, podOf } from "../resources/pods";
 import { isZeroQuantity } from "../resources/requirements";
-import { at, list, present, unknown } from "../resources/values";
+import { at, present, unknown } from "../resources/values";
 
 export const limitedMemory = definePolicy<object>({
   name: "limited-memory",
@@ -10,19 +11,14 @@ export const limitedMemory = definePolicy<object>({
   principle: "Ω6",
   severity: "medium",
   level: "advisory",
+  yieldsTo: "bulkhead-limits",
   description: "Every container has a memory limit, its own or the default of its namespace.",
   protects: "pods that are killed because another container on their node leaks memory",
   fix: "set resources.limits.memory, or a LimitRange with a default for the namespace",
   url: "https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/",
   settings: {},
   stack: (resources) => {
-    const limited = new Set(
-      ofKind(resources, "core:LimitRange")
-        .filter(({ props }) =>
-          list(at(props, "spec", "limits")).some((limit) => present(at(limit, "default", "memory")) !== false),
-        )
-        .map(namespaceOf),
-    );
+    const limited = namespacesWithMemoryDefault(resources);
     const unlimited = limited.has(unknown) ? [] : resources.filter((resource) => !limited.has(namespaceOf(resource)));
     return unlimited.flatMap(checkMemory);
   },

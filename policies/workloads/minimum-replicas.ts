@@ -19,7 +19,9 @@ import {
   isStored,
 } from "../resources/replicas";
 import { checkRequirements, isAtLeast, isMissingOr, isSet } from "../resources/requirements";
+import { holdsData, storeFix } from "../resources/single-stores";
 import { at, isMissing, unknown } from "../resources/values";
+import { brokenPromises, promiseDefaults } from "../workload-kinds";
 
 interface ReplicasConfig {
   minReplicas: number;
@@ -36,14 +38,20 @@ export const minimumReplicas = definePolicy<ReplicasConfig>({
   family: "workloads",
   principle: "Ω6",
   severity: "critical",
-  description:
-    "Every Deployment, StatefulSet and Rollout runs at least two replicas, and no autoscaler goes below that.",
+  description: "Every long-running workload has at least two replicas, and no autoscaler goes below that.",
   protects: "an outage when one pod, node or zone fails",
-  fix: "set spec.replicas, or an autoscaler's minimum, to 2 or more",
+  fix: "set spec.replicas, or an autoscaler's minimum, to 2 or more; if two must never run at once, say why in its annotation omega-policies/single-replica",
   url: "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/",
   settings: {
-    minReplicas: { type: "integer", minimum: 1, default: 2, description: "Minimum number of replicas." },
-    stacks: stacksSetting("Stacks in which the annotation omega-policies/idle allows only scaling to zero"),
+    minReplicas: {
+      type: "integer",
+      minimum: 1,
+      default: promiseDefaults.minReplicas,
+      description: "Minimum number of replicas.",
+    },
+    stacks: stacksSetting(
+      "Stacks in which the annotation omega-policies/idle allows only scaling to zero, serverless containers need a minimum, and a service of the platform needs a person's reason for fewer",
+    ),
   },
   resource: (resource, { minReplicas, stacks }) => [
     ...replicatedWorkloads([resource])
@@ -62,30 +70,40 @@ export const minimumReplicas = definePolicy<ReplicasConfig>({
           ]
         : [];
     }),
-    // Only services that answer requests need several tasks. Without a load balancer, work waits in a queue.
     ...ofKind([resource], aws.ecsService)
       .filter(({ props }) => isSet(at(props, "loadBalancers")))
+      .filter(({ props }) => hasReason(at(props, "tags"), "single-replica") === false)
       .flatMap((service) =>
-        checkRequirements(service, {
-          [aws.ecsService]: [["desiredCount", isMissingOr(isAtLeast(minReplicas)), `must be at least ${minReplicas}`]],
-        }),
+        checkRequirements(
+          service,
+          {
+            [aws.ecsService]: [
+              ["desiredCount", isMissingOr(isAtLeast(minReplicas)), `must be at least ${minReplicas}`],
+            ],
+          },
+          "if it holds data or must not run twice, say why in its tag omega-policies/single-replica instead",
+        ),
       ),
   ],
-  stack: (resources, { minReplicas }) =>
-    replicatedWorkloads(resources).flatMap((workload) => {
-      const resource = controllerOf(workload, resources);
-      const declared = workload.declared ?? workload;
-      if (mayBeTemplate(declared) && controllerOf(declared, asDeclared(resources)) === declared) {
-        return checkReplicas(declared, minReplicas);
-      }
-      if (resource === unknown) return [];
-      if (isSingleReplica(workload) !== false || isSingleReplica(resource) !== false) return [];
-      if (autoscalerOf(workload, resources) !== undefined) return [];
-      if (!isMissing(at(resource.props, ...replicasPath))) return checkReplicas(resource, minReplicas);
-      const reason = `is not set and no autoscaler targets it, so there is one pod; must be at least ${minReplicas}`;
-      return minReplicas > 1 ? [{ resource, path: replicasPath.join("."), reason }] : [];
-    }),
+  stack: (resources, { minReplicas, stacks }) => [
+    ...replicatedWorkloads(resources).flatMap((workload) => checkUnscaled(workload, resources, minReplicas)),
+    ...brokenPromises("replicas", resources, { minReplicas }, (workload) => isInStacks(workload, stacks)),
+  ],
 });
+
+function checkUnscaled(workload: Resource, resources: readonly Resource[], minReplicas: number): Finding[] {
+  const resource = controllerOf(workload, resources);
+  const declared = workload.declared ?? workload;
+  if (mayBeTemplate(declared) && controllerOf(declared, asDeclared(resources)) === declared) {
+    return checkReplicas(declared, minReplicas);
+  }
+  if (resource === unknown) return [];
+  if (isSingleReplica(workload) !== false || isSingleReplica(resource) !== false) return [];
+  if (autoscalerOf(workload, resources) !== undefined) return [];
+  if (!isMissing(at(resource.props, ...replicasPath))) return checkReplicas(resource, minReplicas);
+  const reason = `is not set and no autoscaler targets it, so there is one pod; must be at least ${minReplicas}`;
+  return minReplicas > 1 ? [tooFew(resource, reason)] : [];
+}
 
 /** With a reason, KEDA may stop all pods of a worker, whose work waits in a queue. Outside production any minimum will do. */
 function mayIdle(autoscaler: Resource, minimum: number, production: string[]): boolean {
@@ -102,13 +120,18 @@ const replicasPath = ["spec", "replicas"];
 function checkReplicas(resource: Resource, minReplicas: number): Finding[] {
   const replicas = at(resource.props, ...replicasPath);
   if (replicas === 1 && isSingleReplica(resource) !== false) return [];
-  return typeof replicas === "number" && replicas < minReplicas
-    ? [
-        {
-          resource,
-          path: replicasPath.join("."),
-          reason: `is ${replicas}, must be at least ${minReplicas} to survive the loss of a pod`,
-        },
-      ]
-    : [];
+  if (typeof replicas !== "number" || replicas >= minReplicas) return [];
+  return [tooFew(resource, `is ${replicas}, must be at least ${minReplicas} to survive the loss of a pod`)];
+}
+
+function tooFew(resource: Resource, reason: string): Finding {
+  const path = replicasPath.join(".");
+  if (!holdsData(resource)) return { resource, path, reason };
+  return {
+    resource,
+    path,
+    reason: "leaves its data with too few pods, so it is unavailable while one is replaced",
+    formerReason: reason,
+    fix: `${storeFix}; to keep spec.replicas at 1, say why in its annotation omega-policies/single-replica`,
+  };
 }

@@ -49,7 +49,10 @@ export const pinnedImages = definePolicy<ImageConfig>({
   },
 });
 
-const isImmutable = isLike("IMMUTABLE", (value) => typeof value === "string" && value.startsWith("IMMUTABLE"));
+const isImmutable = isLike(
+  "IMMUTABLE, once each build pushes a tag of its own",
+  (value) => typeof value === "string" && value.startsWith("IMMUTABLE"),
+);
 
 const versionFix = (path: string): string => `use a version as the tag in ${path}, or better a digest (@sha256:…)`;
 

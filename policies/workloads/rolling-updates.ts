@@ -8,6 +8,7 @@ import {
   ignoresReplicas,
   replicasOf,
 } from "../resources/replicas";
+import { holdsData } from "../resources/single-stores";
 import { at, textOf, unknown, type Value } from "../resources/values";
 
 export const rollingUpdates = definePolicy<object>({
@@ -41,11 +42,13 @@ function checkStrategy(resource: Resource, resources: readonly Resource[]): Find
   if (isSingleReplica(resource) !== false || hasReason(annotationsOf(resource), "recreate") !== false) return [];
   // A Rollout has its own strategy.
   if (controllerOf(resource, resources) !== resource) return [];
+  const replicas = replicasOf(resource, resources);
+  // A rolling update would start a second pod on the same data.
+  if (replicas === 1 && holdsData(resource)) return [];
   const stopsAll = "so each update stops all pods before new ones are ready";
   if (at(resource.props, "spec", "strategy", "type") === "Recreate") {
     return [{ resource, path: "spec.strategy.type", reason: `is Recreate, ${stopsAll}` }];
   }
-  const replicas = replicasOf(resource, resources);
   return unavailablePaths.flatMap((path): Finding[] => {
     const most = at(resource.props, ...path.split("."));
     const isAll =

@@ -1,6 +1,7 @@
 import { stacksSetting, topologyKeySetting } from "../pack/config";
 import { addedIn, definePolicy, isInStacks, type Finding, type Resource } from "../pack/policy";
 import { hasReason, isSingleReplica, namespaceOf, replicatedWorkloads, selects } from "../resources/kubernetes";
+import { askForReason, hasPlatformNote } from "../resources/platform-notes";
 import { bindingSpreadRules, spreadRules, spreadsOver } from "../resources/pods";
 import { asDeclared, autoscalerOf, declaredReplicas, replicasOf } from "../resources/replicas";
 import { type Answer, at, equal, every, isMissing, list, some, unknown, type Value } from "../resources/values";
@@ -63,11 +64,11 @@ function checkSpread(
     return [{ resource: workload, path, reason }];
   }
   const mayBeSoft = hasReason(at(workload.props, "metadata", "annotations"), "soft-spread") !== false;
-  if (mayBeSoft || !isInStacks(workload, stacks)) return [];
+  if (!isInStacks(workload, stacks)) return [];
+  if (isSpreadBy(bindingSpreadRules(pod).filter(counts), workload, topologyKey) !== false) return [];
+  if (hasPlatformNote(workload, "soft-spread")) return [askForReason(workload, "soft-spread")];
   const reason = `only asks for ${topologyKey}, so the scheduler may put all pods into one${hint}`;
-  return isSpreadBy(bindingSpreadRules(pod).filter(counts), workload, topologyKey) === false
-    ? [{ resource: workload, path, reason, since: "0.2.0" }]
-    : [];
+  return mayBeSoft ? [] : [{ resource: workload, path, reason, since: "0.2.0" }];
 }
 
 /** Whether a constraint or an anti-affinity can keep two of the workload's pods apart. */

@@ -75,6 +75,7 @@ function comparedOf(resource: PlannedResource): object {
     engineUrn: _same,
     formerUrns: _former,
     parent: _parent,
+    propertyDependencies: _sources,
     type: _type,
     name: _name,
     ...rest

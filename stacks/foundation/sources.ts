@@ -34,6 +34,6 @@ export function sourceErrors(sections: PlatformSections): ConfigurationError[] {
 /** Creates or finds a region's cluster. */
 export const regionCluster = (config: PlatformConfig, region: RegionSection): RegionCluster =>
   sources[config.cluster.source].cluster(config, region, [
-    ...(config.scope === Scope.Services ? [modestPods] : []),
+    ...(config.scope === Scope.Services ? [modestPods(config.hasZones)] : []),
     ...(config.mirror === undefined ? [] : [throughMirror(config.mirror, config)]),
   ]);

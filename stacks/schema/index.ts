@@ -133,6 +133,12 @@ export const sections = {
     .array(regionSchema)
     .min(1)
     .describe(`All regions of the platform. Default if scope is services: one with the name ${defaultRegion}`),
+  hasZones: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      "If scope is services: whether the cluster's nodes have the label topology.kubernetes.io/zone. true: pods must be spread over zones. The policies ask for this key in production. Default: pods are spread if that is possible",
+    ),
   cluster: z
     .strictObject({
       source: z

@@ -85,6 +85,8 @@ const replicas = z
   )
   .transform((given) => (typeof given === "number" ? { min: given, max: given } : given));
 
+const reason = z.string().regex(/\S/, "must say why");
+
 const poolReplicas = whole([2, maxReplicas]);
 const tierPool = z
   .strictObject({
@@ -244,6 +246,11 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
       "Number of replicas, or bounds of the autoscaler. 1: there are never two at a time, also during an update. 0 stops the service, and keeps its volumes",
     )
     .register(servicesDefaults, { inServices: `${fixedReplicas.min}, unless autoscaling or consumerLag is set` }),
+  exceptions: argumentsOf("ServiceExceptions", {
+    singleReplica: reason.exactOptional(),
+    idle: reason.exactOptional(),
+    unprobed: reason.exactOptional(),
+  }).exactOptional(),
   ...workloadKeys,
   callers: z
     .array(

@@ -2,10 +2,12 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Counts } from "../../policies/readme";
 import { evaluate, type ResourceUnderTest } from "../../policies/rules";
+import { promises } from "../../policies/workload-kinds";
 import { one, subjects } from "./defects";
 import { mutant } from "./fixture";
 import { tried } from "./reports";
 import { brokenStacks } from "./stack-defects";
+import { changedStack, workloadDefects } from "./workload-samples";
 
 /** How many planted defects each policy was tried with, and how many of them it reports. */
 export async function countDefects(): Promise<Counts> {
@@ -26,6 +28,8 @@ export async function countDefects(): Promise<Counts> {
     }
   }
   for (const [policy, , stack] of brokenStacks) count(policy, stack);
+  for (const { sample, promise, defect } of workloadDefects)
+    count(promises[promise].policy, changedStack(sample, defect));
   await loadTables();
   for (const { policy, stack } of tried) count(policy, stack());
   return counts;

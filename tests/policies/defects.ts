@@ -623,13 +623,13 @@ const definitions = (change: object): string =>
 const compute: readonly Subject[] = [
   {
     type: "aws:lambda/function:Function",
-    good: { runtime: "nodejs22.x", environment: { variables: { STAGE: "prod" } } },
+    good: { runtime: "nodejs22.x", reservedConcurrentExecutions: 20, environment: { variables: { STAGE: "prod" } } },
     defects: secretValues.map(([name, value]) => ["sealed-bindings", `environment.variables.${name}`, value] as const),
     benign: references.map(([name, value]) => [`environment.variables.${name}`, value] as const),
   },
   {
     type: "aws:ecs/taskDefinition:TaskDefinition",
-    good: { family: "app", networkMode: "awsvpc", containerDefinitions: definitions({}) },
+    good: { family: "app", memory: "512", networkMode: "awsvpc", containerDefinitions: definitions({}) },
     defects: [
       ...secretValues.map(
         ([name, value]) =>
@@ -699,6 +699,7 @@ const compute: readonly Subject[] = [
   {
     type: "aws:ec2/instance:Instance",
     good: {
+      tags: { "omega-policies/single-replica": "a bastion" },
       metadataOptions: { httpTokens: "required" },
       rootBlockDevice: { encrypted: true },
       ebsBlockDevices: [{ encrypted: true }],
@@ -725,7 +726,10 @@ const compute: readonly Subject[] = [
   },
   {
     type: "aws:eks/nodeGroup:NodeGroup",
-    good: { remoteAccess: { ec2SshKey: "operators", sourceSecurityGroupIds: ["sg-bastion"] } },
+    good: {
+      scalingConfig: { minSize: 2, maxSize: 4 },
+      remoteAccess: { ec2SshKey: "operators", sourceSecurityGroupIds: ["sg-bastion"] },
+    },
     defects: [["closed-networks", "remoteAccess.sourceSecurityGroupIds", undefined, []]],
     benign: [["remoteAccess", undefined]],
   },

@@ -7,6 +7,7 @@ const proven = [
   "guarded-instances",
   "host-access",
   "limited-memory",
+  "scraped-services",
   "selected-pods",
   "store-addresses",
 ];

@@ -172,7 +172,7 @@ const egress: readonly ResourceUnderTest[] = [
       metadata: {
         name: "gateway",
         namespace: "edge",
-        annotations: { "inject.istio.io/templates": "gateway" },
+        annotations: { "inject.istio.io/templates": "gateway", "omega-policies/single-replica": "a sample" },
         labels: { app: "gateway" },
       },
       spec: {

@@ -172,7 +172,12 @@ const severed: [title: string, policy: string, stack: ResourceUnderTest[], ...at
   [
     "a pod that is always restarted",
     "health-probes",
-    mutant("Pod/shell", "spec.restartPolicy", undefined),
+    mutant(
+      "Pod/shell",
+      "metadata.annotations",
+      { "omega-policies/single-replica": "a shell" },
+      mutant("Pod/shell", "spec.restartPolicy", undefined),
+    ),
     ...["startup", "readiness", "liveness"].map((kind) => ["Pod/shell", `spec.containers[0].${kind}Probe`] as const),
   ],
   [

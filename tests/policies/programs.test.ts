@@ -22,15 +22,16 @@ const findings: Record<string, readonly (readonly [finding: string, isActedOn: b
     ["pinned-images redis-replica", true],
     ["pinned-images frontend", true],
     ["closed-load-balancers frontend", false],
-    ["limited-memory redis-leader", true],
-    ["limited-memory redis-replica", true],
-    ["limited-memory frontend", true],
+    ["bulkhead-limits redis-leader", true],
+    ["bulkhead-limits redis-replica", true],
+    ["bulkhead-limits frontend", true],
   ],
   cluster: [
     ["private-clusters eks", true],
     ["closed-networks cluster", true],
     ["closed-networks nodes", true],
     ["flow-logs vpc", true],
+    ["minimum-replicas nodes", true],
   ],
   website: [
     ["encrypted-listeners cdn", true],
@@ -42,6 +43,7 @@ const findings: Record<string, readonly (readonly [finding: string, isActedOn: b
     ["sealed-bindings function", true],
     ["closed-networks database", true],
     ["bounded-roles function", true],
+    ["bulkhead-limits function", true],
   ],
   workers: [
     ["pinned-images worker", true],

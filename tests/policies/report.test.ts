@@ -42,6 +42,8 @@ describe("what wasn't seen", () => {
       ...["a", "b"].map((name) => state("gcp:storage/bucket:Bucket", name, {})),
     ]);
     expect(textReport(report, false).split("\n")).toEqual([
+      "workload   kind             replicas     health check  bulkhead",
+      "wordpress  helm.sh:Release  not checked  not checked   not checked",
       "No violations in 7 resources.",
       "Stack dev is not production, by its name (setting: pack.production).",
       "Not checked: 2 secret values (masked policy, encrypted policy). Pulumi with --policy-pack checks them.",
@@ -118,7 +120,7 @@ describe("what was let pass", () => {
   );
 
   test("is counted in each format, after the sum by principle", () => {
-    expect(textReport(report, false).split("\n").slice(3, 6)).toEqual([
+    expect(textReport(report, false).split("\n").slice(5, 8)).toEqual([
       "By principle: Ω3 agentic services (1). None for Ω1, Ω2, Ω4, Ω5, Ω6, Ω7.",
       "2 exempt violations: bounded-roles (2). The first exemption ends on 2999-01-01.",
       "4 exceptions at resources: host-access (agent), open (2), unproxied (mail).",

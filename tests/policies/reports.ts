@@ -3,7 +3,7 @@ import { compliant, mutant, violationsIn } from "./fixture";
 
 /** Where each violation is reported: the resource's kind and name, and the path. No other policy may report any. */
 export function reports(stack: readonly ResourceUnderTest[], policy: string): string[] {
-  const violations = violationsIn(stack);
+  const violations = violationsIn(stack).flatMap((violation) => violation.parts ?? [violation]);
   expect(new Set(violations.map((violation) => violation.policy))).toEqual(new Set([policy]));
   return violations.map(({ type, resource, path }) => `${type.split(":").at(-1)}/${resource} ${path}`);
 }

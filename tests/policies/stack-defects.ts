@@ -1,6 +1,7 @@
 import type { ResourceUnderTest } from "../../policies/rules";
 import { one } from "./defects";
 import { mutant, resource, without } from "./fixture";
+import { fullyProtected, partlyProtected } from "./partial-defects";
 
 const contract = (name: string, bulkhead: string, more: object = {}): ResourceUnderTest =>
   one("kubernetes:core/v1:ConfigMap", name, { data: { "contract.json": JSON.stringify({ name, bulkhead, ...more }) } });
@@ -62,6 +63,7 @@ const deprecated = (type: string): ResourceUnderTest => one(`cloudflare:index/${
 /** What no single property shows: stacks that a policy must report. */
 export const brokenStacks: readonly (readonly [policy: string, title: string, stack: readonly ResourceUnderTest[]])[] =
   [
+    ...partlyProtected,
     [
       "dedicated-isolation",
       "another service beside it",
@@ -147,6 +149,7 @@ export const brokenStacks: readonly (readonly [policy: string, title: string, st
 
 /** Their good variants. */
 export const soundStacks: typeof brokenStacks = [
+  ...fullyProtected,
   [
     "one-owner-per-datum",
     "said in both places",

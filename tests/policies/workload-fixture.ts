@@ -167,7 +167,11 @@ export const workloads: readonly ResourceUnderTest[] = [
     "networking.istio.io/exportTo": "~",
   }),
   resource("batch/v1:Job", "import", { template: once }),
-  resource("batch/v1:CronJob", "report", { startingDeadlineSeconds: 600, jobTemplate: { spec: { template: once } } }),
+  resource("batch/v1:CronJob", "report", {
+    startingDeadlineSeconds: 600,
+    concurrencyPolicy: "Replace",
+    jobTemplate: { spec: { template: once } },
+  }),
   resource("core/v1:Pod", "shell", { restartPolicy: "Never", containers: [task] }),
   // One replica, and says why; and connections that carry no requests.
   annotated(

@@ -64,7 +64,7 @@ testSevered([
     "a proxy that nobody injects",
     "pinned-images",
     [
-      ["Pod/gateway", "metadata.annotations", {}],
+      ["Pod/gateway", 'metadata.annotations["inject.istio.io/templates"]', undefined],
       ["Pod/gateway", "spec.containers[0].resources.requests.cpu", "1"],
       ["Pod/gateway", injected, { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true }],
       ["Pod/gateway", `${injected}.capabilities.drop`, ["ALL"]],

@@ -117,6 +117,7 @@ export const serviceSamples = [
     (mark) => ({
       ...{ release: undefined, priorityClassName: undefined, targetPort: undefined, ports: undefined },
       replicas: { min: 1, max: 1 },
+      exceptions: { singleReplica: mark("it has one disk") },
       rolloutSeconds: 900,
       minReadySeconds: 20,
       revision: "1",

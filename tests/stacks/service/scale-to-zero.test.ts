@@ -91,10 +91,10 @@ describe("a planned stack", () => {
     expect(rules).toContain("orders[.]mailer[.]retry-2");
   });
 
-  test("breaks no policy, but in production its minimum of 1 would", () => {
+  test("breaks no policy, but in production a minimum of 1 would, and 0 without a reason", () => {
     expect(evaluate(plan.resources).map(({ message }) => message)).toEqual([]);
     const found = evaluate(plan.resources, { "minimum-replicas": { stacks: ["dev"] } });
-    expect(found.map(({ urn }) => urn.split("::").at(-1))).toEqual(["small-autoscaler"]);
+    expect(found.map(({ urn }) => urn.split("::").at(-1))).toEqual(["small-autoscaler", "mailer-scaled-object"]);
   });
 
   test("has a status that tells an idle consumer from one without pods", () => {

@@ -1,0 +1,120 @@
+import { kindOf } from "../resources/kubernetes";
+import type { Resource } from "../resources/resource";
+import { count, printable } from "../resources/values";
+import { outcomeOf, promiseDefaults, promises, workloadKindOf } from "../workload-kinds";
+import { inputsOf } from "../workload-kinds/fields";
+import type { Context, PromiseName, Status, WorkloadKind } from "../workload-kinds/kind";
+import { isOpaque } from "../workload-kinds/opaque";
+import type { PackConfig } from "./config";
+import { settingsOf } from "./levels";
+import { isInStacks, type ResourceUnderTest, toResource, toResources, type Violation } from "./policy";
+import type { Production } from "./production";
+
+export interface Cell {
+  status: Status;
+  note?: string;
+}
+
+/** A workload, and whether it has replicas, a health check and a bulkhead. */
+export interface WorkloadRow extends Record<PromiseName, Cell> {
+  name: string;
+  kind: string;
+  urn: string;
+}
+
+/** What a run of the policies has found. */
+export interface Results {
+  config: PackConfig;
+  productions: readonly Production[];
+  /** Names of the policies that aren't disabled. */
+  enabled: ReadonlySet<string>;
+  violations: readonly Violation[];
+  exempt: readonly Violation[];
+}
+
+export function workloadRows(subjects: readonly ResourceUnderTest[], results: Results): WorkloadRow[] {
+  const resources = toResources(subjects);
+  const violated = placesOf(results.violations);
+  const exempted = placesOf(results.exempt);
+  const production = results.productions.filter(({ isProduction }) => isProduction).map(({ stack }) => stack);
+
+  const contextOf = (promise: PromiseName, workload: Resource): Context => {
+    const settings = {
+      ...promiseDefaults,
+      stacks: production,
+      ...settingsOf(results.config, promises[promise].policy),
+    };
+    return { ...settings, resources, isProduction: isInStacks(workload, settings.stacks) };
+  };
+
+  const cellOf = (promise: PromiseName, kind: WorkloadKind, workload: Resource): Cell => {
+    const { policy } = promises[promise];
+    if (!results.enabled.has(policy)) return { status: "not checked", note: "disabled" };
+    const context = contextOf(promise, workload);
+    const { status, note, findings = [] } = outcomeOf(promise, kind, workload, context);
+    const parts = [workload, ...(kind.partsOf?.(workload, context) ?? []), ...findings.map(({ resource }) => resource)];
+    const places = parts.map(({ urn }) => `${policy} ${urn}`);
+    if (places.some((place) => violated.has(place))) return { status: "failed" };
+    return places.some((place) => exempted.has(place)) ? { status: "exempt", note: "exemption" } : { status, note };
+  };
+
+  const all = subjects.map(toResource).map(inputsOf);
+  const rows = all.flatMap((workload): WorkloadRow[] => {
+    const kind = workloadKindOf(workload);
+    if (kind === undefined) return isOpaque(workload, all) ? [opaqueRow(workload)] : [];
+    if (kind.isPart?.(workload, contextOf("replicas", workload))) return [];
+    return [
+      {
+        name: workload.name,
+        kind: kind.titles[kindOf(workload)] ?? workload.type,
+        urn: workload.urn,
+        replicas: cellOf("replicas", kind, workload),
+        health: cellOf("health", kind, workload),
+        bulkhead: cellOf("bulkhead", kind, workload),
+      },
+    ];
+  });
+  return rows.sort((one, other) => rankOf(one) - rankOf(other) || one.name.localeCompare(other.name));
+}
+
+const placesOf = (violations: readonly Violation[]): Set<string> =>
+  new Set(violations.map(({ policy, urn }) => `${policy} ${urn}`));
+
+function opaqueRow(workload: Resource): WorkloadRow {
+  const unseen: Cell = { status: "not checked" };
+  const kind = kindOf(workload).replace(/\/\w+:/, ":");
+  return { name: workload.name, kind, urn: workload.urn, replicas: unseen, health: unseen, bulkhead: unseen };
+}
+
+const cellsOf = ({ replicas, health, bulkhead }: WorkloadRow): Cell[] => [replicas, health, bulkhead];
+
+const worstFirst: Status[] = ["failed", "not checked", "exempt", "passed"];
+
+const rankOf = (row: WorkloadRow): number => Math.min(...cellsOf(row).map(({ status }) => worstFirst.indexOf(status)));
+
+export const tableHeader = ["workload", "kind", "replicas", "health check", "bulkhead"];
+
+export const statusTexts = (row: WorkloadRow): string[] =>
+  cellsOf(row).map(({ status, note }) => (note === undefined ? status : `${status} (${note})`));
+
+/** A longer table would hide the violations below it. */
+export const shownRows = 50;
+
+/** Counts the rows that a table leaves out, each by its worst status. */
+export function describeOtherRows(rows: readonly WorkloadRow[]): string[] {
+  const sums = worstFirst.flatMap((status, rank) => {
+    const { length } = rows.filter((row) => rankOf(row) === rank);
+    return length === 0 ? [] : [`${length} ${status}`];
+  });
+  return rows.length === 0 ? [] : [`and ${count(rows.length, "more workload")}: ${sums.join(", ")}`];
+}
+
+/** The table as lines for a terminal. A stack without workloads has none. */
+export function describeWorkloads(rows: readonly WorkloadRow[], most = shownRows): string[] {
+  if (rows.length === 0) return [];
+  const body = rows.slice(0, most).map((row) => [printable(row.name), printable(row.kind), ...statusTexts(row)]);
+  const table = [tableHeader, ...body];
+  const widths = tableHeader.map((_, column) => Math.max(...table.map((texts) => texts[column]?.length ?? 0)));
+  const lines = table.map((texts) => texts.map((text, column) => text.padEnd(widths[column] ?? 0)).join("  "));
+  return [...lines.map((line) => line.trimEnd()), ...describeOtherRows(rows.slice(most))];
+}

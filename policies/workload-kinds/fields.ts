@@ -1,0 +1,65 @@
+import { ofKind } from "../resources/kubernetes";
+import { isSet, type Located, valuesAt } from "../resources/requirements";
+import type { Resource } from "../resources/resource";
+import { at, isMissing, unknown, type Value } from "../resources/values";
+import { type Context, type ExceptionPlace, failed, type Outcome, passed, unknownValue, worstOf } from "./kind";
+
+/** The first of these fields that is set, or else the first one. */
+export function field({ props }: Resource, path: string, ...alternatives: string[]): Located {
+  const all = [path, ...alternatives].flatMap((each) => valuesAt(props, each));
+  return all.find(({ value }) => !isMissing(value)) ?? { path, value: undefined };
+}
+
+export function exceptionsAt(noun: string, path: string, prefix = "omega-policies/"): ExceptionPlace {
+  return {
+    reasonOf: (workload, name) => at(field(workload, path).value, `${prefix}${name}`),
+    describe: (name) => `its ${noun} ${prefix}${name}`,
+  };
+}
+
+export const inTags = exceptionsAt("tag", "tags");
+
+export const inAnnotations = exceptionsAt("annotation", "metadata.annotations");
+
+export const inputsOf = (resource: Resource): Resource => resource.declared ?? resource;
+
+/** Whether a property's value comes from the other resource. The engine knows that before it knows the value. */
+export const comesFrom = (resource: Resource, property: string, source: Resource): boolean =>
+  resource.propertyDependencies?.[property]?.includes(source.urn) === true;
+
+/**
+ * The resource of the stack that a property names, with its inputs.
+ *
+ * @param namesOf the values by which one can be named
+ */
+export function referenced(
+  workload: Resource,
+  property: string,
+  kind: string,
+  { resources }: Context,
+  namesOf: (props: Value) => Value[] = (props) => [at(props, "arn")],
+): Resource | undefined {
+  const name = at(workload.props, property);
+  const candidates = ofKind(resources, kind);
+  const named = candidates.find(({ props }) => typeof name === "string" && namesOf(props).includes(name));
+  const found = named ?? candidates.find((each) => comesFrom(workload, property, each));
+  return found && inputsOf(found);
+}
+
+/** Checks each item of a list. */
+export function checkEach(workload: Resource, path: string, check: (item: Located) => Outcome): Outcome {
+  if (field(workload, path).value === unknown) return unknownValue;
+  return worstOf(valuesAt(workload.props, `${path}[]`).map(check));
+}
+
+/** For platforms that wait for a container's port by themselves, but don't notice when it hangs. */
+export function checkLiveness(resource: Resource, containers: string, probe = "livenessProbe"): Outcome {
+  return checkEach(resource, containers, (container) => {
+    const value = at(container.value, probe);
+    if (value === unknown) return unknownValue;
+    const path = `${container.path}.${probe}`;
+    const reason = "is not set, so the container isn't restarted when it hangs";
+    const fix = `set ${path} to a request that the container answers while it works`;
+    return isSet(value) ? passed() : failed({ resource, path, reason, fix });
+  });
+}

@@ -1,0 +1,67 @@
+import { meshSettings } from "../resources/istio";
+import { entryForKind } from "../resources/kubernetes";
+import { isPlatformNote } from "../resources/platform-notes";
+import { withAlternative } from "../resources/requirements";
+import type { ExceptionName, Finding, Resource } from "../resources/resource";
+import { unknown } from "../resources/values";
+import { inputsOf } from "./fields";
+import { type Context, exempt, type Outcome, type PromiseName, unknownValue, type WorkloadKind } from "./kind";
+import * as kinds from "./kinds";
+
+/** For each promise the policy that enforces it, and the exception with which a workload does without. */
+export const promises: Record<PromiseName, { policy: string; exception: ExceptionName; unless: string }> = {
+  replicas: { policy: "minimum-replicas", exception: "single-replica", unless: "if it must not have more" },
+  health: { policy: "health-probes", exception: "unprobed", unless: "if it can't be probed" },
+  bulkhead: { policy: "bulkhead-limits", exception: "unbounded", unless: "if something else limits it" },
+};
+
+export const promiseDefaults = {
+  minReplicas: 2,
+  maxInstances: 500,
+  clusterDomain: meshSettings.clusterDomain.default,
+  rootNamespace: meshSettings.rootNamespace.default,
+};
+
+const kindsByType: Record<string, WorkloadKind> = Object.fromEntries(
+  Object.values(kinds).flatMap((kind) => Object.keys(kind.titles).map((type) => [type, kind])),
+);
+
+export const workloadKindOf = (resource: Pick<Resource, "type">): WorkloadKind | undefined =>
+  entryForKind(kindsByType, resource);
+
+/** Whether a workload keeps a promise, or has a reason not to. */
+export function outcomeOf(promise: PromiseName, kind: WorkloadKind, workload: Resource, context: Context): Outcome {
+  const outcome = workload.props === unknown ? unknownValue : kind[promise](workload, context);
+  if (outcome.status !== "failed") return outcome;
+  const { exception, unless } = promises[promise];
+  const reason = kind.exceptions.reasonOf(workload, exception);
+  if (reason === unknown) return unknownValue;
+  if (typeof reason === "string" && reason.trim() !== "" && !isPlatformNote(workload, reason)) return exempt(exception);
+  const alternative = `${unless}, say why in ${kind.exceptions.describe(exception)}`;
+  const findings = outcome.findings?.map(({ fix = "", ...finding }): Finding => {
+    const namesException = finding.path.includes("omega-policies/");
+    const ofWorkload = finding.resource === workload ? alternative : alternative.replace("its", `${workload.name}'s`);
+    return {
+      ...finding,
+      fix: namesException ? fix : withAlternative(fix, ofWorkload),
+      since: finding.since ?? "0.4.0",
+    };
+  });
+  return { ...outcome, findings };
+}
+
+/** The findings of one promise for all workloads of a stack. */
+export function brokenPromises(
+  promise: PromiseName,
+  resources: readonly Resource[],
+  settings: Partial<Context>,
+  isProduction: (workload: Resource) => boolean = () => false,
+): Finding[] {
+  return resources.flatMap((resource) => {
+    const kind = workloadKindOf(resource);
+    if (kind === undefined) return [];
+    const workload = inputsOf(resource);
+    const context = { ...promiseDefaults, ...settings, resources, isProduction: isProduction(workload) };
+    return kind.isPart?.(workload, context) ? [] : (outcomeOf(promise, kind, workload, context).findings ?? []);
+  });
+}

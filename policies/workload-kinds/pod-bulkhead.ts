@@ -1,0 +1,59 @@
+import { candidatesFor, destinationRules, hostOfRule, matchRule, trafficSettingsOf } from "../resources/istio";
+import { namespaceOf } from "../resources/kubernetes";
+import { namespacesWithMemoryDefault, servicesByWorkload } from "../resources/lookup";
+import { containersOf, podOf } from "../resources/pods";
+import { asDeclared } from "../resources/replicas";
+import { isZeroQuantity } from "../resources/requirements";
+import type { Resource } from "../resources/resource";
+import { type Answer, at, hasUnknown, isMissing, unknown, type Value } from "../resources/values";
+import { type Context, failed, notChecked, type Outcome, passed, unknownValue, worstOf } from "./kind";
+
+/** The DestinationRules of the Services that lead to a workload. With `unknown`, those that may apply. */
+export function destinationRulesOf(workload: Resource, context: Context, applies: Answer = true): Resource[] {
+  const resources = asDeclared(context.resources);
+  const rules = destinationRules(resources);
+  const services = rules.length === 0 ? [] : (servicesByWorkload(resources).get(workload) ?? []);
+  return services.flatMap((service) =>
+    candidatesFor(rules, hostOfRule, service, context.clusterDomain).filter(
+      (rule) => matchRule(rule, service, context).answer === applies,
+    ),
+  );
+}
+
+/** In a mesh, connection pools limit a workload's requests. Without one, its bulkhead is the memory that it may take from its node. */
+export function podBulkhead(workload: Resource, context: Context): Outcome {
+  const pools = destinationRulesOf(workload, context).flatMap((rule) => trafficSettingsOf(rule, "connectionPool"));
+  if (pools.length > 0) return pools.some(({ value }) => hasUnknown(value)) ? unknownValue : passed("concurrency");
+  const memory = checkMemory(workload, context);
+  const mayHavePool = memory.status === "failed" && destinationRulesOf(workload, context, unknown).length > 0;
+  return mayHavePool ? unknownValue : memory;
+}
+
+const memoryLimitOf = (owner: Value): Value => at(owner, "resources", "limits", "memory");
+
+function checkMemory(resource: Resource, { resources }: Context): Outcome {
+  const pod = podOf(resource);
+  const ofPod = memoryLimitOf(pod?.spec);
+  if (pod === undefined || ofPod === unknown || at(pod.spec, "containers") === unknown) return unknownValue;
+  if (!isMissing(ofPod) && !isZeroQuantity(ofPod)) return passed("memory");
+  const defaulted = namespacesWithMemoryDefault(asDeclared(resources));
+  const namespace = namespaceOf(resource);
+  const mayHaveDefault = defaulted.has(unknown) || (namespace === unknown && defaulted.size > 0);
+  const running = containersOf(pod).filter(({ runsOn }) => runsOn);
+  const outcomes = running.map(({ container, path, isInjected }): Outcome => {
+    const limit = memoryLimitOf(container);
+    if (limit === unknown) return unknownValue;
+    if (isMissing(limit)) {
+      if (isInjected !== false) return notChecked("Istio sets it");
+      if (mayHaveDefault) return unknownValue;
+      if (defaulted.has(namespace)) return passed("memory");
+    } else if (!isZeroQuantity(limit)) return passed("memory");
+    return failed({
+      resource,
+      path: `${path}.resources.limits.memory`,
+      reason: "sets no limit, so under load the container can take the memory of all other pods on its node",
+      fix: "set resources.limits.memory above the container's peak, or a LimitRange with a default for the namespace",
+    });
+  });
+  return worstOf(outcomes);
+}
