@@ -1,3 +1,4 @@
+import "./policies/enforce";
 import { platform } from "./stacks";
 
 export = () => platform(__dirname);

@@ -19,6 +19,7 @@ const shared = {
   // The provider and the examples name the package, which is this repository.
   moduleNameMapper: {
     "^omega-platform$": "<rootDir>/components/index.ts",
+    "^omega-platform/policies/enforce$": "<rootDir>/policies/enforce.ts",
     "/typescript-shim$": "<rootDir>/tests/lazy-typescript.js",
     "^@npmcli/arborist$": "<rootDir>/tests/no-arborist.js",
   },

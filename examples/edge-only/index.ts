@@ -1,3 +1,4 @@
+import "omega-platform/policies/enforce";
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
 import * as edge from "omega-platform/edge";

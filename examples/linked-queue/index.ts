@@ -1,3 +1,4 @@
+import "omega-platform/policies/enforce";
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type LinkContext, type Links, platform } from "omega-platform/stack";

@@ -1,3 +1,4 @@
+import "omega-platform/policies/enforce";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { AgenticService, Bulkhead, MeshNamespace, PriorityClasses } from "omega-platform/service";

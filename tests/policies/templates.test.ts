@@ -42,10 +42,54 @@ const built = { ...sectionsOf("service"), images: { web: image } };
 /** Its other sections, with services of the test. */
 const bare = { networkPolicy: sectionsOf("service").networkPolicy, services: [{ name: "web", image }] };
 
-test("a service's project has no finding, and in production none once it has backups", async () => {
-  expect(findings("service", await new Town().plan("dev", built))).toEqual([]);
+test.each(["service", "region", "team"])("the program of the template %s checks itself", (template) => {
+  expect(read(template, "index.ts")).toContain('import "omega-platform/policies/enforce";');
+});
+
+describe("a service's project in production", () => {
   const database = { engine: "postgres", postgres: { backups: { bucket: "backups" } } };
-  expect(findings("service", await new Town().plan("prod", { ...built, database }))).toEqual([]);
+  const [web, worker] = sectionsOf("service").services as object[];
+  const exceptions = { singleReplica: "its work can wait", unprobed: "it ends when it fails" };
+  const explained = { ...built, database, services: [web, { ...worker, exceptions }] };
+
+  test("gets no exception from the platform, unless it enforces an older version", async () => {
+    const plan = await new Town().plan("prod", { ...built, database });
+    expect(findings("service", plan)).toEqual([
+      expect.stringMatching(/^health-probes: worker.*exceptions\.unprobed/),
+      expect.stringMatching(/^minimum-replicas: worker.*exceptions\.singleReplica/),
+      expect.stringMatching(/^zone-spread: web.*omega:hasZones/),
+    ]);
+    const older = rules.evaluate(plan.resources, { pack: { enforceVersion: "0.3.0" } });
+    expect(older.map(({ level }) => level)).toEqual(["advisory", "advisory", "advisory"]);
+  });
+
+  test.each([true, false])("has no finding with backups, reasons and hasZones: %s", async (hasZones) => {
+    const plan = await new Town().plan("prod", { ...explained, hasZones });
+    expect(findings("service", plan)).toEqual([]);
+    const deployment = plan.resources.find(({ name }) => name === "web-deployment");
+    expect(JSON.stringify(deployment?.props).includes("DoNotSchedule")).toBe(hasZones);
+  });
+
+  test("needs a reason to scale to zero", async () => {
+    const events = { engine: "strimzi", topics: [{ name: "orders", events: ["order.*"] }] };
+    const publisher = { name: "web", image, publishes: ["order.*"] };
+    const mailer = { name: "mailer", image, port: "none", consumes: ["order.*"], replicas: { min: 0, max: 4 } };
+    const found = async (consumer: object): Promise<string[]> => {
+      const plan = await new Town().plan("prod", { events, services: [publisher, consumer] });
+      return findings("service", plan).filter((message) => message.startsWith("minimum-replicas"));
+    };
+    expect(await found(mailer)).toEqual([expect.stringContaining("exceptions.idle")]);
+    expect(await found({ ...mailer, exceptions: { idle: "mails can wait" } })).toEqual([]);
+  });
+
+  test("refuses a blank reason", async () => {
+    const services = [{ name: "web", image, exceptions: { singleReplica: " " } }];
+    expect(await new Town().refusal("prod", { services })).toEqual([expect.stringContaining("must say why")]);
+  });
+});
+
+test("a service's project has no finding", async () => {
+  expect(findings("service", await new Town().plan("dev", built))).toEqual([]);
 });
 
 test("nor with jobs, a volume and files", async () => {

@@ -153,7 +153,7 @@ export function installCommands(paths: RehearsalPaths, pulumi: string): void {
   // secrets in plain text, which no rule needs.
   const node = `exec "${process.execPath}" --import '${guard}'`;
   // The engine starts a pack in its folder. The runner for any pack loads the TypeScript compiler first, which takes a second.
-  const own = `[ . -ef "${policyPack}" ] && ${node} "${compiledPolicyPack}"`;
+  const own = `[ . -ef "${policyPack}" ] && ${node} "${compiledPolicyPack}" "$@"`;
   const analyzer = `unset PULUMI_CONFIG\n${own}\n${node} "${runner}" "$@"`;
   writePrivateFile(join(commands, "pulumi-analyzer-policy-nodejs"), `#!/bin/sh\n${analyzer}\n`, 0o700);
 }
