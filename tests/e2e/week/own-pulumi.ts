@@ -47,7 +47,9 @@ export class OwnPulumi {
     const [, stack = "dev"] = /--stack (\S+)/.exec(line) ?? [];
     await this.select(stack, line.includes("--no-build") || operation === "down" ? "--no-build" : "");
     if (operation === "preview") return this.attempt("pulumi preview --expect-no-changes");
-    return this.attempt(operation === "up" ? "pulumi up --yes" : "pulumi destroy --yes --skip-preview");
+    if (operation === "down") return this.attempt("pulumi destroy --yes --skip-preview");
+    // CI's week has previews only after its interruptions.
+    return this.attempt(process.env.WEEK === "long" ? "pulumi up --yes" : "pulumi up --yes --skip-preview");
   };
 
   /** Starts an update, which the test can watch and interrupt. */
