@@ -34,7 +34,7 @@ beforeAll(async () => {
   services = new Services(cluster, routes, started.passwords);
   await onBoth(async (pipeline) => {
     await pipeline.prepare(services);
-    for (const role of [...roles, ...roles]) await pipeline.add(role, "0.2.0");
+    for (const role of [...roles, ...roles]) await pipeline.add(role, "current");
     pipeline.startPublishing();
   });
 });
@@ -88,11 +88,30 @@ async function update(pipeline: Pipeline, library: Library): Promise<void> {
   }
 }
 
-describe("a rolling update", () => {
-  survives("from 0.2.0", () => onBoth((pipeline) => update(pipeline, "current")));
-  survives("back to 0.2.0", () => onBoth((pipeline) => update(pipeline, "0.2.0")));
-  survives("from 0.2.0 again", () => onBoth((pipeline) => update(pipeline, "current")));
+describe.each(["0.2.0", "0.3.0"] as const)("a rolling update", (release) => {
+  survives(`back to ${release}`, () => onBoth((pipeline) => update(pipeline, release)));
+  survives(`from ${release}`, () => onBoth((pipeline) => update(pipeline, "current")));
 });
+
+for (const role of roles) {
+  survives(`connections of a ${role} go silent`, () =>
+    onBoth(async (pipeline) => {
+      // One fault for each kind of statement, and the seed says at which of the next ones.
+      for (const kind of [/./, /COMMIT/, /omega_(in|out)box/, /UPDATE/]) {
+        const what = `${pipeline.dialect} ${role} ${kind.source}`;
+        const loss = chosen(`${what} loss`, ["request", "answer"] as const);
+        let left = chosen(what, [...Array(20).keys()]);
+        const request = await pipeline.proxies[role].silence((sql) => kind.test(sql) && (left -= 1) < 0, loss);
+        pauses.push(
+          `  ${pipeline.dialect} lost the ${loss} of ${request.replace(/[^ -~]|SET LOCAL[^;]*; /g, "").slice(0, 70)}`,
+        );
+        // Until the fault is noticed, so that the next one doesn't add to its pause.
+        await sleep(8_000);
+        await flow(pipeline);
+      }
+    }),
+  );
+}
 
 survives("nothing fails", () => sleep(5_000));
 

@@ -11,6 +11,7 @@ import type { Workplace } from "../../../../cli/rehearsal/operators/vitess/workp
 import { EventPublisher, eventSettings, readEventSchemas } from "../../../../runtime/events";
 import { Database } from "../../../../runtime/events/database";
 import { bundleWith, type Library } from "../../../harness/libraries";
+import { SilentProxy } from "../../../harness/silent-proxy";
 import { settingsOf } from "../../../runtime/service/fixture";
 import { documentedTables, type Server, startMySql, startPostgreSql } from "../../kafka/databases";
 import { schemas as platformSchemas, type Services } from "../../kafka/services";
@@ -64,6 +65,8 @@ export class Pipeline {
   /** Longest milliseconds from an event's writing to its handler. */
   longestWait = 0;
   server!: Server;
+  /** Between each service and the database. */
+  proxies!: Record<Role, SilentProxy>;
   private readonly counter: string;
   private readonly copy: string;
   private readonly folder: string;
@@ -122,6 +125,8 @@ export class Pipeline {
     const start = this.dialect === "mysql" ? startMySql : startPostgreSql;
     this.server = await start(this.place, [...documentedTables(), ...entities.map(entityTable)], true);
     this.pool = poolOf(this.server);
+    const proxy = () => new SilentProxy(this.server.connection.port).start();
+    this.proxies = { writer: await proxy(), reader: await proxy() };
     // Consumers of 0.2.0 deadlock on MySQL when they start together on an empty inbox.
     for (const tenant of tenants) {
       const sql = "INSERT INTO omega_inbox (tenant_id, event_id, service, handled_at) VALUES (?, '0', ?, ?)";
@@ -140,13 +145,14 @@ export class Pipeline {
     const entity = role === "writer" ? this.counter : this.copy;
     const accepts = { standard: { inFlight: 10, queued: 10, timeoutMilliseconds: 10_000 } };
     const entities = { [entity]: entityTable({ name: entity }).name };
+    const connection = { ...this.server.connection, port: this.proxies[role].port };
     const log = openSync(join(this.folder, "log"), "a");
     const child = fork(bundleWith(library, join(__dirname, "replica.ts")), {
       execArgv: [],
       stdio: ["ignore", log, log, "ipc"],
       env: {
         ...this.services.environmentOf(name, this.folder),
-        ...databaseVariables(databaseSettings(this.server)),
+        ...databaseVariables(databaseSettings({ ...this.server, connection })),
         OMEGA_SERVICE: JSON.stringify(settingsOf({ name, accepts, entities })),
         OMEGA_TENANTS_FILE: join(this.folder, "tenants.json"),
         ...{ HOST: "127.0.0.1", ROLE: role, COUNTER: this.counter, COPY: this.copy, KEYS: JSON.stringify(keys) },
@@ -212,6 +218,7 @@ export class Pipeline {
   async stop(): Promise<void> {
     clearInterval(this.timer);
     await Promise.all(Object.values(this.replicas).flatMap((all) => all.map((replica) => replica.stop("SIGKILL"))));
+    for (const proxy of Object.values(this.proxies)) proxy.stop();
     await Promise.all([this.publisher.stop(), this.pool.end()]);
   }
 }
