@@ -78,12 +78,16 @@ class Watchdog {
     const answer = Promise.resolve(sent);
     return new Promise((resolve, reject) => {
       const entry = { limits, seconds: 0, reject };
-      const settle = (): void => {
-        this.pending.delete(entry);
-        this.answers += 1;
-      };
-      answer.then(settle, settle);
-      answer.then(resolve, reject);
+      answer.then(
+        (value) => {
+          this.settle(entry);
+          resolve(value);
+        },
+        (error: unknown) => {
+          this.settle(entry);
+          reject(error);
+        },
+      );
       if (this.failure !== undefined) return reject(this.failure);
       this.pending.add(entry);
       this.timer ??= setInterval(() => this.tick(), 1_000).unref();
@@ -93,6 +97,11 @@ class Watchdog {
   /** Call it when the connection is closed. The server may not hear of that if a statement is unanswered. */
   abandon(): void {
     if (this.pending.size > 0) this.fail("The connection was closed before the database answered.");
+  }
+
+  private settle(entry: Pending): void {
+    this.pending.delete(entry);
+    this.answers += 1;
   }
 
   private get progress(): number {

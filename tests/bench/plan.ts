@@ -9,6 +9,7 @@ import { formatStacksWithMessages } from "../../cli/plan/stack-traces";
 import { currentStack, readConfiguration } from "../../stacks/read";
 import { buildPlatform } from "../../stacks/platform";
 import { emptyLayout } from "../../stacks/configuration/previous";
+import { compareChecks } from "./plan-checks";
 import { compareWithPeer, median } from "./plan-peer";
 import { type Dimension, platformOf } from "./plan-platform";
 
@@ -69,7 +70,9 @@ function inProcess(dimension: Dimension, count: number): Measure {
   return JSON.parse(execFileSync(process.execPath, argv, { cwd: projectRoot, encoding: "utf8" })) as Measure;
 }
 
-function compareSizes(): void {
+async function compareSizes(): Promise<void> {
+  const checks = await compareChecks();
+  console.table(checks);
   const peer = compareWithPeer();
   console.table(peer);
   const raw = sizes.map(([dimension, count]) => ({ dimension, count, runs: [] as Measure[] }));
@@ -94,12 +97,13 @@ function compareSizes(): void {
   const machine = { cpus: cpus().length, model: cpus()[0]?.model, node: process.version, loadAverage: loadavg()[0] };
   writeFileSync(
     join(projectRoot, "docs/bench-plan.json"),
-    `${JSON.stringify({ machine, peer, rows, raw }, undefined, 2)}\n`,
+    `${JSON.stringify({ machine, checks, peer, rows, raw }, undefined, 2)}\n`,
   );
 }
 
 async function main(): Promise<void> {
   const [dimension, count] = process.argv.slice(2);
+  if (dimension === "checks") return console.table(await compareChecks());
   if (dimension === "peer") return console.table(compareWithPeer());
   if (dimension !== "services" && dimension !== "tenants") return compareSizes();
   console.log(JSON.stringify(await measure(dimension, Number(count))));

@@ -154,24 +154,22 @@ const sections: Record<string, (bed: Bed) => Promise<void>> = {
   async consume(bed) {
     const backlog = 12_000;
     await fillBacklog(bed, backlog);
+    const reader = async (work: string, library: Contender, delay: number) =>
+      bed.start(work, library, [{ ...environmentOf(bed, "reader", delay), ...(await inNewGroup(bed, "reader")) }]);
     for (const library of libraries) {
-      const reader = async (work: string, delay: number) =>
-        bed.start(work, library, [{ ...environmentOf(bed, "reader", delay), ...(await inNewGroup(bed, "reader")) }]);
-      const slow = await reader("backlog", 0);
+      const slow = await reader("backlog", library, 0);
       print(
         `backlog with a handler of 10 ms, ${library}`,
         await slow.during(() => slow.ask("go").then(() => slow.until(backlog, 25))),
       );
       await slow.stop();
-      for (const delay of [0, 1, 5]) {
-        const inbox = await reader("inbox", delay);
+    }
+    for (const delay of [0, 1, 5]) {
+      await inTurns(`inbox and one INSERT, 6 partitions, ${delay} ms`, [...libraries], async (library) => {
+        const inbox = await reader("inbox", library, delay);
         await sleep(1_000);
-        print(
-          `inbox and one INSERT, 6 partitions, ${delay} ms, ${library}`,
-          await inbox.during(() => inbox.until(0.8 * backlog, 5)),
-        );
-        await inbox.stop();
-      }
+        return inbox.during(() => inbox.until(0.8 * backlog, 5)).finally(() => inbox.stop());
+      });
     }
   },
   async outbox(bed) {
