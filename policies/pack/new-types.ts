@@ -16,5 +16,7 @@ export function markingNewTypes(resources: Resource[], rule: (resources: Resourc
       .filter(({ since }) => since === undefined)
       .map(placeOf),
   );
-  return findings.map((finding) => (older.has(placeOf(finding)) ? finding : { since: "0.2.0", ...finding }));
+  return findings.map((finding) =>
+    older.has(placeOf(finding)) ? finding : { ...finding, since: finding.since ?? "0.2.0" },
+  );
 }

@@ -63,7 +63,8 @@ test.each([
   );
 });
 
-const entries = Object.keys(manifest.exports).filter((entry) => entry !== "./package.json");
+/** Without the plain files: the manifest, and a bundle that holds its own dependencies. */
+const entries = Object.keys(manifest.exports).filter((entry) => typeof manifest.exports[entry] !== "string");
 
 test.each(entries)("what %s loads is installed with the package", (entry) => {
   // Services that import the runtime from here list its packages themselves.

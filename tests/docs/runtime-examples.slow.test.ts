@@ -14,7 +14,7 @@ const known = `
 import type { PoolConnection, Pool } from "mysql2/promise";
 import { AllFallbacksExhaustedError, createService, escalate, OutageError, type Service, ServiceError, StorageQuotaError } from "omega-platform-runtime";
 import {
-  EventConsumer, EventInbox, EventOutbox, EventPublisher, eventSettings, failureHeaders, InvalidEventError, type NewEvent,
+  EventConsumer, EventInbox, EventOutbox, EventPublisher, eventSettings, failureHeaders, InvalidEventError, isBrokerError, type NewEvent,
   readEventSchemas, sagaHandlers, sagaMetrics, sagaSettings, SagaTable,
 } from "omega-platform-runtime/events";
 declare const service: Service;

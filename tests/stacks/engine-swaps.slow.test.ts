@@ -37,10 +37,10 @@ test.each(titles)("%s changes no contract, route or rule of the mesh", (_, swap)
   }
 });
 
-/** Where a service meets its stores: variables, certificates, the way out, and how far behind it is. */
+/** Where a service meets its stores: variables, passwords, certificates, the way out, and how far behind it is. */
 const connections: Record<string, RegExp> = {
   Deployment:
-    /^spec\.template\.(spec\.(containers\.\w+(\["[\w-]+"\])?|containers\["[\w-]+"\])\.(env\.((DATABASE|CACHE|EVENTS|KAFKA)_\w+|AWS_REGION)|volumeMounts)|spec\.(volumes|initContainers)|metadata\.annotations\["traffic\.sidecar\.istio\.io\/excludeOutboundIPRanges"\])/,
+    /^spec\.template\.(spec\.(containers\.\w+(\["[\w-]+"\])?|containers\["[\w-]+"\])\.(env\.((DATABASE|CACHE|EVENTS|KAFKA)_\w+|AWS_REGION)|volumeMounts)|spec\.(volumes|initContainers)|metadata\.annotations\["traffic\.sidecar\.istio\.io\/excludeOutboundIPRanges"\]|metadata\.annotations\.omega-platform\/credentials)/,
   NetworkPolicy: /^spec\.egress/,
   Sidecar: /^spec\.egress/,
   ScaledObject: /^spec\.triggers\[\d+\]\.metadata\.(bootstrapServers|awsRegion)$/,

@@ -61,7 +61,7 @@ function importsOf(folder: string): string[] {
 test("the assessment reads resources as data, and nothing depends on it", () => {
   expect(
     importsOf("cli/assess").filter((path) =>
-      /^(components(?!\/kubernetes)|stacks|policies|provider|runtime)\b/.test(path),
+      /^(components(?!\/kubernetes)|stacks|policies(?!\/resources)|provider|runtime)\b/.test(path),
     ),
   ).toEqual([]);
   const others = ["components", "stacks", "policies", "cli/rehearsal", "runtime", "provider"];
