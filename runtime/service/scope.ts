@@ -64,7 +64,6 @@ export const withScopeOf = <Result>(owner: ScopeOwner, work: () => Result): Resu
 export const withScope = <Result>(scope: InnerScope, work: () => Result): Result => withScopeOf({ scope }, work);
 
 const tracerName = "omega-platform/runtime";
-const tracer = trace.getTracer(tracerName);
 
 /** Whether an OpenTelemetry SDK is registered. The provider of another copy of the API counts as one. */
 function hasTracingSdk(): boolean {
@@ -93,6 +92,8 @@ export function traceparentOf(span: Span | undefined): string | undefined {
  */
 export function startSpan(name: string, kind: SpanKind, scope: InnerScope, traceparent?: string): Span {
   const parent = scope.span === undefined ? remoteParent(traceparent) : trace.setSpan(ROOT_CONTEXT, scope.span);
+  // A tracer that was kept would stay with an SDK that has since been replaced.
+  const tracer = trace.getTracer(tracerName);
   const started = tracer.startSpan(name, { kind, attributes: { "omega.correlation_id": scope.correlationId } }, parent);
   return started.spanContext().traceId === INVALID_TRACEID ? trace.wrapSpanContext(newTrace()) : started;
 }

@@ -4,16 +4,13 @@ import { boundedListener } from "../../../runtime/service/requests";
 import { patientLimits, Servers } from "./fixture";
 
 const servers = new Servers();
-
-/** OpenTelemetry's registrations belong to the process, which other test files share. */
-function unregister() {
+// A context manager belongs to the process, so an earlier test file may have left one.
+beforeEach(() => context.disable());
+afterEach(async () => {
+  await servers.stop();
   trace.disable();
   context.disable();
-}
-
-beforeEach(unregister);
-afterEach(unregister);
-afterEach(() => servers.stop());
+});
 
 test("once an SDK is registered, a request has a span even if its listener never reads the scope", async () => {
   const settings = { name: "order", bulkhead: "standard", accepts: { standard: patientLimits } };
