@@ -39,6 +39,11 @@ export function secret(value: unknown): Properties {
   return { [signatureKey]: secretSignature, value };
 }
 
+/** A secret in a state file, which `pulumi stack import` encrypts. */
+export function secretForImport(value: unknown): Properties {
+  return { [signatureKey]: secretSignature, plaintext: JSON.stringify(value) };
+}
+
 export function isSecret(value: unknown): value is { value: unknown } {
   return isRecord(value) && value[signatureKey] === secretSignature;
 }

@@ -2,7 +2,9 @@ import type { LiveObject } from "../../../components/kubernetes/live";
 import { type DeclaredObject, referenceOf } from "../../../components/updates/declared-object";
 import { UserError } from "../../shared/errors";
 import type { StateResource } from "../../shared/pending-operations";
+import { secretForImport } from "../../shared/properties";
 import type { Kubectl } from "../kubectl";
+import { revealed } from "../stack-access";
 import { isOlder, whyForeign } from "./ownership";
 
 /** What became of a pending operation, and what the recovery does about it. */
@@ -20,7 +22,7 @@ export interface Finding {
 export interface Examined {
   /** As in the state, with its secrets encrypted. */
   resource: StateResource;
-  /** Its inputs in plain text. */
+  /** Its inputs as `--show-secrets` exports them: secrets are readable, and still marked. */
   inputs: unknown;
   kubectl: Kubectl;
   /** Objects from before this time aren't the killed update's. In milliseconds since 1970. */
@@ -36,7 +38,7 @@ const foreign = (reason: string): Finding => ({
 });
 
 export async function createdObject({ resource, inputs, kubectl, since }: Examined): Promise<Finding> {
-  const declared = inputs as DeclaredObject;
+  const declared = revealed(inputs) as DeclaredObject;
   if (declared.metadata.name === undefined) {
     return { summary: "Kubernetes generates its name: delete the object if it exists", needsUser: true };
   }
@@ -63,7 +65,7 @@ function noneOfUnknownKind(error: unknown): LiveObject[] {
 
 /** Helm keeps a Secret for each revision of a release, and refuses any change while the newest is pending. */
 export async function helmRelease({ resource, inputs, kubectl, since }: Examined, isNew: boolean): Promise<Finding> {
-  const { name, namespace = "default" } = inputs as { name: string; namespace?: string };
+  const { name, namespace = "default" } = revealed(inputs) as { name: string; namespace?: string };
   const records = await kubectl.in(namespace).get("secrets", `--selector=owner=helm,name=${name}`);
   const revisions = records.map(({ metadata = {} }) => metadata);
   if (isNew && revisions.length === 0) return notCreated;
@@ -77,7 +79,7 @@ export async function helmRelease({ resource, inputs, kubectl, since }: Examined
   }
   if (!isNew) return toRefresh;
   const id = `${namespace}/${name}`;
-  // Without `__inputs` the provider would take this for an import, and guess the chart.
-  const outputs = { ...resource.inputs, __inputs: resource.inputs };
+  // Without `__inputs` the provider would take this for an import, and guess the chart. It crashes unless they are a secret.
+  const outputs = { ...resource.inputs, __inputs: secretForImport(inputs) };
   return { summary: `adopt ${id}`, adopted: { ...resource, id, outputs } };
 }

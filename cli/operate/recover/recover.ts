@@ -50,8 +50,8 @@ async function examine(stack: string, state: ExportedState): Promise<Finding[]> 
   const pending = state.deployment.pending_operations ?? [];
   if (pending.length === 0) return [];
   const pulumi = pulumiOf(stack);
-  const { deployment: plain } = revealed(await exportState(pulumi, "--show-secrets"));
-  const resources = plain.resources ?? [];
+  const { deployment: plain } = await exportState(pulumi, "--show-secrets");
+  const resources = revealed(plain.resources ?? []);
   const since = await lastSuccess(pulumi, resources);
   const clusters = new Map<string | undefined, Kubectl>();
 

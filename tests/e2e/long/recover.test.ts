@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { projectRoot } from "../../../cli/shared/paths";
 import type { ExportedState, StateResource } from "../../../cli/shared/pending-operations";
@@ -93,9 +93,15 @@ test("somebody else's object of the same name isn't adopted, and outlives the st
 });
 
 test("a release that was installed just before the kill is adopted", async () => {
+  await pulumi("config set --secret version secret-3");
   await pulumi("up --yes --skip-preview");
   rmSync(join(rehearsal.paths.state, ".pulumi/history"), { recursive: true });
   editState((state) => (state.pending_operations = state.resources.splice(-1).map(creating)));
   expect(await succeeded(recover("--yes"))).toContain("adopt default/app");
+  const backend = join(rehearsal.paths.state, ".pulumi");
+  const files = readdirSync(backend, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  for (const { parentPath, name } of files) {
+    expect(readFileSync(join(parentPath, name), "utf8")).not.toMatch(/"plaintext"|"version": ?"secret-3"/);
+  }
   await finishUpdate();
 });
