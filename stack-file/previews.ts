@@ -15,6 +15,8 @@ const inherited = [
   "sagas",
   "allowClusterChange",
   "strictPreviews",
+  "strictNames",
+  "namespacePrefix",
   "hasZones",
   "ingress",
 ];

@@ -9,6 +9,7 @@ import {
   MeshNamespace,
 } from "../components";
 import { previewLabel } from "../components/gateway/previews";
+import { stackLabel } from "../components/kubernetes/names";
 import type { RegionCloud } from "./foundation/cluster";
 import { placementInPool } from "./foundation/node-pools";
 import type { PlatformConfig } from "./configuration/platform-config";
@@ -21,6 +22,7 @@ import {
   regionLabels,
 } from "./configuration/isolation";
 import { hasMesh } from "./configuration/operator-needs";
+import { prefixedName } from "./configuration/small-stack";
 import { protectsData } from "./protection";
 import type { RegionSection, Workload } from "./schema";
 import { buildTeamSpaces } from "./team-spaces";
@@ -64,13 +66,18 @@ export function buildNamespaces(
   const keepsVolumes = (namespace: string): boolean =>
     protectsData(config) &&
     config.services.some(({ name, volumes = [] }) => volumes.length > 0 && namespaceOf(name, config) === namespace);
+  const owner = prefixedName(config.namespacePrefix, pulumi.getStack());
   const shared = new MeshNamespace(
     config.namespace,
     {
       name: config.namespace,
       createNamespace: config.createNamespace,
       retainOnDelete: keepsVolumes(config.namespace),
-      labels: { ...labels, ...(gateway === undefined ? {} : { [previewLabel]: gateway.namespace }) },
+      labels: {
+        ...labels,
+        ...(owner === undefined ? {} : { [stackLabel]: owner }),
+        ...(gateway === undefined ? {} : { [previewLabel]: gateway.namespace }),
+      },
       inMesh: hasMesh(config),
       networkPolicy: config.networkPolicy,
       allowsExperiments: config.chaos?.enabled === true,

@@ -22,7 +22,7 @@ import { eventsWarnings } from "./events/events";
 import { schemaWarnings } from "./events/schemas";
 import type { PlatformConfig, RelatedStacks } from "./configuration/platform-config";
 import { sampleWarnings } from "./configuration/sample-values";
-import { sharedNamespaceWarnings } from "./configuration/shared-namespaces";
+import { sharedNames } from "./configuration/shared-names";
 import { withSmallDefaults } from "./configuration/small-stack";
 import { unusedSettings, unusedWithMesh, unusedWithoutMesh } from "./unused-settings";
 import { besideParent } from "./previews/sections";
@@ -76,6 +76,7 @@ export function readConfiguration(
   const ofServices = sections && readServiceSecrets(stack, sections);
   const folder = readStaticFiles(together, directory);
   const backups = sections && sharedBackups(sections, stack);
+  const shared = sharedNames(stack);
   const errors = [
     ...stack.errors,
     ...stack.unreleased,
@@ -89,6 +90,7 @@ export function readConfiguration(
       ...folder.errors,
       ...moduleFileErrors(together, directory),
       ...(backups?.errors ?? []),
+      ...shared.errors,
     ].map(stack.located),
   ];
   if (sections === undefined || ofServices === undefined || errors.length > 0) {
@@ -113,7 +115,7 @@ export function readConfiguration(
     ...(scope === Scope.Global || scope === Scope.Region ? sampleWarnings(layers) : []),
     ...[...stack.warnings, ...stack.borrowed].map(lineOf),
     ...(scope === Scope.Global ? [] : [...ofServices.warnings, ...clusterSecretWarnings(sections, stack)]),
-    ...(parent?.warnings ?? sharedNamespaceWarnings(layers)),
+    ...(parent?.warnings ?? shared.warnings),
     ...edgeWarnings(sections),
     ...folder.warnings,
     // The shared stack has no engines.

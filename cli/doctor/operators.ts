@@ -1,4 +1,5 @@
 import type { Operator } from "../../components/foundation/operators/charts";
+import { stackLabel } from "../../components/kubernetes/names";
 import type { Settings } from "../../stack-file/values";
 import {
   at,
@@ -35,8 +36,16 @@ const regionLabel = "metadata.labels.omega-platform/region";
 const releaseOf = (given: Case, name?: string) => ofKind(given, "Release").find((each) => each.name === name);
 const groupOf = (apiVersion: unknown): string => String(apiVersion).replace(/^\w+\.(?=istio\.io)|\/.*/g, "");
 const has = (api: Settings, kind: unknown): boolean => listAt(api, "resources").some((each) => each.kind === kind);
-const isRunning = ({ namespace, region }: Case, read: Read): boolean =>
-  listAt(read(paths.namespaces)).some((each) => nameOf(each) === namespace && at(each, regionLabel) === region);
+const ownerOf = (namespace: unknown): string => textAt(namespace, `metadata.labels.${stackLabel}`);
+
+/** The stack's namespace, in its plan and in the cluster. */
+function namespacesOf(given: Case, read: Read): { planned?: Settings; found?: Settings } {
+  const isOwn = (each: Settings): boolean => nameOf(each) === given.namespace;
+  return { planned: ofKind(given, "Namespace").find(isOwn), found: listAt(read(paths.namespaces)).find(isOwn) };
+}
+
+const isRunning = (given: Case, read: Read): boolean =>
+  at(namespacesOf(given, read).found, regionLabel) === given.region;
 
 /** A rule for each operator: the stack must not install one that the cluster has. */
 export const twice = Object.entries(operators).map(([key, [name, api, kind]]): Rule => (given, read) => {
@@ -48,9 +57,18 @@ export const twice = Object.entries(operators).map(([key, [name, api, kind]]): R
 });
 
 export const ownNamespace: Rule = (given, read) => {
-  const isOwn = (each: Settings) => nameOf(each) === given.namespace;
-  if (!ofKind(given, "Namespace").some(isOwn) || !listAt(read(paths.namespaces)).some(isOwn)) return [];
-  return isRunning(given, read) ? [] : error(`the namespace ${given.namespace} exists`, { createNamespace: false });
+  const { namespace } = given;
+  if (!ofKind(given, "Namespace").some((each) => nameOf(each) === namespace)) return [];
+  const { planned, found } = namespacesOf(given, read);
+  if (found === undefined) return [];
+  const fix = "set another omega:namespace";
+  const owner = ownerOf(found);
+  if (owner !== "") {
+    return owner === ownerOf(planned) ? [] : error(`the namespace ${namespace} belongs to the stack ${owner}: ${fix}`);
+  }
+  if (!isRunning(given, read)) return error(`the namespace ${namespace} exists`, { createNamespace: false });
+  const reason = `the namespace ${namespace} exists, and doesn't name its project. Unless this stack has made it, ${fix}`;
+  return [{ level: "warning", reason }];
 };
 
 /** A rule for each API group, whose kinds the stack or the cluster must define. An autoscaler needs the metrics'. */

@@ -35,6 +35,8 @@ export function projectFrom(
   const description = String(project.getIn(["template", "description"]));
   project.set("name", name);
   project.set("description", description);
+  const prefix = ["config", "omega:namespacePrefix", "value"];
+  if (project.hasIn(prefix)) project.setIn(prefix, name);
   project.delete("template");
   files.set("Pulumi.yaml", Buffer.from(project.toString({ lineWidth: 0 })));
 

@@ -83,3 +83,6 @@ export const scaleToZeroAnnotation = "omega-platform/scale-to-zero";
 
 /** Argo CD applies objects in the order of this annotation. Only jobs that run after an update have it. */
 export const syncWaveAnnotation = "argocd.argoproj.io/sync-wave";
+
+/** This label of a namespace names the project and the stack that have made it. */
+export const stackLabel = "omega-platform/stack";

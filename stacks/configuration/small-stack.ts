@@ -1,5 +1,6 @@
 import { Protocol } from "../../components";
 import { fixedReplicas } from "../../components/service/autoscaling";
+import { textDigest } from "../../components/service/configuration-digest";
 import { sectionNamespaces } from "../schema/common";
 import type { ConfigurationError } from "./configuration-error";
 import { ClusterSource, defaultRegion, type PlatformSections, Scope } from "../schema";
@@ -14,11 +15,12 @@ import { isRecord } from "../../components/shared/records";
 export function withSmallDefaults(given: Record<string, unknown>, stack: string): Record<string, unknown> {
   if (given.scope !== undefined && given.scope !== Scope.Services) return given;
   const label = dnsLabelOf(stack);
-  const { namespace = label } = given;
+  const usual = prefixedName(given.namespacePrefix, stack) ?? label;
+  const { namespace = usual } = given;
   return {
     regions: [{ name: defaultRegion }],
     // Two stacks on one cluster need different namespaces.
-    ...(label === "" ? {} : { environment: label, namespace: label }),
+    ...(label === "" ? {} : { environment: label, namespace: usual }),
     ...given,
     ...(typeof namespace === "string" ? withOwnNamespaces(given, namespace) : {}),
     ...(Array.isArray(given.services) ? { services: given.services.map(withServiceDefaults) } : {}),
@@ -59,6 +61,19 @@ export const dnsLabelOf = (stack: string): string =>
     .replace(/^[^a-z]+/, "")
     .slice(0, 63)
     .replace(/-$/, "");
+
+/** Leaves room for the ends that previews and stores add. */
+const longestPrefixedName = 40;
+
+/** `<namespacePrefix>-<stack>` as a DNS label. Undefined without a prefix. */
+export function prefixedName(prefix: unknown, stack: string): string | undefined {
+  if (typeof prefix !== "string") return undefined;
+  const name = `${prefix}-${stack}`;
+  const label = dnsLabelOf(/^[a-z]/i.test(name) ? name : `app-${name}`);
+  if (label.length <= longestPrefixedName) return label;
+  const end = `-${textDigest(name).slice(0, 8)}`;
+  return label.slice(0, longestPrefixedName - end.length) + end;
+}
 
 /** Of a stack with the scope `services`. @param workloads how many services and jobs it has */
 export const emptyStackErrors = (sections: object, workloads: number): ConfigurationError[] =>

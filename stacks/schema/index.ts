@@ -113,6 +113,20 @@ export const sections = {
     .default("shop")
     .describe("Kubernetes namespace of the services")
     .register(servicesDefaults, { inServices: "the stack's name" }),
+  namespacePrefix: z
+    .string()
+    .min(1)
+    .exactOptional()
+    .describe(
+      "If scope is services: the default namespace is `<namespacePrefix>-<stack>`, so that projects can share a cluster. New projects have their name here, in Pulumi.yaml. Before you add or change it, set namespace in each stack that runs",
+    ),
+  strictNames: z
+    .boolean()
+    .exactOptional()
+    .meta({ default: false })
+    .describe(
+      "true: a stack is refused if another one of the project has its host, namespace, zone or cloud environment. false: it gets a warning",
+    ),
   createNamespace: z
     .boolean()
     .exactOptional()

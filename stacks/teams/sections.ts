@@ -13,6 +13,8 @@ const ownSections = [
   "images",
   "preview",
   "strictPreviews",
+  "strictNames",
+  "namespacePrefix",
   "acceptChangedValues",
   "allowClusterChange",
   "allowDataDeletion",

@@ -18,7 +18,7 @@ config:
   omega:operators: { highlyAvailable: false, metrics: { retentionDays: 2, gibibytes: 5 } }
   omega:gateway:
     # Yours: the host of your services, and who gets mails about its certificate.
-    hosts: [api.example.com]
+    hosts: [dev.example.com]
     acme: { email: platform@example.com }
     sources: [internet]
     size: small

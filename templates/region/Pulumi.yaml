@@ -3,6 +3,8 @@ description: ${DESCRIPTION}
 runtime: nodejs
 main: index.ts
 config:
+  # Refuses a stack that has the host or the environment of another one.
+  omega:strictNames: { value: true }
   # Roles begin with the stack's name, so that the deploying role can be limited to them: allow it role/dev-* for the stack dev.
   pulumi:autonaming:
     value:

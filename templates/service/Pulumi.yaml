@@ -2,6 +2,11 @@ name: ${PROJECT}
 description: ${DESCRIPTION}
 runtime: nodejs
 main: index.ts
+config:
+  # Namespaces are <prefix>-<stack>. Keep it once a stack runs.
+  omega:namespacePrefix: { value: "${PROJECT}" }
+  # Refuses a stack that has the host or the namespace of another one.
+  omega:strictNames: { value: true }
 template:
   description: An application with PostgreSQL, in a Kubernetes cluster that you have
   quickstart: |

@@ -31,7 +31,7 @@ describe.each(readdirSync(join(packageRoot, "templates")))("the template %s", (t
   });
 
   test("keeps its settings, and its name stays text", () => {
-    const { template: about, ...settings } = parse(read("Pulumi.yaml"));
+    const { template: about, ...settings } = parse(read("Pulumi.yaml").replaceAll("${PROJECT}", "1.10"));
     const expected = { ...settings, name: "1.10", description: about.description };
     expect(parse(made(template, "1.10", 24, "Pulumi.yaml"))).toEqual(expected);
     expect(about.quickstart).toContain("npm install ./omega-platform-");

@@ -175,7 +175,7 @@ describe.each([
       await says("update Deployment web-deployment: spec.replicas", "rehearse", "preview");
     },
     "rehearse refresh": () => says("nothing changes", "rehearse", "refresh"),
-    "rehearse kubectl": () => says("web", "rehearse", "kubectl", "--", "get", "deployments", "-n", "dev"),
+    "rehearse kubectl": () => says("web", "rehearse", "kubectl", "--", "get", "deployments", "-n", `${node}-dev`),
     "rehearse status": () => says(" ready", "rehearse", "status"),
     "rehearse logs": () => refuses("did you mean worker?", "rehearse", "logs", "workr"),
     "rehearse run": () => refuses("did you mean worker?", "rehearse", "run", "workr"),

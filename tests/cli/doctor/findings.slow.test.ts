@@ -193,7 +193,10 @@ describe("operators", () => {
 
   test("a stack that runs already isn't told to remove its own", async () => {
     const own = list(named("dev", { labels: { "omega-platform/region": "default" } }));
-    expect(await examined(autoscaled, { ...metrics, [paths.namespaces]: own })).toEqual(one("unknown", "last update"));
+    expect(await examined(autoscaled, { ...metrics, [paths.namespaces]: own })).toEqual([
+      ...one("unknown", "last update"),
+      ...one("warning", "doesn't name its project"),
+    ]);
   });
 
   test("those that the cluster lacks are switched on", async () => {
@@ -232,6 +235,16 @@ test("a namespace that exists isn't created", async () => {
   expect(await mended({ services: [web] }, { [paths.namespaces]: list(named("dev")) })).toEqual({
     createNamespace: false,
   });
+});
+
+test("a namespace of another project is an error, and the stack's own is none", async () => {
+  const given = await planned({ services: [web], namespacePrefix: "notes", namespace: "apps" });
+  const ownedBy = (owner: string) => {
+    const labels = { "omega-platform/region": "default", "omega-platform/stack": owner };
+    return findings(given, { ...good, [paths.namespaces]: list(named("apps", { labels })) });
+  };
+  expect(ownedBy("notes-dev")).toEqual([]);
+  expect(ownedBy("shop-dev")).toEqual(one("error", "belongs to the stack shop-dev"));
 });
 
 test("load balancers are judged by other Services and by the nodes", async () => {

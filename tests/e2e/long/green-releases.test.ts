@@ -38,7 +38,7 @@ async function pods(): Promise<string[]> {
   const fields = "{.metadata.deletionTimestamp}|{.metadata.labels.release} {.status.containerStatuses[0].ready}";
   const listed = await project.kubectl(
     "-n",
-    "dev",
+    "notes-dev",
     "get",
     "pods",
     "-o",
@@ -68,7 +68,7 @@ describe.each(Array.from({ length: 20 }, (_, index) => index + 1))("round %i", (
     expect(code).not.toBe(0);
     expect(output).toContain(`The Deployment "${crashing}" didn't become ready`);
     expect(output).toContain("exit code 2");
-    expect(output).toContain(`kubectl -n dev logs ${crashing}-`);
+    expect(output).toContain(`kubectl -n notes-dev logs ${crashing}-`);
   });
 
   test("a good release ends when only its pods are left, all ready", async () => {

@@ -46,28 +46,28 @@ function withBuilder(): void {
     const jobs = await repository.pushToMain();
     expect(Object.keys(jobs)).toEqual(["deploy", "record"]);
     expect(jobs.deploy?.log).toMatch(/Polic(ies|y Packs)[^]*omega/);
-    const image = site.imageOf("web", "dev");
+    const image = site.imageOf("web", "notes-dev");
     expect(image).toMatch(/^ghcr.io\/acme\/notes\/web@sha256:/);
     expect(await site.hasImage(image)).toBe(true);
     expect(await repository.laptop.type("git show origin/main:Pulumi.dev.yaml")).toContain(image);
-    expect(tokenIn("dev")).toBe("of-dev");
+    expect(tokenIn("notes-dev")).toBe("of-dev");
   });
 
   test("a pull request gets a plan, a preview of dev, and a stack with its image and the secrets of previews", async () => {
-    const released = site.imageOf("web", "dev");
+    const released = site.imageOf("web", "notes-dev");
     repository.laptop.edit("app/web.js", /$/, "// A change.\n");
     const jobs = await repository.openPullRequest(1);
     expect(Object.keys(jobs)).toEqual(["plan", "preview", "stack"]);
     expect(jobs.preview?.log).toMatch(/Deployment: \(update\)/);
-    const image = site.imageOf("web", "dev-pr-1");
+    const image = site.imageOf("web", "notes-dev-pr-1");
     expect([image === released, await site.hasImage(image)]).toEqual([false, true]);
-    expect(tokenIn("dev-pr-1")).toBe("of-preview");
-    expect(site.imageOf("web", "dev")).toBe(released);
+    expect(tokenIn("notes-dev-pr-1")).toBe("of-preview");
+    expect(site.imageOf("web", "notes-dev")).toBe(released);
   });
 
   test("its stack stays over night, and goes when it is closed", async () => {
     expect(Object.keys(await repository.night())).toEqual(["remove"]);
-    expect(ofPullRequest()).toContain("dev-pr-1");
+    expect(ofPullRequest()).toContain("notes-dev-pr-1");
     expect(Object.keys(await repository.closePullRequest(1))).toEqual(["remove"]);
     expect(ofPullRequest()).toEqual([]);
     expect(await repository.laptop.type("pulumi stack ls")).not.toContain("pr-1");
@@ -81,7 +81,7 @@ function withBuilder(): void {
     const KUBECONFIG = `${own}:${another}`;
     const { type } = await repository.clone({ KUBECONFIG, PULUMI_CONFIG_PASSPHRASE: passphrases.dev });
     await type("kubectl config rename-context default mine");
-    expect(await type("npx omega-platform status --stack dev")).toMatch(/^web +dev +(\d+)\/\1 ready +ghcr.io/m);
+    expect(await type("npx omega-platform status --stack dev")).toMatch(/^web +notes-dev +(\d+)\/\1 ready +ghcr.io/m);
     await type("pulumi preview --stack dev --expect-no-changes");
     await type("pulumi refresh --stack dev --yes --skip-preview");
   });

@@ -53,7 +53,7 @@ export async function interruptMigration(
     project.kubectl(
       "get",
       "pods",
-      "--namespace=dev",
+      "--namespace=notes-dev",
       "--selector=app.kubernetes.io/name=migrate",
       `--field-selector=status.phase=${phase}`,
       "--output=jsonpath={.items[*].metadata.uid}",
@@ -63,7 +63,8 @@ export async function interruptMigration(
   const running = await pods("Running");
   expect((await first.interrupt(signal)).output).not.toContain('"migrate" failed');
 
-  if (signal === "SIGKILL") expect(await pulumi.type(recover)).toMatch(/creating Job migrate-run: adopt dev\/migrate-/);
+  if (signal === "SIGKILL")
+    expect(await pulumi.type(recover)).toMatch(/creating Job migrate-run: adopt notes-dev\/migrate-/);
   const second = pulumi.startUpdate();
   await second.until("its wait", (output) => output.includes("of an earlier update still runs"));
   expect(await site.addNote(signal, "second-token")).toBe(201);
@@ -76,7 +77,7 @@ export async function interruptMigration(
 /** The update is killed once it has changed the Deployment. Afterwards `recover` has run. */
 export async function killRollout(project: Project, pulumi: OwnPulumi, flags: string): Promise<void> {
   const image = () =>
-    project.kubectl("-n", "dev", "get", "deployment", "web", "-o", "jsonpath={..containers[0].image}");
+    project.kubectl("-n", "notes-dev", "get", "deployment", "web", "-o", "jsonpath={..containers[0].image}");
   const before = await image();
   await pulumi.select("dev", flags);
   const update = pulumi.startUpdate();

@@ -18,10 +18,12 @@ export class Site {
   ) {}
 
   /** By a forwarded port of its own. */
-  static async of(project: Project, stack: string, host: string): Promise<Site> {
+  static async of(project: Project, namespace: string, host: string): Promise<Site> {
     const path = "jsonpath={.items[*].status.loadBalancer.ingress[0].ip}";
-    const address = (await project.kubectl("--namespace", `${stack}-gateway`, "get", "services", "-o", path)).trim();
-    const target = { name: `visitors-${stack}`, address, port: 443 };
+    const address = (
+      await project.kubectl("--namespace", `${namespace}-gateway`, "get", "services", "-o", path)
+    ).trim();
+    const target = { name: `visitors-${namespace}`, address, port: 443 };
     return new Site(await forwardService(project.cluster, target, await provideNodeTools()), host);
   }
 

@@ -75,7 +75,7 @@ function week(): void {
     const printed = isRehearsed ? await type("npx omega-platform rehearse up") : "";
     if (!isRehearsed) await killFirstUpdate(project, pulumi);
 
-    dev = await Site.of(project, "dev", "notes.example.com");
+    dev = await Site.of(project, "notes-dev", "notes.example.com");
     await dev.opened();
     visitors.visit(dev);
     if (isRehearsed) {
@@ -95,7 +95,10 @@ function week(): void {
     await type(
       "echo second-token | npx omega-platform rehearse config set --secret --path omega:secrets.web.API_TOKEN",
     );
-    expect(await restartedBy(() => type("npx omega-platform rehearse up"))).toEqual(["dev/web", "dev/worker"]);
+    expect(await restartedBy(() => type("npx omega-platform rehearse up"))).toEqual([
+      "notes-dev/web",
+      "notes-dev/worker",
+    ]);
     expect(await dev.addNote("refused", "first-token")).toBe(401);
     expect(await dev.addNote("call the bank on Friday", "second-token")).toBe(201);
     await eventually("the worker", async () => (await dev.page()).notes[0]?.words === 5);
@@ -112,7 +115,7 @@ function week(): void {
     await type("npx omega-platform build --no-push");
     await type(`git add . && git commit -m "First release"`);
     await type("npx omega-platform rehearse up --no-build");
-    expect(await project.imagesOf("dev")).toEqual([project.released("dev")]);
+    expect(await project.imagesOf("notes-dev")).toEqual([project.released("dev")]);
   });
 
   step("staging has that release, with data and secrets of its own", async () => {
@@ -155,7 +158,7 @@ function week(): void {
   step("its rollback", async () => {
     await type("git revert --no-edit HEAD");
     await type("npx omega-platform rehearse up --stack dev --no-build");
-    expect(await project.imagesOf("dev")).toEqual([project.released("staging")]);
+    expect(await project.imagesOf("notes-dev")).toEqual([project.released("staging")]);
     expect((await dev.page()).notes.map(({ text }) => text)).toEqual(["call the bank on Friday", "buy oat milk"]);
     if (isRehearsed) return;
     await pulumi.type("pulumi preview --expect-no-changes");
@@ -170,7 +173,7 @@ function week(): void {
     await type("npx omega-platform promote --from dev --stack staging");
     await type("npx omega-platform rehearse up --stack staging --no-build");
     expect(await greetingOf(staging)).toBe("Welcome");
-    expect(await project.imagesOf("dev-staging")).toEqual([project.released("dev")]);
+    expect(await project.imagesOf("notes-dev-staging")).toEqual([project.released("dev")]);
   });
 
   const previews = () => ["pr-1", "pr-2"].map((stack) => dev.beside(`${stack}.preview.example.com`)) as [Site, Site];
@@ -232,7 +235,7 @@ function week(): void {
     visitors.leave();
     const { notes } = await dev.page();
     const rotation = () => pulumi.type("pulumi up --yes --replace '**:RandomPassword::database-login-web'");
-    expect(await restartedBy(rotation)).toContain("dev/web");
+    expect(await restartedBy(rotation)).toContain("notes-dev/web");
     expect((await dev.page()).notes).toEqual(notes);
     await pulumi.type("pulumi preview --expect-no-changes");
   });

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { configurationLines, stackIn } from "../../../cli/plan/stack-file";
 import { mergePatch, resolveChain } from "../../../stack-file/overrides";
-import { sharedNamespaceWarnings } from "../../../stacks/configuration/shared-namespaces";
 import { project } from "../project";
 
 const web = { name: "web", image: "web:1.0.0", configuration: { A: "1", B: "2", C: "3" } };
@@ -108,15 +107,4 @@ test("a patch changes only what it names, and nothing the second time", () => {
     }),
     { seed: 39 },
   );
-});
-
-test.each([
-  [{}, { namespace: "shop" }, ["namespace"]],
-  [{ namespace: "s1" }, {}, ["namespace"]],
-  [{ namespace: "other" }, { namespace: "shop", gateway: { namespace: "edge" } }, ["gateway.namespace"]],
-  [{}, { gateway: {} }, []],
-  [{ cluster: { context: "staging" } }, { namespace: "shop" }, []],
-  [{ scope: "region" }, { scope: "global", namespace: "shop" }, []],
-])("the heir %j of %j gets warnings for %j", (own, parent, paths) => {
-  expect(sharedNamespaceWarnings(layers(own, parent)).map((line) => line.split(":")[0])).toEqual(paths);
 });
