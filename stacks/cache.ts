@@ -1,23 +1,15 @@
 import * as pulumi from "@pulumi/pulumi";
 import {
   CacheEngine,
-  DataNamespace,
-  EvictionPolicy,
-  ExternalStore,
+  type CachePlacement,
   type InternalAuthority,
   IssuerKind,
-  type MeshNamespace,
-  type RedisAddress,
-  RegionalCache,
-  type RegionalCacheArgs,
   type StoreConnection,
-  TcpBoundary,
 } from "../components";
-import { adminPort } from "../components/cache/dragonfly/image";
 import { cacheProblems } from "../components/cache/settings";
 import { replicaSize } from "../components/cache/size";
-import { limiterName, redisConnections, redisPort } from "../components/gateway/rate-limiter-pod";
 import { placed } from "../components/shared/arguments";
+import { type CacheWiring, connectionProblems, wireCache, type WiredCache } from "../components/wiring/cache";
 import type { RegionCloud } from "./foundation/cluster";
 import { regionLabels } from "./configuration/isolation";
 import type { PlatformConfig } from "./configuration/platform-config";
@@ -38,8 +30,6 @@ type CacheUser = Pick<Workload, "name" | "cache" | "replicas">;
 const usersOf = <User extends CacheUser>(services: readonly User[]): User[] =>
   services.filter(({ cache }) => cache !== undefined);
 
-/** Dragonfly's limit, with room for the operator, Prometheus and people. ElastiCache Serverless allows more. */
-const maxConnections = 60_000;
 /** A longer one would leave no room for suffixes in the names of AWS users and groups. */
 const longestIdentifier = 32;
 
@@ -73,14 +63,7 @@ export function cacheErrors(sections: PlatformSections, stored: StoreVolumes | u
       errors.push({ path: `regions[${index}].name`, reason });
     });
   }
-  const connections = usersOf(services).reduce(
-    (sum, service) => sum + service.replicas.max * (service.cache?.connectionsPerReplica ?? 0),
-    0,
-  );
-  if (connections > maxConnections) {
-    const reason = `accepts ${maxConnections} connections, but all replicas together may open ${connections}`;
-    errors.push({ path: "cache", reason: `${reason}: lower connectionsPerReplica or replicas.max of services` });
-  }
+  errors.push(...connectionProblems("cache", services));
   return stored?.namespace === cache.namespace ? [...errors, ...volumeErrors(cache, stored)] : errors;
 }
 
@@ -135,22 +118,9 @@ interface CacheContext {
   cloud?: RegionCloud;
 }
 
-/** Namespace of a gateway's rate limiter. */
-export interface LimiterPlace {
-  /** The namespace's own name. */
-  name: string;
-  namespace: MeshNamespace;
-  options: pulumi.ComponentResourceOptions;
-}
-
-export interface RegionCaches {
+export interface RegionCaches extends Pick<WiredCache, "rateLimitAddress"> {
   /** Connection for a service that uses the cache. Undefined for others. */
   connectionOf(service: Workload): StoreConnection | undefined;
-  /**
-   * Address of a store for a gateway's rate limits. It isn't the services' cache, which evicts keys when it is full, and whose
-   * users could reset the counters.
-   */
-  rateLimitAddress(place: LimiterPlace): RedisAddress;
 }
 
 /** Creates the cache of a region's services, and the store for its rate limits. */
@@ -160,97 +130,36 @@ export function buildCaches(
   region: RegionSection,
   { authority, inCluster, withCloudObjects, dependsOn, cloud }: CacheContext,
 ): RegionCaches {
-  const isInCluster = section.engine === CacheEngine.Dragonfly;
-  const inNamespace = isInCluster
-    ? [
-        new DataNamespace(
-          section.namespace,
-          {
-            name: section.namespace,
-            labels: regionLabels(config.environment, region.name),
-            metricsPorts: [adminPort],
-            protectData: section.protectData,
-            retainOnDelete: section.protectData,
-          },
-          inCluster,
-        ),
-        authority,
-      ]
-    : [];
-  const optionsAfter = (further: pulumi.Resource[]): pulumi.ComponentResourceOptions => {
-    const all = { dependsOn: [...inNamespace, ...dependsOn, ...further] };
-    return cloud === undefined || isInCluster
-      ? { ...inCluster, ...all }
-      : pulumi.mergeOptions(withCloudObjects, { ...cloud.options, ...all, ...withCluster(inCluster) });
-  };
-  const locationArgs = (name: string): Pick<RegionalCacheArgs, "namespace" | "issuer" | "placement"> => {
-    if (isInCluster) return { namespace: section.namespace, issuer: authority.reference };
-    if (cloud === undefined) return {};
+  const users = usersOf(config.services);
+  const placementOf = (name: string): CachePlacement | undefined => {
+    if (cloud === undefined) return undefined;
     const { vpcId, cidrBlock, dataSubnetIds: subnetIds, alarmTopicArn } = cloud;
     const identifier = identifierOf(config.environment, region.name, name);
-    const { ecpuPerSecond } = section;
-    return { placement: { identifier, vpcId, cidrBlock, subnetIds, ecpuPerSecond, alarmTopicArn } };
+    return { identifier, vpcId, cidrBlock, subnetIds, ecpuPerSecond: section.ecpuPerSecond, alarmTopicArn };
   };
-  const monitoring = config.observability && { runbooksUrl: config.observability.runbooksUrl };
-  const common = { ...settingsOf(section), monitoring };
-
-  const users = usersOf(config.services);
-  const cache =
-    users.length === 0
-      ? undefined
-      : new RegionalCache(
-          cacheName,
-          {
-            ...common,
-            gibibytes: section.gibibytes,
-            snapshots: section.snapshots,
-            ...locationArgs(cacheName),
-            clientsNamespace: config.namespace,
-            clients: users.map(({ name }) => name),
-            ...clientNamespaces({ namespace: config.namespace, services: users }),
-          },
-          optionsAfter([]),
-        );
-
-  return {
-    connectionOf: (service) => (service.cache === undefined ? undefined : cache?.connectionOf(service.cache)),
-    rateLimitAddress: ({ name, namespace, options }) => {
-      const counters = new RegionalCache(
-        countersName,
-        {
-          ...common,
-          ...locationArgs(countersName),
-          clientsNamespace: name,
-          clients: [limiterName],
-          // Enough for millions of counters, which live for a minute.
-          gibibytes: 1,
-          evictionPolicy: isInCluster ? EvictionPolicy.Never : undefined,
-        },
-        optionsAfter([namespace]),
-      );
-      const address = counters.rateLimitAddress();
-      const { namespaceName } = namespace;
-      if (isInCluster) {
-        authority.trustIn(name, namespaceName);
-      } else {
-        const endpoint = { host: address.host, port: redisPort(address), startsWithTls: true };
-        new ExternalStore(countersName, { namespace: namespaceName, endpoint }, options);
-      }
-      new TcpBoundary(
-        countersName,
-        {
-          namespace: namespaceName,
-          host: address.host,
-          clients: { "app.kubernetes.io/name": limiterName },
-          // Twice the limiter's connections, for the time in which it renews them. They have no maximum age, because each one that
-          // the proxy closes may fail a call. After a failover Dragonfly's operator closes those to the former primary.
-          connectionsPerProxy: 2 * redisConnections,
-        },
-        options,
-      );
-      return address;
+  const wiring: CacheWiring = {
+    args: {
+      ...settingsOf(section),
+      namespace: section.namespace,
+      gibibytes: section.gibibytes,
+      snapshots: section.snapshots,
+      monitoring: config.observability && { runbooksUrl: config.observability.runbooksUrl },
+      clientsNamespace: config.namespace,
+      clients: users.map(({ name }) => name),
+      ...clientNamespaces({ namespace: config.namespace, services: users }),
     },
+    countersName,
+    authority,
+    labels: regionLabels(config.environment, region.name),
+    dependsOn,
+    placementOf,
   };
+  const options =
+    cloud === undefined || section.engine === CacheEngine.Dragonfly
+      ? inCluster
+      : pulumi.mergeOptions(withCloudObjects, { ...cloud.options, ...withCluster(inCluster) });
+  const { cache, rateLimitAddress } = wireCache(cacheName, wiring, options);
+  return { connectionOf: (service) => service.cache && cache?.connectionOf(service.cache), rateLimitAddress };
 }
 
 /** AWS' resources outlive the cluster, but the Secrets for them are deleted with it. */

@@ -1,10 +1,8 @@
-import type * as pulumi from "@pulumi/pulumi";
 import { flagProblems } from "../components/flags/flag-problems";
-import { FlagStore } from "../components/flags/flag-store";
+import type { FlagStoreArgs } from "../components/flags/flag-store";
 import { tierLimits } from "../components/gateway/rate-limits";
 import { featureFlags } from "../components/tenancy/feature-flags";
 import type { ConfigurationError } from "./configuration/configuration-error";
-import { protectsData } from "./protection";
 import type { PlatformSections } from "./schema";
 import type { FlagsSection } from "./schema/flags";
 import type { TenantsSection } from "./schema/tenants";
@@ -30,13 +28,7 @@ export function flagErrors(sections: Sections): ConfigurationError[] {
   return flagProblems(allFlags(sections), contextOf(sections)).filter(({ path }) => !places.includes(path));
 }
 
-export function buildFlags(
-  config: Sections & Pick<PlatformSections, "environment" | "allowDataDeletion" | "scope">,
-  accountId: pulumi.Input<string>,
-  options: pulumi.ComponentResourceOptions,
-): FlagStore {
-  const protectData = protectsData(config);
-  const title = `${config.environment}-flags`;
-  const args = { accountId, title, flags: allFlags(config), protectData, ...contextOf(config) };
-  return new FlagStore("flags", args, options);
-}
+export const flagArgs = (sections: Sections): Omit<FlagStoreArgs, "accountId"> => ({
+  flags: allFlags(sections),
+  ...contextOf(sections),
+});

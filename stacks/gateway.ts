@@ -1,30 +1,27 @@
 import type * as pulumi from "@pulumi/pulumi";
 import {
-  CertificateIssuer,
-  CounterStore,
-  Gateway,
   type GatewayArgs,
   type GatewayGuest,
-  gatewayWorkload,
   type GatewayRoute,
   type RouteBackend,
   IssuerKind,
-  MeshNamespace,
   Protocol,
-  RateLimiter,
 } from "../components";
 import { originHost } from "../components/edge/region";
 import { gatewayProblems } from "../components/gateway/gateway-problems";
-import { isOpen } from "../components/gateway/internet";
 import { previewHosts } from "../components/gateway/previews";
 import { rateLimitProblems } from "../components/gateway/rate-limits";
-import { isLabel } from "../components/gateway/route-problems";
 import { allBackends } from "../components/gateway/routes";
-import { textDigest } from "../components/service/configuration-digest";
 import { listPlaces, placed } from "../components/shared/arguments";
+import {
+  bypassProblems,
+  defaultRouteName,
+  type GatewayWiring,
+  httpChallengeProblems,
+  wireGateway,
+} from "../components/wiring/gateway";
 import type { RegionCaches } from "./cache";
 import { teamNamespace } from "./configuration/isolation";
-import { buildClusterSecret } from "./secrets/cluster-secrets";
 import type { PlatformConfig } from "./configuration/platform-config";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { isServing } from "./configuration/job-sections";
@@ -48,7 +45,7 @@ export function routesOf(services: readonly RoutedService[]): GatewayRoute[] {
   const routes = services.flatMap((service) =>
     service.routes.map(({ backends = [{ service: service.name }], ...route }) => ({
       ...route,
-      name: route.name ?? defaultName(service.name, route, taken),
+      name: route.name ?? defaultRouteName(service.name, route, taken),
       backends,
     })),
   );
@@ -84,29 +81,6 @@ function tiersOf(
   return [...new Set(found)];
 }
 
-/**
- * The service and the words of the path. A name that is too long, or that an earlier route has, ends with a digest. Otherwise it doesn't
- * depend on other routes, because a new name would replace the route.
- *
- * @param taken default names so far, which get this one
- */
-function defaultName(
-  service: string,
-  { path, version, hosts }: Pick<GatewayRoute, "path" | "version" | "hosts">,
-  taken: Set<string>,
-): string {
-  const words = [service, ...path.toLowerCase().split(/[^a-z0-9]+/), ...(version === undefined ? [] : [`v${version}`])];
-  const plain = words.filter((word, index) => word !== "" && word !== words[index - 1]).join("-");
-  const digest = textDigest(JSON.stringify([service, path, version, hosts])).slice(0, 8);
-  const start = plain
-    .toLowerCase()
-    .replace(/[^a-z0-9]/g, "-")
-    .slice(0, 54);
-  const name = isLabel(plain) && !taken.has(plain) ? plain : `${start}-${digest}`;
-  taken.add(name);
-  return name;
-}
-
 /** Each service asks, and the routes take long to compute. Nobody changes a list of services. */
 const routedNames = new WeakMap<readonly RoutedService[], Set<string>>();
 
@@ -120,15 +94,10 @@ export function isRouted(service: string, services: readonly RoutedService[]): b
   return names.has(service);
 }
 
-/**
- * Arguments of the component, from the section and the services' routes.
- *
- * @param edgeHost host at which the edge reaches this region
- */
+/** Arguments of the component, from the section and the services' routes. */
 function gatewayArgs(
   section: GatewaySection,
   services: readonly RoutedService[],
-  edgeHost?: string,
 ): Omit<GatewayArgs, "namespace" | "issuer" | "routesNamespace"> {
   const { sources, clientAuthority, authentication, limits, loadBalancer, trustedProxies, replicas, size } = section;
   const { certificateSecret, previews } = section;
@@ -139,7 +108,6 @@ function gatewayArgs(
     limits,
     replicas,
     size,
-    ...(edgeHost === undefined ? {} : { hosts: [...section.hosts, edgeHost], edgeHost }),
     certificateSecretName: certificateSecret,
     previews: previews && { domain: previews.domain, certificateSecretName: previews.certificateSecret },
     trustedProxies,
@@ -169,11 +137,7 @@ export function gatewayErrors(sections: PlatformSections): ConfigurationError[] 
     gatewayProblems({ ...args, ...gatewayArgs(gateway, services) }),
   );
   errors.push(...certificateErrors(gateway));
-  if (edge !== undefined && isOpen(gateway.sources)) {
-    const reason =
-      "must be the edge's networks, as https://www.cloudflare.com/ips lists them. With [internet] everybody could bypass the edge, its firewall and its limits";
-    errors.push({ path: "gateway.sources", reason });
-  }
+  if (edge !== undefined) errors.push(...placed("gateway", bypassProblems(gateway.sources)));
   const { requestsPerMinute, backstopRequestsPerSecond } = gateway.rateLimits;
   errors.push(...placed("gateway.rateLimits", rateLimitProblems(requestsPerMinute, backstopRequestsPerSecond)));
   errors.push(...backendErrors(services));
@@ -217,18 +181,8 @@ function certificateErrors({
   if (certificateSecret !== undefined) {
     return [{ path: "gateway.acme", reason: "must be left out: certificateSecret already provides the certificate" }];
   }
-  if (acme.cloudflareToken !== undefined) return [];
-  const path = "gateway.acme.cloudflareToken";
-  if (!isOpen(sources)) {
-    const reason =
-      "is missing: without it the CA checks the hosts at port 80, which is open only with sources [internet]";
-    return [{ path, reason }];
-  }
   const issued = [...hosts, ...(previews?.certificateSecret === undefined ? previewHosts(previews) : [])];
-  const wildcard = issued.find((host) => host.startsWith("*"));
-  return wildcard === undefined
-    ? []
-    : [{ path, reason: `is missing: a certificate for a wildcard such as ${wildcard} needs it` }];
+  return acme.cloudflareToken === undefined ? placed("gateway", httpChallengeProblems(sources, issued)) : [];
 }
 
 /** Teams with routes of their own. */
@@ -257,48 +211,27 @@ export function buildGateway(
   { inCluster, withCloudObjects, operators, caches }: GatewayOptions,
 ): pulumi.Output<string> {
   const { services, edge } = config;
-  const meshNamespace = new MeshNamespace(section.namespace, { name: section.namespace }, inCluster);
-  const namespace = meshNamespace.namespaceName;
-  const options = { ...inCluster, dependsOn: [meshNamespace, ...operators] };
-  buildClusterSecret("acmeCloudflareToken", config, namespace, options);
-  const issuer =
-    section.certificateSecret === undefined
-      ? new CertificateIssuer(
-          "certificates",
-          { namespace, acme: section.acme && { ...section.acme, gatewayName } },
-          options,
-        )
-      : undefined;
-  const {
-    redis = caches?.rateLimitAddress({ name: section.namespace, namespace: meshNamespace, options }) ??
-      new CounterStore("counter-store", { namespace }, options).redis,
-    ...rateLimits
-  } = section.rateLimits;
-  const limiter = new RateLimiter(
-    "rate-limiter",
-    {
-      ...rateLimits,
-      namespace,
-      gateway: gatewayWorkload(gatewayName),
-      redis,
-    },
-    options,
-  );
-  const gateway = new Gateway(
-    "gateway",
-    {
-      ...gatewayArgs(section, services, edge && originHost(region, edge.zone)),
-      namespace,
+  const wiring: GatewayWiring = {
+    args: {
+      ...gatewayArgs(section, services),
+      hosts: section.hosts,
+      namespace: section.namespace,
+      edgeHost: edge && originHost(region, edge.zone),
       routesNamespace,
       guests: guestsOf(config),
-      issuer: issuer?.reference,
       loadBalancer: {
         // A cloud's load balancer checks from its own network.
         healthCheckSources: cidrBlock === undefined ? undefined : [cidrBlock],
         ...section.loadBalancer,
       },
     },
-    { ...withCloudObjects, dependsOn: [...options.dependsOn, ...(issuer === undefined ? [] : [issuer]), limiter] },
-  );
-  return gateway.address;
+    prefix: "",
+    acme: section.acme,
+    cloudflareToken: config.secrets.acmeCloudflareToken,
+    rateLimits: section.rateLimits,
+    caches,
+    operators,
+    gatewayOptions: withCloudObjects,
+  };
+  return wireGateway("gateway", wiring, inCluster).gateway.address;
 }

@@ -1,7 +1,8 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
+import { wireAssets } from "../components/wiring/edge";
 import type { PlatformConfig } from "./configuration/platform-config";
-import { buildAssets, buildEdge, type EdgeOutputs } from "./edge/edge";
+import { accountOf, buildEdge, type EdgeOutputs } from "./edge/edge";
 import { fullName } from "./references";
 import { Scope } from "./schema";
 
@@ -35,7 +36,7 @@ export function buildGlobal(config: PlatformConfig, addresses: GatewayAddresses)
   if (accountId === undefined) throw new pulumi.RunError(`cloudflareAccountId: is missing where scope is ${scope}`);
   if (edge === undefined) {
     const providers = [new cloudflare.Provider("cloudflare", {})];
-    return { assets: buildAssets(config, accountId, { providers }).bucketName };
+    return { assets: wireAssets(accountOf(config, accountId), { providers }).bucketName };
   }
   return buildEdge(edge, config, accountId, (region) => addresses[region] ?? "");
 }

@@ -11,7 +11,7 @@ import { buildEvents, type Events } from "./events/events";
 import { namespaceOf, teamNamespace } from "./configuration/isolation";
 import type { RegionNamespaces } from "./namespaces";
 import type { LayoutOutput } from "./configuration/previous";
-import { isMonitored } from "./configuration/operator-needs";
+import { hasAlerts } from "./configuration/operator-needs";
 import type { RegionOperators } from "./operators/operators";
 import { deletionArgs, protectsData } from "./protection";
 import { type RegionSection, Scope, type Workload } from "./schema";
@@ -102,7 +102,7 @@ export function buildStores(
       issuer: authority.reference,
       protectData: protectsData(config),
       operators: [authority, ...operators.strimzi, ...certManager, ...operators.keda],
-      prometheus: isMonitored(config) ? prometheus : undefined,
+      prometheus: hasAlerts(config) ? prometheus : undefined,
       cloud,
       archive,
     });

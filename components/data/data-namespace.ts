@@ -89,7 +89,8 @@ export class DataNamespace extends pulumi.ComponentResource {
 /** Operators in the namespace watch the cluster's API. It has a private address, which isn't known here. */
 const apiServer = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"].map((cidr) => ({ ipBlock: { cidr } }));
 const tcp = (port: number) => ({ port, protocol: "TCP" });
-const https = [443, 6443].map(tcp);
+export const httpsPorts = [443, 6443];
+const https = httpsPorts.map(tcp);
 
 /** Prometheus' operator gives its servers and agents these labels, whatever the name of their chart's release. */
 const prometheus = {

@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import { httpsPorts } from "../data/data-namespace";
 import { type ArgumentProblem, wholeNumberProblems } from "../shared/arguments";
 
 export interface SecretKeyReference {
@@ -36,6 +37,15 @@ export interface BackupArgs {
   deleteExpired?: boolean;
 }
 
+/** The endpoint's port, unless the namespace of a database reaches it anyway. */
+export function unusualPort({ endpoint }: Pick<BackupArgs, "endpoint">): number | undefined {
+  if (endpoint === undefined || !URL.canParse(endpoint)) return undefined;
+  const { port, protocol } = new URL(endpoint);
+  if (port === "") return protocol === "http:" ? 80 : undefined;
+  return httpsPorts.includes(Number(port)) ? undefined : Number(port);
+}
+
+export const backupDefaults = { intervalHours: 6, retentionDays: 30 };
 export const backupRetentionBounds = [7, 365] as const;
 const backupIntervals = [1, 2, 3, 4, 6, 8, 12];
 

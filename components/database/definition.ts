@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { DataNamespaceArgs } from "../data/data-namespace";
 import type { RecoveryObjectives } from "../data/recovery";
 import type { Size } from "../service/size";
 import type { ArgumentProblem } from "../shared/arguments";
@@ -18,6 +19,8 @@ export interface EngineFacts {
   usualMaxReplicas?: number;
   /** Keys of `omega:operators` that it needs. */
   operators: readonly string[];
+  /** What its namespace must allow, and whether the data is in it. */
+  namespace: Pick<DataNamespaceArgs, "reachesOutside" | "podSecurity" | "metricsPorts"> & { hasData: boolean };
   /** Keys of the section `database` that it doesn't read, apart from the sections of other engines. */
   unusedSettings: readonly string[];
   /** ARNs of its resources that AWS Backup doesn't select by default. */
@@ -36,6 +39,7 @@ export interface EngineFacts {
 export const usualFacts: EngineFacts = {
   usualConnections,
   operators: ["istio", "certManager"],
+  namespace: { hasData: false },
   unusedSettings: [],
   canBeDedicated: true,
   // CloudNativePG refuses more.

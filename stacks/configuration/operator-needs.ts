@@ -103,6 +103,11 @@ export const hasMesh = (sections: Sections): boolean => sections.platform !== un
 export const isMonitored = (sections: Sections & Pick<PlatformSections, "observability">): boolean =>
   sections.observability !== undefined || (sections.scope === Scope.Services && isNeeded("prometheus", sections));
 
+/** Whether Kafka gets alerts. Vitess always has its own, so Prometheus is there anyway. */
+export const hasAlerts = (sections: Sections & Pick<PlatformSections, "observability">): boolean =>
+  isMonitored(sections) ||
+  (sections.database !== undefined && engineFacts(sections.database).operators.includes("prometheus"));
+
 /** Whether the stack installs an operator: something needs it, and the cluster doesn't have it. */
 export const installs = (operator: OperatorName, sections: Sections): boolean =>
   // In a stack that joins a region, the region has them.

@@ -22,8 +22,6 @@ export const auroraInStack: StackEngine = {
   argsOf: () => ({}),
   errors: auroraErrors,
   isGlobal: isGlobalDatabase,
-  // Its jobs call AWS' API.
-  namespace: () => ({ hasData: false, reachesOutside: true }),
   buildOnAws: ({ part, config, args, cloud }) => {
     const cluster = buildAurora(part, config, args, cloud);
     return { args: { aurora: cluster.connection }, dependsOn: [cluster] };

@@ -1,14 +1,12 @@
 import * as pulumi from "@pulumi/pulumi";
 import {
-  DataNamespace,
   type InternalAuthority,
-  ShardedDatabase,
+  type ShardedDatabase,
   type ShardedDatabaseArgs,
   type StoreConnection,
   type TableDefinition,
 } from "../../components";
-import { engineFacts } from "../../components/database/engines";
-import { defaultConnections, excessOf } from "../../components/database/pools";
+import { excessOf } from "../../components/database/pools";
 import { databaseProblems, type DatabaseShape } from "../../components/database/problems";
 import { reshardErrors } from "../../components/database/shards";
 import { tierLimits } from "../../components/gateway/rate-limits";
@@ -16,6 +14,7 @@ import { bulkheads } from "../../components/mesh/bulkheads";
 import { isSingle } from "../../components/service/autoscaling";
 import { podsInRollout } from "../../components/service/availability";
 import { listPlaces, placed } from "../../components/shared/arguments";
+import { databaseClients, type DatabaseWiring, defaultPool, wireDatabase } from "../../components/wiring/database";
 import type { RegionCloud } from "../foundation/cluster";
 import { clientNamespaces } from "../namespaces";
 import type { EngineSections } from "./engine";
@@ -55,13 +54,6 @@ const usersOf = (services: readonly DatabaseService[]) =>
     service.database === undefined ? [] : [{ ...service, database: service.database, index }],
   );
 
-/** Connections of each replica of the services that declare no number. */
-function defaultPool(section: DatabaseSection, services: readonly DatabaseService[]): number {
-  const { connectionBudget = 0, usualConnections } = engineFacts(section);
-  const demands = usersOf(services).map(({ replicas, database }) => ({ ...database, replicas: replicas.max }));
-  return defaultConnections(connectionBudget, demands, usualConnections);
-}
-
 /** Arguments of the component, from the section and the services' own settings. */
 function shapeOf(
   section: DatabaseSection,
@@ -71,13 +63,6 @@ function shapeOf(
 ): DatabaseShape {
   const { scope, regions, services, gateway, tenants } = sections;
   const { engine, size, gibibytes, drillDays, storageClassName } = section;
-  const users = usersOf(services).map(({ name, replicas, bulkhead, database }) => ({
-    ...database,
-    service: name,
-    replicas: replicas.max,
-    bulkhead,
-  }));
-  const connectionsPerReplica = defaultPool(section, services);
   return {
     engine,
     size,
@@ -93,7 +78,7 @@ function shapeOf(
       ...keyspace,
       tables: [...keyspace.tables, ...(further[keyspace.name] ?? [])],
     })),
-    clients: users.map((user) => ({ connectionsPerReplica, ...user })),
+    clients: databaseClients(section, usersOf(services)),
     tiers: tierLimits(gateway?.rateLimits.requestsPerMinute),
     ...stackEngineOf(section).argsOf(section, sections, region),
   };
@@ -159,7 +144,7 @@ export function poolWarnings(sections: DatabaseSections): string[] {
 
 /** A replica needs a connection for each class of requests. */
 function smallPoolWarnings({ section, services }: DatabasePart): string[] {
-  const connections = defaultPool(section, services);
+  const connections = defaultPool(section, usersOf(services));
   const [largest] = usersOf(services)
     .filter(({ database }) => database.connectionsPerReplica === undefined)
     .sort((one, other) => other.replicas.max - one.replicas.max);
@@ -174,7 +159,7 @@ function smallPoolWarnings({ section, services }: DatabasePart): string[] {
 function rolloutWarnings({ section, services }: DatabasePart<Workload>, isOnAws: boolean): string[] {
   const limit = stackEngineOf(section).connectionLimit?.(section, isOnAws);
   if (limit === undefined) return [];
-  const byDefault = defaultPool(section, services);
+  const byDefault = defaultPool(section, usersOf(services));
   const demands = services
     // Other jobs run before or after the rollouts.
     .filter((workload) => !isJob(workload) || scheduleOf(workload.job) !== undefined)
@@ -293,37 +278,23 @@ function buildDatabase(
   further: FurtherTables,
 ): Pick<RegionDatabase, "component" | "keyspaces"> & Required<Pick<LayoutOutput, "reshardings">> {
   const { name, section, services, clientsNamespace } = part;
-  const protectData = protectsData(config);
-  const engine = stackEngineOf(section);
-  const { hasData, ...allowed } = engine.namespace(cloud !== undefined);
-  const namespace = new DataNamespace(
-    section.namespace,
-    {
-      name: section.namespace,
-      labels: regionLabels(config.environment, region.name),
-      protectData,
-      retainOnDelete: protectData && hasData,
-      metricsPorts: [],
-      ...allowed,
-    },
-    inCluster,
-  );
   const shape = shapeOf(section, { ...config, services }, region.name, further);
-  const common: ShardedDatabaseArgs = {
-    ...shape,
-    namespace: section.namespace,
-    clientsNamespace,
-    issuer: authority.reference,
-    ...clientNamespaces({ namespace: config.namespace, services }),
-    protectData,
-    isMonitored: isMonitored(config),
-    runbooksUrl: config.observability?.runbooksUrl,
+  const wiring: DatabaseWiring = {
+    args: {
+      ...shape,
+      namespace: section.namespace,
+      clientsNamespace,
+      ...clientNamespaces({ namespace: config.namespace, services }),
+      protectData: protectsData(config),
+      isMonitored: isMonitored(config),
+      runbooksUrl: config.observability?.runbooksUrl,
+    },
+    authority,
+    labels: regionLabels(config.environment, region.name),
+    dependsOn,
+    onAws:
+      cloud && ((args, namespace) => stackEngineOf(section).buildOnAws?.({ part, config, args, cloud, namespace })),
   };
-  const onAws = cloud && engine.buildOnAws?.({ part, config, args: common, cloud, namespace });
-  const component = new ShardedDatabase(
-    name,
-    { ...common, ...onAws?.args },
-    { ...inCluster, dependsOn: [namespace, authority, ...dependsOn, ...(onAws?.dependsOn ?? [])] },
-  );
+  const { database: component } = wireDatabase(name, wiring, inCluster);
   return { component, keyspaces: shape.keyspaces, reshardings: reshardingsOf(shape, component) };
 }

@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { DataNamespaceArgs, ShardedDatabaseArgs } from "../../components";
+import type { ShardedDatabaseArgs } from "../../components";
 import type { DatabaseShape } from "../../components/database/problems";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformConfig } from "../configuration/platform-config";
@@ -37,10 +37,6 @@ export interface StackEngine {
    * database's connections among any number of clients.
    */
   connectionLimit?(section: DatabaseSection, isOnAws: boolean): number | undefined;
-  /** What its namespace must allow, and whether the data is in it. */
-  namespace(
-    isOnAws: boolean,
-  ): Pick<DataNamespaceArgs, "reachesOutside" | "podSecurity" | "metricsPorts"> & { hasData: boolean };
   /** Creates what it needs from AWS. Returns the arguments that follow from that, and what must exist first. */
   buildOnAws?(database: DatabaseOnAws): { args: Partial<ShardedDatabaseArgs>; dependsOn: pulumi.Resource[] };
 }

@@ -11,7 +11,6 @@ import { vitessInStack } from "./vitess";
 const passedOn: StackEngine = {
   argsOf: (section) => ({ external: externalOf(section) }),
   connectionLimit: ({ external }) => external?.connectionBudget,
-  namespace: () => ({ hasData: false, reachesOutside: false }),
 };
 
 const engines: Record<DatabaseEngine, StackEngine> = {

@@ -75,7 +75,6 @@ export const postgresInStack: StackEngine = {
         ])
       : [],
   connectionLimit: ({ size, postgres }, isOnAws) => connectionLimit(size, isOnAws, postgres.instanceClass),
-  namespace: (isOnAws) => ({ hasData: !isOnAws, metricsPorts: isOnAws ? [] : [9187] }),
   buildOnAws: ({ part: { name, section }, config, args, cloud }) => {
     const { environment, regions } = config;
     const { region, cidrBlock, vpcId, dataSubnetIds: subnetIds, alarmTopicArn, logs, options } = cloud;

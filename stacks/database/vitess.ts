@@ -1,6 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { DatabaseEngine, PodRole, PodSecurity } from "../../components";
+import { DatabaseEngine, PodRole } from "../../components";
 import type { DatabaseShape } from "../../components/database/problems";
 import { backupStorageName } from "../../components/database/vitess/objects";
 import { etcdMembers } from "../../components/database/vitess/topology";
@@ -16,8 +16,6 @@ export const vitessInStack: StackEngine = {
     "vitess.zones": `database.vitess.zones.${region}`,
     "vitess.backups.bucket": `database.vitess.backups.buckets.${region}`,
   }),
-  // Backups are outside the cluster. The operator sets only the user of its pods, and nothing else that "restricted" requires.
-  namespace: () => ({ hasData: true, reachesOutside: true, podSecurity: PodSecurity.Baseline, metricsPorts: [15_000] }),
   buildOnAws: ({ part: { name, section }, args: { region, vitess }, cloud, namespace }) => {
     allowBackups(name, section, region, cloud);
     const storageClassName = backupVolumes(name, section, namespace);

@@ -1,24 +1,15 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import {
-  AssetStore,
-  DatabaseEdge,
-  EdgeLoadBalancer,
-  EdgeWorker,
-  type EdgeWorkerArgs,
-  EdgeZone,
-  OriginTrust,
-  RetryQueue,
-} from "../../components";
-import { originHost } from "../../components/edge/region";
+import { DatabaseEdge, type EdgeWorkerArgs } from "../../components";
+import { type EdgeWiring, type wireAssets, wireEdge } from "../../components/wiring/edge";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { r2Provider, StaticFiles } from "./files";
 import type { ReleaseStore } from "./purges";
 import { behaviourOf, located, ownHosts } from "./plan";
-import { buildFlags } from "../flags";
+import { flagArgs } from "../flags";
 import { protectsData } from "../protection";
 import type { EdgeSection } from "../schema";
-import { buildTenants } from "../tenancy/tenants";
+import { tenantArgs } from "../tenancy/tenants";
 
 export interface EdgeOutputs {
   /** Name of the bucket of static assets. */
@@ -40,92 +31,52 @@ export function buildEdge(
   accountId: string,
   addressOf: (region: string) => pulumi.Input<string>,
 ): EdgeOutputs {
-  const { environment, tenancy, tenants, secrets } = config;
-  const protectData = protectsData(config);
-  const { zone, plan, assetsHost, canary, logs, shedPercent, drained, notificationEmail, clientCertificate } = edge;
+  const { secrets } = config;
+  const { edgeClientKey: privateKey, edgeLogsKey } = secrets;
+  const { assetsHost, canary, logs, clientCertificate: certificate } = edge;
+  const { plan, requestsPerTenSeconds, robots, machinePaths, allowedWorkerZones, owasp, workersDomain } = edge;
   const options = { providers: [new cloudflare.Provider("cloudflare", {})] };
   const behaviour = behaviourOf(edge, config);
-  const hosts = [...behaviour.hosts];
-  const regions = located(config);
-  const assets = buildAssets(config, accountId, options, edge);
-  const { requestsPerTenSeconds, robots, machinePaths, allowedWorkerZones, owasp, healthPath } = edge;
-  const takesCustomDomains = tenants.some(({ customDomains }) => customDomains.length > 0);
-  const edgeZone = new EdgeZone(
-    "edge",
-    {
-      zone,
+  const wiring: EdgeWiring = {
+    ...accountOf(config, accountId),
+    healthPath: edge.healthPath,
+    notificationEmail: edge.notificationEmail,
+    regions: located(config).map((region) => ({
+      ...region,
+      address: addressOf(region.name),
+      isDrained: edge.drained.includes(region.name),
+      shedPercent: edge.shedPercent[region.name] ?? 0,
+    })),
+    zoneRules: {
       plan,
       requestsPerTenSeconds,
       robots,
       machinePaths,
       allowedWorkerZones,
       owasp,
-      originHosts: regions.map(({ name }) => originHost(name, zone)),
-      machineHosts: edge.flagsHost === undefined ? [] : [edge.flagsHost],
-      takesCustomDomains,
-      workersDomain: edge.workersDomain,
+      workersDomain,
       assetsHost,
       respectsAssetHeaders: edge.files !== undefined,
     },
-    options,
-  );
-  const { edgeClientKey, edgeLogsKey } = secrets;
-  const client =
-    clientCertificate === undefined || edgeClientKey === undefined
-      ? {}
-      : { client: { certificate: clientCertificate, privateKey: edgeClientKey } };
-  const expiryNotification =
-    notificationEmail === undefined ? {} : { expiryNotification: { accountId, email: notificationEmail } };
-  const trust = new OriginTrust("edge", { zone, ...client, ...expiryNotification }, options);
-  // The zone's rules must exist before requests can come in.
-  const guarded = { ...options, dependsOn: [edgeZone, trust] };
-  new EdgeLoadBalancer(
-    "edge",
-    {
-      accountId,
-      zone,
-      plan,
-      hosts,
-      healthPath,
-      regions: regions.map((region) => ({
-        ...region,
-        address: addressOf(region.name),
-        isDrained: drained.includes(region.name),
-        shedPercent: shedPercent[region.name] ?? 0,
-      })),
-      notificationEmail,
+    client: certificate === undefined || privateKey === undefined ? undefined : { certificate, privateKey },
+    tenants: {
+      ...tenantArgs(config),
+      hosts: ownHosts(edge, behaviour.hosts, config.regions),
+      hasSingleEntries: canary !== undefined,
     },
-    guarded,
-  );
-  const directory = buildTenants(
-    config,
-    { accountId, zone, hosts: ownHosts(edge, hosts, config.regions), hasSingleEntries: canary !== undefined },
-    guarded,
-  );
-  const flags = buildFlags(config, accountId, options);
-  const retries = new RetryQueue("retries", { accountId, queueName: `${environment}-retries`, protectData }, options);
-  const worker = new EdgeWorker(
-    "edge",
-    {
+    flags: flagArgs(config),
+    worker: {
       ...behaviour,
-      accountId,
-      zone,
-      scriptName: `${environment}-edge`,
-      retries,
+      zone: edge.zone,
       isRouted: !edge.isBypassed,
-      tenantsNamespaceId: directory.namespaceId,
-      flagsNamespaceId: flags.namespaceId,
-      assetsBucket: assets.bucketName,
-      takesCustomDomains,
-      tenantDomain: tenancy.domain,
       bypassedHosts: [...(assetsHost === undefined ? [] : [assetsHost]), ...edge.otherHosts],
       ...buildDatabases(edge, config, accountId, options),
       moduleDirectory: config.directory,
       canary,
       logs: logs === undefined || edgeLogsKey === undefined ? undefined : { ...logs, secretAccessKey: edgeLogsKey },
     },
-    guarded,
-  );
+  };
+  const { assets, tenants: directory, worker } = wireEdge("edge", wiring, options);
   const store = { accountId, namespaceId: directory.namespaceId };
   if (edge.files !== undefined && secrets.edgeFilesKey !== undefined) {
     const providers = [...options.providers, r2Provider(accountId, edge.files.accessKeyId, secrets.edgeFilesKey)];
@@ -161,14 +112,10 @@ function buildDatabases(
   };
 }
 
-/** The bucket of static assets, which platforms without an edge have too. */
-export function buildAssets(
-  config: PlatformConfig,
-  accountId: string,
-  options: pulumi.ComponentResourceOptions,
-  edge?: EdgeSection,
-): AssetStore {
-  const publicHost = edge?.assetsHost === undefined ? {} : { publicHost: { zone: edge.zone, host: edge.assetsHost } };
-  const bucket = { accountId, bucketName: `${config.environment}-assets`, protectData: protectsData(config) };
-  return new AssetStore("assets", { ...bucket, ...publicHost }, options);
-}
+/** What all of the stack's stores at Cloudflare have in common. */
+export const accountOf = (config: PlatformConfig, accountId: string): Parameters<typeof wireAssets>[0] => ({
+  accountId,
+  prefix: "",
+  environment: config.environment,
+  protectData: protectsData(config),
+});

@@ -1,64 +1,30 @@
-import {
-  CacheProfile,
-  type EdgeBehaviour,
-  type EdgeRegionSettings,
-  type EdgeRoute,
-  ReadPreference,
-  type TokenSettings,
-} from "../../components";
-import { cacheTiers } from "../../components/cache/tiers";
+import { type EdgeBehaviour, type EdgeRegionSettings, type EdgeRoute } from "../../components";
 import { databaseEdgeProblems } from "../../components/database/database-edge";
 import { balancerProblems } from "../../components/edge/edge-load-balancer";
 import { moduleRoute } from "../../components/edge/edge-modules";
-import { cacheKeyHeaderProblems, edgeProblems, streamRoute } from "../../components/edge/edge-settings";
+import { edgeProblems } from "../../components/edge/edge-settings";
 import { zoneProblems } from "../../components/edge/edge-zone";
 import { originHost } from "../../components/edge/region";
 import { coversPath } from "../../components/edge/worker/requests";
-import { isStream } from "../../components/gateway/routes";
 import { placed } from "../../components/shared/arguments";
+import { tokensOf } from "../../components/wiring/edge";
+import { cachePathProblems, edgeRoutes, nearestOf, withCachePaths } from "../../components/wiring/edge-routes";
+import { hostProblems } from "../../components/wiring/edge-hosts";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import { type EdgeSection, type PlatformSections, Scope, type SecretKey, type Workload } from "../schema";
+import { type EdgeSection, type PlatformSections, Scope, type SecretKey } from "../schema";
 import { modulePathErrors } from "./modules";
 import { secretErrors } from "../secrets/secrets";
 import type { EdgeContext } from "../tenancy/tenants";
 
 type EdgeSections = Pick<PlatformSections, "regions" | "services" | "cache" | "gateway" | "tenancy" | "edge" | "teams">;
 
-type RouteSection = Workload["routes"][number];
-
 /** Regions with a known location. */
 export const located = ({ regions }: Pick<PlatformSections, "regions">): EdgeRegionSettings[] =>
   regions.flatMap(({ name, location }) => (location === undefined ? [] : [{ name, ...location }]));
 
-/** If several services share a path by version or weight, its answers are cached only if all of them allow it. */
+/** The routes of services, teams and modules. */
 function routesOf({ services, teams }: Pick<PlatformSections, "services" | "teams">, edge: EdgeSection): EdgeRoute[] {
-  const { queuedPaths } = edge;
-  const routes = services.flatMap(({ routes: own, cache, database }) =>
-    own.map(({ path, isPublic, version, cors, ...route }) => ({
-      path,
-      // Shared answers must not depend on a header, such as a version or the calling site.
-      cached:
-        isPublic &&
-        !isStream(route) &&
-        version === undefined &&
-        cors === undefined &&
-        cache !== undefined &&
-        cache.profile !== CacheProfile.Private,
-      edgeSeconds: cache?.profile === CacheProfile.Versioned ? cacheTiers(cache.profile).edge.seconds : undefined,
-      readsNearest: database === undefined || database.reads === ReadPreference.Nearest,
-      queuesWrites: queuedPaths.includes(path),
-      ...moreThan(edge, route),
-    })),
-  );
-  const merged = new Map<string, EdgeRoute>();
-  for (const route of routes) {
-    const { path } = route;
-    const other = merged.get(path) ?? route;
-    const cached = route.cached && other.cached;
-    const more = larger(route, other);
-    const readsNearest = route.readsNearest && other.readsNearest;
-    merged.set(path, { ...route, ...more, cached, readsNearest, edgeSeconds: other.edgeSeconds && route.edgeSeconds });
-  }
+  const merged = edgeRoutes(services, edge);
   for (const route of teamRoutes(teams, edge)) if (!merged.has(route.path)) merged.set(route.path, route);
   // A team's uncached path doesn't get the caching of a route above it.
   const known = [...merged.keys()];
@@ -98,47 +64,6 @@ const teamRouteErrors = (teams: PlatformSections["teams"]): ConfigurationError[]
     }),
   );
 
-/** The longest of the paths that covers this one. */
-const nearestOf = (paths: readonly string[], path: string): string | undefined =>
-  paths.filter((each) => coversPath(each, path)).sort((one, other) => other.length - one.length)[0];
-
-/** Applies `uncachedPaths` and `cacheKeyHeaders`. A path inside a route becomes a route of its own. */
-function withCachePaths(routes: readonly EdgeRoute[], { uncachedPaths, cacheKeyHeaders }: EdgeSection): EdgeRoute[] {
-  const [own, keyed] = [routes.map(({ path }) => path), Object.keys(cacheKeyHeaders)];
-  return [...new Set([...own, ...uncachedPaths, ...keyed])].flatMap((path) => {
-    const nearest = nearestOf(own, path);
-    const route = routes.find((each) => each.path === nearest);
-    if (route === undefined) return [];
-    const cached = route.cached && nearestOf(uncachedPaths, path) === undefined;
-    const headers = cached ? cacheKeyHeaders[nearestOf(keyed, path) ?? ""] : undefined;
-    return [{ ...route, path, cached, cacheKeyHeaders: headers }];
-  });
-}
-
-/** A path that changes nothing is probably misspelt. */
-function cachePathErrors(
-  edge: EdgeSection,
-  sections: Pick<PlatformSections, "services" | "teams">,
-): ConfigurationError[] {
-  const routes = routesOf(sections, edge);
-  const covered = (prefix: string) => routes.filter(({ path }) => coversPath(prefix, path));
-  return [
-    ...edge.uncachedPaths.flatMap((path, index) =>
-      covered(path).length > 0
-        ? []
-        : [{ path: `edge.uncachedPaths[${index}]`, reason: `"${path}" must be the path of a route, or below one` }],
-    ),
-    ...Object.entries(edge.cacheKeyHeaders).flatMap(([prefix, names]) => {
-      const path = `edge.cacheKeyHeaders.${prefix}`;
-      const reason = "must be the path of a cached route, or below one: other routes get all headers";
-      return [
-        ...(covered(prefix).some(({ cached }) => cached) ? [] : [{ path, reason }]),
-        ...cacheKeyHeaderProblems(path, names),
-      ];
-    }),
-  ];
-}
-
 /** Cloudflare answers 524 after this time: https://developers.cloudflare.com/fundamentals/reference/connection-limits/ */
 const proxyReadMilliseconds = 125_000;
 
@@ -154,30 +79,6 @@ export function edgeWarnings({ edge, services }: Pick<PlatformSections, "edge" |
         : [],
     ),
   );
-}
-
-type Bounds = Pick<EdgeRoute, "waitMilliseconds" | "bodyBytes">;
-
-/** What a route needs beyond the edge's general limits. Otherwise the edge would stop requests that the gateway allows. */
-function moreThan(
-  { deadlineMilliseconds, bodyBytes }: EdgeSection,
-  route: Pick<RouteSection, "kind" | "timeoutMilliseconds" | "maxBodyBytes">,
-): Bounds {
-  if (isStream(route)) return streamRoute;
-  const { timeoutMilliseconds = 0, maxBodyBytes = 0 } = route;
-  return {
-    waitMilliseconds: timeoutMilliseconds > deadlineMilliseconds ? timeoutMilliseconds : undefined,
-    bodyBytes: maxBodyBytes > bodyBytes ? maxBodyBytes : undefined,
-  };
-}
-
-function larger(one: Bounds, other: Bounds): Bounds {
-  const waitMilliseconds = Math.max(one.waitMilliseconds ?? 0, other.waitMilliseconds ?? 0);
-  const bodyBytes = Math.max(one.bodyBytes ?? 0, other.bodyBytes ?? 0);
-  return {
-    waitMilliseconds: waitMilliseconds > 0 ? waitMilliseconds : undefined,
-    bodyBytes: bodyBytes > 0 ? bodyBytes : undefined,
-  };
 }
 
 /** Settings of the Worker, from all sections. */
@@ -209,19 +110,6 @@ export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBeha
   };
 }
 
-/** The edge checks fewer claims than the gateway, which checks the token again. */
-function tokensOf({ issuer, audiences, jwksUri, jwks, tenantClaim }: Authentication): TokenSettings {
-  return {
-    issuer,
-    audiences,
-    tenantClaim,
-    jwksUri,
-    jwks,
-  };
-}
-
-type Authentication = NonNullable<NonNullable<PlatformSections["gateway"]>["authentication"]>;
-
 /** Settings of the edge to which tenants must fit. */
 export function edgeContext({ edge, gateway, regions }: EdgeSections): EdgeContext | undefined {
   if (edge === undefined) return undefined;
@@ -240,46 +128,6 @@ export const ownHosts = (
   ...otherHosts,
   ...regions.map(({ name }) => originHost(name, zone)),
 ];
-
-/** Each host has one use, is in the zone, and is covered by the zone's own certificate. */
-function hostErrors(
-  edge: EdgeSection,
-  hosts: readonly string[],
-  regions: PlatformSections["regions"],
-): ConfigurationError[] {
-  const { zone, flagsHost, assetsHost, otherHosts } = edge;
-  const given: [path: string, host: string][] = [
-    ...hosts.map((host, index): [string, string] => [`gateway.hosts[${index}]`, host]),
-    ...(flagsHost === undefined ? [] : [["edge.flagsHost", flagsHost] satisfies [string, string]]),
-    ...(assetsHost === undefined ? [] : [["edge.assetsHost", assetsHost] satisfies [string, string]]),
-    ...otherHosts.map((host, index): [string, string] => [`edge.otherHosts[${index}]`, host]),
-  ];
-  const origins = regions.map(({ name }) => originHost(name, zone));
-  return given.flatMap(([path, host], index) => {
-    const [other] = given.slice(0, index).filter((each) => each[1] === host);
-    const depth = host.split(".").length - zone.name.split(".").length;
-    return [
-      ...(host.includes("*")
-        ? [{ path, reason: `${host} must be one host without a wildcard: the platform adds the tenants' hosts itself` }]
-        : []),
-      ...(other === undefined ? [] : [{ path, reason: `${host} is also in ${other[0]}: remove one of them` }]),
-      ...(origins.includes(host) ? [{ path, reason: `${host} is reserved: the edge uses it to reach a region` }] : []),
-      ...(path !== "edge.flagsHost" &&
-      !path.startsWith("gateway") &&
-      !(host === zone.name || host.endsWith(`.${zone.name}`))
-        ? [{ path, reason: `${host} must be in the zone ${zone.name}` }]
-        : []),
-      ...(depth > 1 && host.endsWith(`.${zone.name}`)
-        ? [
-            {
-              path,
-              reason: `${host} has more than one level below ${zone.name}, which Cloudflare's certificate doesn't cover: choose a shorter host`,
-            },
-          ]
-        : []),
-    ];
-  });
-}
 
 /** Rules of the edge, also together with the gateway, the regions and the services. */
 export function edgeErrors(
@@ -336,7 +184,7 @@ export function edgeErrors(
         ? []
         : [{ path: `edge.queuedPaths[${index}]`, reason: `"${path}" must be the path of a route` }],
     ),
-    ...cachePathErrors(edge, sections),
+    ...placed("edge", cachePathProblems(routesOf(sections, edge), edge)),
     ...modulePathErrors(edge, sections),
     ...Object.keys(edge.database?.regionHosts ?? {}).flatMap((name) =>
       unknownRegion(`edge.database.regionHosts.${name}`, name),
@@ -379,7 +227,7 @@ export function edgeErrors(
           },
         ]
       : []),
-    ...hostErrors(edge, gateway?.hosts ?? [], regions),
+    ...hostProblems(edge, gateway?.hosts ?? [], regions),
     ...trustErrors(edge, gateway, scope),
   ];
 }

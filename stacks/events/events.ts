@@ -1,38 +1,26 @@
 import type * as pulumi from "@pulumi/pulumi";
 import {
   type AwsPlacement,
-  type ConsumerLag,
-  DataNamespace,
-  EventAlerts,
-  EventBus,
   type EventBusArgs,
   EventBusEngine,
-  EventClient,
-  type EventClientPlan,
   EventMirror,
   type EventPlan,
-  EventTopic,
   IssuerKind,
   type IssuerReference,
   registryContract,
-  type StoreConnection,
-  TopicKind,
 } from "../../components";
 import { eventBusProblems } from "../../components/events/event-bus";
 import { eventPlan, eventProblems } from "../../components/events/event-plan";
 import { connectionWarning } from "../../components/events/msk/connections";
-import { exporterPort } from "../../components/events/msk/exporter";
 import { operatorName } from "../../components/events/operator-rights";
-import { strimziMetricsPort } from "../../components/events/strimzi/network";
 import { partitionsFor } from "../../components/events/topics";
-import { scalesToZero } from "../../components/service/autoscaling";
 import { listPlaces, placed } from "../../components/shared/arguments";
+import { type EventsWiring, type WiredEvents, wireEvents } from "../../components/wiring/events";
 import type { RegionCloud } from "../foundation/cluster";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { eventDeclarations } from "../entities";
 import type { RegionArchive } from "./archive";
-import { buildEventOperator, operatorClients } from "./operator";
 import { namespaceOf, regionLabels } from "../configuration/isolation";
 import { clientNamespaces } from "../namespaces";
 import { podRole } from "../foundation/pod-role";
@@ -175,15 +163,8 @@ export interface EventsOptions {
   archive?: RegionArchive;
 }
 
-export interface Events {
-  bus: EventBus;
+export interface Events extends WiredEvents {
   plan: EventPlan;
-  /** Undefined for a service without events. */
-  connectionOf(service: string): StoreConnection | undefined;
-  /** Its account and the topics that it uses. Empty for a service without events. */
-  requiredBy(service: string): pulumi.Resource[];
-  /** Undefined for a service that consumes nothing. */
-  lagOf(service: string, messagesPerReplica: number): ConsumerLag | undefined;
   /** Partitions by topic, for the stack's layout. */
   partitions: Record<string, number>;
 }
@@ -198,97 +179,52 @@ export function buildEvents(
   const { inCluster, cloud, issuer, protectData, operators, prometheus, archive } = options;
   const { topics: declared, contracts } = eventDeclarations(config);
   const plan = eventPlan(declared, contracts);
-  const remoteStorage = archive?.remoteStorage;
-  const namespace = new DataNamespace(
-    section.namespace,
-    {
-      name: section.namespace,
-      labels: regionLabels(config.environment, region.name),
-      protectData,
-      metricsPorts: [section.engine === EventBusEngine.Strimzi ? strimziMetricsPort : exporterPort],
-      reachesOutside: remoteStorage !== undefined,
-      retainOnDelete: protectData && section.engine === EventBusEngine.Strimzi,
-    },
-    inCluster,
-  );
-  const needed = [namespace, ...inCluster.dependsOn, ...operators, ...(archive?.dependsOn ?? [])];
-  const withOperators = { ...inCluster, dependsOn: needed };
-  // AWS' resources outlive the cluster, so Pulumi must not treat them as deleted with it.
-  const withBus = section.engine === EventBusEngine.Msk && cloud !== undefined ? cloud.options : withOperators;
-  const bus = new EventBus(
-    busName,
-    {
+  const sources = sourcesOf(section, config, region);
+  const wiring: EventsWiring = {
+    args: {
       ...busArgs(section, plan, config.namespace),
       ...regionArgs(section, region.name, cloud),
       ...clientNamespaces(config),
-      // The registry keeps its schemas in the bus, unless it has a database.
-      clients: [...plan.clients.map(({ service }) => service), ...registryClients(config), ...operatorClients(plan)],
+      namespace: section.namespace,
       issuer,
       protectData,
       isArchived: archive?.isArchived ?? false,
-      hasEventStores: declared.some(({ kind }) => kind === TopicKind.EventStore),
-      remoteStorage,
+      remoteStorage: archive?.remoteStorage,
       placement: cloud && placementIn(cloud),
       ...regionalAccess(section, config, region),
     },
-    withBus,
-  );
-  const topics = plan.topics.map(({ subscriptions, ...topic }) => {
-    const args = { bus, topic, subscriptions, protectData };
-    return { ...topic, resource: new EventTopic(topic.name, args, withBus) };
-  });
-  const topicsByName = new Map(topics.map(({ name, resource }) => [name, resource]));
-  const accounts = new Map<string, EventClient>();
-  for (const client of plan.clients) {
-    const isMeasured = config.services.some(
-      ({ name, consumerLag }) => name === client.service && consumerLag !== undefined,
-    );
-    accounts.set(client.service, new EventClient(client.service, { bus, client, isMeasured }, withOperators));
+    prefix: "",
+    plan,
+    services: config.services,
+    // The registry keeps its schemas in the bus, unless it has a database.
+    furtherClients: registryClients(config),
+    labels: regionLabels(config.environment, region.name),
+    redriveImage: section.redrive?.image,
+    dependsOn: [...inCluster.dependsOn, ...operators, ...(archive?.dependsOn ?? [])],
+    // AWS' resources outlive the cluster, so Pulumi must not treat them as deleted with it.
+    busOptions: section.engine === EventBusEngine.Msk ? cloud?.options : undefined,
+    alerts: prometheus && {
+      dependsOn: prometheus,
+      runbooksUrl: config.observability?.runbooksUrl,
+      mirroredRegions: sources.map((source) => source.region),
+    },
+  };
+  const wired = wireEvents(busName, wiring, inCluster);
+  const { bus, topics, operator } = wired;
+  if (cloud !== undefined) {
     // The services' own roles are created with the services, because a ServiceAccount can have only one.
-    if (cloud !== undefined && config.services.every(({ name }) => name !== client.service)) {
+    const services = new Set(config.services.map(({ name }) => name));
+    for (const client of plan.clients.filter(({ service }) => !services.has(service))) {
       podRole(client.service, namespaceOf(client.service, config), [bus.connectionOf(client)], cloud);
     }
+    if (operator !== undefined) podRole(operatorName, config.namespace, [operator.connection], cloud);
   }
-  const sleeping = config.services.filter(({ replicas }) => scalesToZero(replicas)).map(({ name }) => name);
-  buildEventOperator(bus, plan, section, { namespace: config.namespace, options: withOperators, cloud, sleeping });
   archive?.deliver(bus, topics);
-  const sources = sourcesOf(section, config, region);
   if (sources.length > 0) {
-    new EventMirror("mirror", { bus, region: region.name, sources, plan: copiedPlan(section, plan) }, withBus);
+    new EventMirror("mirror", { bus, region: region.name, sources, plan: copiedPlan(section, plan) }, wired.busOptions);
   }
-  if (prometheus !== undefined) {
-    const { runbooksUrl } = config.observability ?? {};
-    const after = { ...withOperators, dependsOn: [...withOperators.dependsOn, ...prometheus] };
-    const watched = {
-      groups: plan.clients.flatMap(({ service, groups }) => (sleeping.includes(service) ? [] : groups)),
-      sleepingGroups: plan.clients
-        .flatMap(({ service, subscriptions }) => (sleeping.includes(service) ? subscriptions : []))
-        .map(({ group, topic, retryTopics }) => ({ group, topics: [topic, ...retryTopics.map((each) => each.topic)] })),
-      mirroredRegions: sources.map((source) => source.region),
-    };
-    new EventAlerts("events", { bus, ...watched, runbooksUrl }, after);
-  }
-  const clientOf = (service: string): EventClientPlan | undefined =>
-    plan.clients.find((client) => client.service === service);
-  return {
-    bus,
-    plan,
-    connectionOf: (service) => {
-      const client = clientOf(service);
-      return client && bus.connectionOf(client);
-    },
-    requiredBy: (service) => {
-      const account = accounts.get(service);
-      // A topic's component also has its retry and dead-letter topics.
-      const used = clientOf(service)?.topics.flatMap(({ topic }) => topicsByName.get(topic) ?? []) ?? [];
-      return account === undefined ? [] : [account, ...used];
-    },
-    lagOf: (service, messagesPerReplica) => {
-      const client = clientOf(service);
-      return client && bus.lagOf(client, messagesPerReplica);
-    },
-    partitions: Object.fromEntries(topics.map(({ name, resource }) => [name, resource.partitions])),
-  };
+  const partitions = Object.fromEntries(topics.map(({ name, resource }) => [name, resource.partitions]));
+  return { ...wired, plan, partitions };
 }
 
 const registryClients = ({ schemaRegistry }: PlatformConfig): string[] =>

@@ -4,6 +4,7 @@ import { defaultEcpuPerSecond, ecpuBounds } from "../../components/cache/elastic
 import { cacheBounds, cacheDefaults } from "../../components/cache/settings";
 import { snapshotMinutesBounds, snapshotVolumeBounds } from "../../components/cache/snapshots";
 import { defaultTiers, earlyRefreshBounds, tierBounds } from "../../components/cache/tiers";
+import { cacheUseDefaults } from "../../components/wiring/cache";
 import { argumentsOf, namespaceFor, storageClassName, whole, within } from "./common";
 
 const tier = (name: keyof typeof tierBounds) => whole(tierBounds[name]).default(defaultTiers[name]);
@@ -48,8 +49,8 @@ export const cacheSchema = argumentsOf("RegionalCacheArgs", {
 );
 
 export const serviceCacheSchema = argumentsOf("CacheUse", {
-  profile: z.enum(CacheProfile).default(CacheProfile.Private),
-  connectionsPerReplica: z.int().min(1).max(1000).default(10),
+  profile: z.enum(CacheProfile).default(cacheUseDefaults.profile),
+  connectionsPerReplica: z.int().min(1).max(1000).default(cacheUseDefaults.connectionsPerReplica),
 })
   .exactOptional()
   .describe("Lets the service use the region's cache. Default: no access");

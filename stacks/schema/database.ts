@@ -14,7 +14,7 @@ import {
 } from "../../components";
 import { auroraDefaults, auroraRetentionBounds } from "../../components/database/aurora/aurora-cluster";
 import { minInstances, maxInstances } from "../../components/database/aurora/sizes";
-import { backupRetentionBounds } from "../../components/database/backups";
+import { backupDefaults, backupRetentionBounds } from "../../components/database/backups";
 import {
   connectionBounds,
   databaseBounds,
@@ -120,8 +120,8 @@ const vitessSchema = argumentsOf("VitessSettings", {
     storageClassName: storageClassName.describe(
       "StorageClass of the volume on which a backup is made. Choose one that deletes unused volumes. Default: one that the stack creates if cluster.source is eks, otherwise that of the replicas",
     ),
-    intervalHours: z.int().min(1).max(12).default(6),
-    retentionDays: whole(backupRetentionBounds).default(30),
+    intervalHours: z.int().min(1).max(12).default(backupDefaults.intervalHours),
+    retentionDays: whole(backupRetentionBounds).default(backupDefaults.retentionDays),
     deleteExpired: z.boolean().exactOptional().meta({ default: false }),
   }).describe("Backups outside the cluster. Each one starts by restoring the previous one, which also tests it"),
 })

@@ -3,14 +3,13 @@ import {
   type AgenticServiceArgs,
   callersOf,
   ContractRegistry,
-  type Caller,
   ExternalHost,
-  type ExternalHostArgs,
   gatewayCaller,
   requestFaults,
   type ServiceContract,
 } from "../../components";
-import { externalHostName } from "../../components/mesh/external-host";
+import { versionOfImage } from "../../components/service/image-version";
+import { wireExternalHosts } from "../../components/wiring/external-hosts";
 import * as pulumi from "@pulumi/pulumi";
 import type { RegionCloud } from "../foundation/cluster";
 import type { PlatformConfig } from "../configuration/platform-config";
@@ -18,7 +17,6 @@ import { registryNodes } from "../events/schema-registry";
 import { gatewayName, isRouted } from "../gateway";
 import { revisionForJobs } from "./after-jobs";
 import { servicesBeforeJobs } from "./before-jobs";
-import { versionOfImage } from "./image-version";
 import { isAwaited } from "../../stack-file/images";
 import { isBeforeUpdate, isJob } from "../configuration/job-sections";
 import { buildJobs } from "./jobs";
@@ -131,27 +129,7 @@ function serviceArgs(
 
 /** Each host once in every namespace whose services call it, because others don't see it. */
 function buildExternalHosts({ homes }: RegionNamespaces, options: pulumi.ComponentResourceOptions): ExternalHost[] {
-  return homes.flatMap(({ namespaceName: namespace, services, prefix }) =>
-    [...externalHosts(services)].map(
-      ([name, external]) => new ExternalHost(`${prefix}${name}`, { namespace, ...external }, options),
-    ),
+  return homes.flatMap(({ namespaceName, services, prefix }) =>
+    wireExternalHosts(prefix, namespaceName, services, options),
   );
-}
-
-type CalledHost = Omit<ExternalHostArgs, "namespace" | "callers"> & { callers: Caller[] };
-
-/** Each external host, once for every way to call it, with all services that do. */
-function externalHosts(services: Workload[]): Map<string, CalledHost> {
-  const hosts = new Map<string, CalledHost>();
-  for (const { name: service, externalHosts: all } of services) {
-    for (const { host, protocol, port } of all) {
-      const external = { host, ...(protocol && { protocol }), ...(port && { port }) };
-      const name = externalHostName(external);
-      const { callers } = hosts.get(name) ?? { callers: [] };
-      if (callers.some((caller) => caller.service === service)) continue;
-      const calls = all.filter((other) => externalHostName(other) === name);
-      hosts.set(name, { ...external, callers: [...callers, { service, calls }] });
-    }
-  }
-  return hosts;
 }

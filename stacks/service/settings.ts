@@ -1,17 +1,9 @@
 import * as kubernetes from "@pulumi/kubernetes";
-import { type Bulkhead, ExternalProtocol, Protocol, type StoreConnection } from "../../components";
-import { unpublishedEvents } from "../../components/entities/entity";
-import { entityTable } from "../../components/entities/expansion";
-import { defaultRouteTimeoutMilliseconds } from "../../components/gateway/routes";
-import { filledBreaker } from "../../components/mesh/breaker";
-import { bulkheadLimits } from "../../components/mesh/bulkheads";
-import { callPolicy, type CallPolicyArgs } from "../../components/mesh/call-policy";
-import { reachingBulkheads } from "../../components/mesh/routing";
-import { dependencyDeadline, healthPaths, metricsPath, type ServiceContract } from "../../components/service/contract";
+import { ExternalProtocol, type StoreConnection } from "../../components";
+import { type ServiceContract } from "../../components/service/contract";
 import { callersOf } from "../../components/service/contract-graph";
-import { terminationDrainSeconds } from "../../components/service/pod";
+import { type Callee, libraryConnection } from "../../components/wiring/library";
 import type { PlatformConfig } from "../configuration/platform-config";
-import { isServing } from "../configuration/job-sections";
 import { calledNamespace, type RegionNamespaces } from "../namespaces";
 import { foreignCallers } from "../teams/calls";
 import { telemetryUrl } from "../teams/contracts";
@@ -20,41 +12,20 @@ import type { Workload } from "../schema";
 
 const tenantsName = "tenants";
 
-/**
- * Settings that `omega-platform/runtime` reads in a service's container: limits, called services, entities, and a file with the
- * tenants. They are in the Deployment itself, like a store's connection, so no service needs a ConfigMap for them.
- */
+/** Settings that `omega-platform/runtime` reads in a service's container. */
 export function settingsOf(service: Workload, contract: ServiceContract, config: PlatformConfig): StoreConnection[] {
-  const settings = {
-    name: contract.name,
-    version: contract.version,
-    bulkhead: service.bulkhead,
-    ...(isServing(service) ? { port: service.targetPort ?? service.port } : {}),
-    healthPort: service.health.port,
-    health: healthPaths(contract),
-    metricsPath: metricsPath(contract),
-    drainSeconds: terminationDrainSeconds,
-    accepts: acceptedBy(service, config),
-    calls: [...callsOf(service, config), ...externalCallsOf(service)],
-    ...entitiesOf(service, config),
-    ...flagsOf(service, config),
-    ...telemetryOf(config),
-  };
-  const sharesTables = hasTenants(service, config);
-  return [
-    {
-      name: "service",
-      endpoints: [],
-      connectionsPerReplica: 1,
-      secrets: [],
-      environment: {
-        OMEGA_SERVICE: JSON.stringify(settings),
-        ...(sharesTables ? { OMEGA_TENANTS_FILE: "/etc/omega/service/tenants.json" } : {}),
-      },
-      configMapName: sharesTables ? tenantsName : undefined,
-    },
-    ...storageConnections(service, config),
-  ];
+  const connection = libraryConnection({
+    ...service,
+    contract,
+    callers: [...callersOf(service.name, config.services), ...foreignCallers(service, config)],
+    routes: routesTo(service, config),
+    calleeOf: (name) => calleeOf(name, config),
+    // A tier's pool has the entities of its service.
+    entities: config.entities.filter(({ owner }) => owner === (service.pool?.of ?? service.name)),
+    platformSettings: { ...flagsOf(service, config), ...telemetryOf(config) },
+    tenantsConfigMap: hasTenants(service, config) ? tenantsName : undefined,
+  });
+  return [connection, ...storageConnections(service, config)];
 }
 
 /** The tenants are in a file of their own. Running pods see its changes, so nothing restarts for a new tenant. */
@@ -89,79 +60,17 @@ function telemetryOf({ observability, relatedStacks }: PlatformConfig) {
   };
 }
 
-/** For each class of requests: its concurrency limit, and the longest timeout of its callers. */
-function acceptedBy(service: Workload, config: PlatformConfig) {
-  const { services } = config;
-  const { name, bulkhead, pool } = service;
-  const callers = [...callersOf(name, services), ...foreignCallers(service, config)];
-  const routed = services.flatMap((each) =>
-    each.routes
-      .filter(({ backends = [{ service: each.name }] }) => backends.some((to) => [name, pool?.of].includes(to.service)))
-      .map(({ timeoutMilliseconds = defaultRouteTimeoutMilliseconds }) => timeoutMilliseconds),
+/** Routes that lead to the service, or to the one whose pool it is. */
+const routesTo = ({ name, pool }: Workload, { services }: PlatformConfig): Workload["routes"] =>
+  services.flatMap((each) =>
+    each.routes.filter(({ backends = [{ service: each.name }] }) =>
+      backends.some((to) => [name, pool?.of].includes(to.service)),
+    ),
   );
-  const timesOf = (reaching: Bulkhead) => [
-    ...callers.flatMap(({ calls = [] }) => calls.filter((call) => call.bulkhead === reaching).map(timeOf)),
-    ...(reaching === bulkhead ? [timeOf({ bulkhead }), ...routed] : []),
-  ];
-  return Object.fromEntries(
-    reachingBulkheads(callers, bulkhead).map((reaching) => [
-      reaching,
-      { ...bulkheadLimits(reaching), timeoutMilliseconds: Math.max(...timesOf(reaching)) },
-    ]),
-  );
-}
 
-const timeOf = (call: CallPolicyArgs): number => callPolicy(call).timeoutMilliseconds;
-
-/** Each dependency, with its address and those of its fallbacks. */
-function callsOf({ dependencies }: Workload, config: PlatformConfig) {
-  const find = (name: string) => [...config.services, ...config.foreign].find((each) => each.name === name);
-  return dependencies.flatMap((dependency) => {
-    const { service, bulkhead, fallbacks } = dependency;
-    const called = find(service);
-    if (called === undefined || called.protocol === Protocol.Tcp || !isServing(called)) return [];
-    const urls = [service, ...fallbacks].map(
-      (name) => `http://${name}.${calledNamespace(name, config)}.svc.cluster.local:${find(name)?.port}`,
-    );
-    return [
-      {
-        service,
-        bulkhead,
-        ...bulkheadLimits(bulkhead),
-        timeoutMilliseconds: timeOf(dependency),
-        deadlineMilliseconds: dependencyDeadline(dependency),
-        urls,
-        breaker: called.breaker,
-      },
-    ];
-  });
-}
-
-const externalCallsOf = ({ externalHosts }: Workload) =>
-  externalHosts
-    .filter(({ protocol = ExternalProtocol.Http }) => protocol === ExternalProtocol.Http)
-    .map((external) => ({
-      service: external.host,
-      bulkhead: external.bulkhead,
-      ...bulkheadLimits(external.bulkhead),
-      timeoutMilliseconds: timeOf(external),
-      deadlineMilliseconds: timeOf(external),
-      urls: [`http://${external.host}`],
-      breaker: filledBreaker({}),
-      isExternal: true,
-    }));
-
-/** Tables by the names of the service's entities. A tier's pool has those of its service. */
-function entitiesOf(
-  { name, pool }: Workload,
-  { entities }: PlatformConfig,
-): { entities: Record<string, string>; unpublishedEvents: string[] | undefined } {
-  const own = entities.filter(({ owner }) => owner === (pool?.of ?? name));
-  const unpublished = own.flatMap(unpublishedEvents);
-  return {
-    entities: Object.fromEntries(own.map((entity) => [entity.name, entityTable(entity).name])),
-    unpublishedEvents: unpublished.length === 0 ? undefined : unpublished,
-  };
+function calleeOf(name: string, config: PlatformConfig): Callee | undefined {
+  const found = [...config.services, ...config.foreign].find((each) => each.name === name);
+  return found && { ...found, namespace: calledNamespace(name, config) };
 }
 
 /** Address for flags, if the service may reach that host. */

@@ -1,14 +1,8 @@
-import type * as pulumi from "@pulumi/pulumi";
 import { tierLimits } from "../../components/gateway/rate-limits";
 import { placed } from "../../components/shared/arguments";
 import { tenantProblems } from "../../components/tenancy/tenant-problems";
-import {
-  directoryProblems,
-  TenantDirectory,
-  type TenantDirectoryArgs,
-} from "../../components/tenancy/tenant-directory";
+import { directoryProblems, type TenantDirectoryArgs } from "../../components/tenancy/tenant-directory";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import { protectsData } from "../protection";
 import type { PlatformSections } from "../schema";
 import { tenantIsolationErrors } from "./lifecycle";
 import { storageErrors } from "./storage";
@@ -77,17 +71,7 @@ function directoryArgs({ tenants, tenancy, regions }: Pick<Sections, "tenants" |
   };
 }
 
-export function buildTenants(
-  config: Sections & Pick<PlatformSections, "environment" | "allowDataDeletion" | "scope">,
-  edge: Pick<TenantDirectoryArgs, "accountId" | "zone" | "hosts" | "hasSingleEntries">,
-  options: pulumi.ComponentResourceOptions,
-): TenantDirectory {
-  const args = {
-    ...directoryArgs(config),
-    ...edge,
-    title: `${config.environment}-tenants`,
-    requestsPerMinute: ratesByTier(config),
-    protectData: protectsData(config),
-  };
-  return new TenantDirectory("tenants", args, options);
-}
+export const tenantArgs = (sections: Sections): Omit<TenantDirectoryArgs, "accountId" | "zone" | "hosts"> => ({
+  ...directoryArgs(sections),
+  requestsPerMinute: ratesByTier(sections),
+});

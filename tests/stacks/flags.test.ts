@@ -1,11 +1,11 @@
-import { Scope } from "../../stacks/schema";
 import { z } from "zod";
 import { lenient } from "../../stacks/configuration/lenient";
-import { buildFlags, flagErrors } from "../../stacks/flags";
+import { flagArgs, flagErrors } from "../../stacks/flags";
 import { flagsSchema } from "../../stacks/schema/flags";
 import { gatewaySchema } from "../../stacks/schema/gateway";
 import { tenantsSchema } from "../../stacks/schema/tenants";
 import { recorded } from "../components/tenancy/recorded";
+import { FlagStore } from "../../components";
 
 const schema = z.strictObject({ flags: flagsSchema, tenants: tenantsSchema, gateway: gatewaySchema.optional() });
 const tenants = [{ id: "acme", tier: "pro", dataRegion: "us-east" }];
@@ -62,13 +62,12 @@ test("a feature with a wrong name is the tenants' error, and one that a flag tak
   ]);
 });
 
-test("they go to a store that is named after the environment, with those of the tiers' features", async () => {
+test("they go to a store, with those of the tiers' features", async () => {
   const flags = { checkout: { tenants: { acme: "on" } }, "feature-sso": { override: "off" } };
   const config = { ...schema.parse({ flags, tenants }), gateway: undefined };
   const resources = await recorded(
-    () => void buildFlags({ ...config, environment: "prod", scope: Scope.Global }, "0".repeat(32), {}),
+    () => void new FlagStore("flags", { ...flagArgs(config), accountId: "0".repeat(32) }),
   );
-  expect(resources.map(({ inputs }) => inputs.title ?? inputs.keyName)).toEqual(["flags", "prod-flags"]);
   const stored = JSON.parse(String(resources[0]?.inputs.value)) as { flags: object };
   expect(stored.flags).toMatchObject({ ...flags, "feature-audit": { tiers: { enterprise: "on" } } });
   expect(Object.keys(stored.flags)).toHaveLength(6);

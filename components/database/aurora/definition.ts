@@ -9,6 +9,8 @@ export const auroraDefinition: EngineDefinition<{ aurora?: AuroraConnection }> =
   facts: ({ size }) => ({
     dialect: Dialect.PostgreSql,
     connectionBudget: auroraBudget(size),
+    // Its jobs call AWS' API.
+    namespace: { hasData: false, reachesOutside: true },
     unusedSettings: ["gibibytes", "storageClassName"],
     tenantJobObstacle: "can't be done by a Job on aurora",
   }),

@@ -42,6 +42,7 @@ export const postgresDefinition: EngineDefinition<OwnArgs> = {
     usualConnections: 10,
     usualMaxReplicas: postgresSize(size).replicas,
     operators: isOnAws ? [] : ["certManager", "cloudNativePg"],
+    namespace: { hasData: !isOnAws, metricsPorts: isOnAws ? [] : [9187] },
     unusedSettings: ["drillDays", ...(isOnAws ? ofCloudNativePg : ["postgres.instanceClass", "postgres.minorVersion"])],
     awsBackupResources: ["arn:aws:rds:*:*:db:*"],
     // RDS would accept only the dedicated nodes, and the Job that creates the logins doesn't run there.

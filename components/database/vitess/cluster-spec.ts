@@ -11,6 +11,7 @@ import { accessFiles, accessFolder, type DatabaseAccessRules } from "./access";
 import { memoryOptions, storeResources, vitessSize } from "./sizes";
 import { cellName, type Durability, replicasPerShard, spreadOverZones } from "./topology";
 import type { SecretSource, TabletPool, VitessCell, VitessClusterArgs, VitessKeyspace } from "./vitess-cluster";
+import { unusualPort } from "../backups";
 
 /** A keyspace, with the name that it has in Vitess. */
 export interface VitessKeyspacePlan extends Partitions {
@@ -69,6 +70,8 @@ export function vitessClusterSpec(args: ClusterSpecArgs): FieldInputs<VitessClus
             keyPrefix: backups.folder,
             region: backups.region,
             endpoint: backups.endpoint,
+            // A self-hosted store, such as MinIO, has no DNS name for each bucket.
+            forcePathStyle: unusualPort(backups) === undefined ? undefined : true,
             authSecret: backups.credentials,
           },
         },

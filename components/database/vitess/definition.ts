@@ -1,3 +1,4 @@
+import { PodSecurity } from "../../data/data-namespace";
 import type { RecoveryObjectives } from "../../data/recovery";
 import { applyDefaults, boundsProblems } from "../../shared/arguments";
 import { images } from "../../shared/images";
@@ -14,6 +15,8 @@ export const vitessDefinition: EngineDefinition<{ vitess?: VitessSettings }> = {
     dialect: Dialect.MySql,
     connectionBudget: vitessBudget(size),
     operators: [...usualFacts.operators, "prometheus"],
+    // Backups are outside the cluster. The operator sets only the user of its pods, and nothing else that "restricted" requires.
+    namespace: { hasData: true, reachesOutside: true, podSecurity: PodSecurity.Baseline, metricsPorts: [15_000] },
     // Jobs of backups get the label `<name>-vbsc-all-shards-<8 digits>`.
     longestName: 38,
     needsShardingColumns: true,

@@ -94,6 +94,7 @@ export interface VitessClusterArgs {
           keyPrefix?: string;
           region: string;
           endpoint?: string;
+          forcePathStyle?: boolean;
           authSecret?: SecretSource;
         };
       }[];

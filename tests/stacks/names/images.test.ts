@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { imageReference } from "../../../components/kubernetes/image-reference";
 import { isLabelValue, shortened } from "../../../components/kubernetes/names";
 import { objectProblems } from "../../../cli/plan/object-checks";
-import { versionOfImage } from "../../../stacks/service/image-version";
+import { versionOfImage } from "../../../components/service/image-version";
 import { errorsOf, image, planOf } from "../extended";
 
 const digest = `sha256:${"0".repeat(64)}`;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { routesOf } from "../../../stacks/gateway";
-import { versionOfImage } from "../../../stacks/service/image-version";
+import { versionOfImage } from "../../../components/service/image-version";
 import { hostsIn, serviceWarnings } from "../../../stacks/service/warnings";
 import { validate } from "../../../stacks/validation";
 import { firstConfig } from "../first-config";

@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { lenient } from "../../../stacks/configuration/lenient";
-import { Scope, sections } from "../../../stacks/schema";
+import { sections } from "../../../stacks/schema";
 import { tenancySchema, tenantsSchema } from "../../../stacks/schema/tenants";
 import { hostKey, partKey } from "../../../components/tenancy/tenant";
-import { buildTenants, type EdgeContext, tenantErrors } from "../../../stacks/tenancy/tenants";
+import { type EdgeContext, tenantArgs, tenantErrors } from "../../../stacks/tenancy/tenants";
 import { recorded } from "../../components/tenancy/recorded";
+import { TenantDirectory } from "../../../components";
 
 const { regions, gateway, database, entities } = sections;
 const schema = z.strictObject({ tenants: tenantsSchema, tenancy: tenancySchema, regions, gateway, database, entities });
@@ -126,7 +127,7 @@ test("hosts of tenants need an edge", () => {
   ]);
 });
 
-test("they go to a directory that is named after the environment, with the gateway's limits", async () => {
+test("they go to a directory, with the gateway's limits", async () => {
   const config = schema.parse({
     ...{ ...dev, tenancy: { domain: "shop.example" } },
     gateway: {
@@ -135,11 +136,7 @@ test("they go to a directory that is named after the environment, with the gatew
     },
   });
   const place = { accountId: "0".repeat(32), zone: { id: "1".repeat(32), name: "shop.example" }, hosts: edge.hosts };
-  const resources = await recorded(
-    () => void buildTenants({ ...config, environment: "prod", scope: Scope.Global }, place, {}),
-  );
-  const named = (name: string) => resources.find((each) => each.name === name)?.inputs;
-  expect(named("tenants-namespace")).toMatchObject({ title: "prod-tenants" });
+  const resources = await recorded(() => void new TenantDirectory("tenants", { ...tenantArgs(config), ...place }));
   const key = hostKey("acme.shop.example");
   const entry = resources.find(({ inputs }) => inputs.keyName === partKey(key))?.inputs;
   expect(JSON.parse(String(entry?.value))).toMatchObject({ [key]: { id: "acme", requestsPerMinute: 700 } });
