@@ -34,6 +34,8 @@ interface Wanted {
 interface Copy extends Entry {
   /** When the store was last asked. */
   seen: number;
+  /** When its lifetime in this replica's memory ends. */
+  heldUntil: number;
   counts: CacheCounts;
 }
 
@@ -50,7 +52,7 @@ const silentMilliseconds = 5_000;
 
 /**
  * Values that are slow to load. Of all callers in all replicas only one loads an expired value, while the others get the old one.
- * Each replica also has copies of its own, which it uses while the store is down.
+ * Each replica also has copies of its own. It asks the store only whether they are still valid, and uses them while the store is down.
  */
 export class ServiceCache {
   private readonly copies = new Map<string, Copy>();
@@ -133,7 +135,7 @@ export class ServiceCache {
     const { key } = wanted;
     const { forgotten } = this;
     for (let isMiss = false; ; isMiss = true) {
-      const stored = await this.read(key).catch(() => undefined);
+      const stored = await this.read(key, isMiss ? undefined : copy).catch(() => undefined);
       // Without the store, this replica's copy must do.
       const known = stored === undefined ? copy : stored.entry;
       if (known !== undefined && this.isFresh(known)) return { ...this.keep(wanted, known, forgotten), isMiss };
@@ -156,23 +158,30 @@ export class ServiceCache {
     return Date.now() - this.settings.CACHE_EARLY_REFRESH * took * Math.log(Math.random()) < expires;
   }
 
-  private keep({ key, counts }: Wanted, entry: Entry, forgotten: number): Entry {
+  private keep({ key, counts }: Wanted, entry: Entry | Copy, forgotten: number): Entry {
     if (forgotten !== this.forgotten) return entry;
+    const seen = Date.now();
+    const heldUntil =
+      "heldUntil" in entry ? entry.heldUntil : seen + this.lifetimeOf(this.settings.CACHE_ORIGIN_TTL_SECONDS ?? 0);
     this.copies.delete(key);
-    this.copies.set(key, { ...entry, seen: Date.now(), counts });
+    this.copies.set(key, { ...entry, seen, heldUntil, counts });
     dropOldest(this.copies);
     return entry;
   }
 
+  /** In milliseconds, with jitter: values that were loaded together expire at different times. */
+  private lifetimeOf(seconds: number): number {
+    return Math.ceil(1_000 * seconds * (1 - (Math.random() * this.settings.CACHE_JITTER_PERCENT) / 100));
+  }
+
   private async load(wanted: Wanted, { generation, holder }: Claim, expiring: Entry | undefined): Promise<Entry> {
-    const { CACHE_TTL_SECONDS: seconds, CACHE_JITTER_PERCENT: jitter, CACHE_STALE_SECONDS: stale } = this.settings;
+    const { CACHE_TTL_SECONDS: seconds, CACHE_STALE_SECONDS: stale } = this.settings;
     const { forgotten } = this;
     const began = Date.now();
     let toStore: [text: string, milliseconds: number] = ["", 0];
     try {
       const value = await wanted.load();
-      // Values that were loaded together expire at different times.
-      const lifetime = Math.ceil(1_000 * seconds * (1 - (Math.random() * jitter) / 100));
+      const lifetime = this.lifetimeOf(seconds);
       const entry = { expires: Date.now() + lifetime, generation, took: Date.now() - began, value };
       if (generation !== undefined) {
         if (expiring !== undefined) {
@@ -190,9 +199,16 @@ export class ServiceCache {
   }
 
   /** @returns also the first characters of the stored text, which has its expiry first. They tell one load from another */
-  private async read(key: string): Promise<{ entry: Entry | undefined; head: string }> {
+  private async read(key: string, copy: Copy | undefined): Promise<{ entry: Entry | undefined; head: string }> {
     if (this.unforgotten.has(key)) await this.forgetInStore(key);
-    const stored = await this.store.get(this.keysOf(key)[0]);
+    const [name] = this.keysOf(key);
+    // The copy is used until the next check, so its lifetime must reach that far.
+    if (copy !== undefined && Date.now() + 1_000 * this.settings.CACHE_GENERATION_SECONDS <= copy.heldUntil) {
+      const start = JSON.stringify({ expires: copy.expires, generation: copy.generation }).replace(/}$/, ',"took"');
+      const isSame = (await this.store.getrange(name, 0, start.length - 1)) === start;
+      if (isSame) return { entry: copy, head: start.slice(0, headLength) };
+    }
+    const stored = await this.store.get(name);
     if (stored === null) return { entry: undefined, head: "" };
     return { entry: JSON.parse(stored) as Entry, head: stored.slice(0, headLength) };
   }

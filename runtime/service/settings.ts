@@ -86,6 +86,8 @@ const cache = z.object({
   CACHE_LOCK_MILLISECONDS: number,
   CACHE_JITTER_PERCENT: number,
   CACHE_EARLY_REFRESH: number,
+  /** Without it, each check reads the whole value again. */
+  CACHE_ORIGIN_TTL_SECONDS: number.optional(),
   CACHE_GENERATION_SECONDS: number,
   CACHE_BROWSER_CONTROL: text,
   CACHE_EDGE_CONTROL: text,

@@ -106,6 +106,37 @@ test("a replica doesn't load what another has stored between its read and its lo
   read.mockRestore();
 });
 
+test("a replica keeps a value in memory for originSeconds, and then reads it from the store", async () => {
+  const cache = await replica({ CACHE_ORIGIN_TTL_SECONDS: 300, CACHE_GENERATION_SECONDS: 5 });
+  const load = jest.fn(async () => ({ title: "Emma" }));
+  const first = await cache.get("held", load);
+  for (const seconds of [100, 100]) {
+    skippedMilliseconds += 1_000 * seconds;
+    expect(await cache.get("held", load)).toBe(first);
+  }
+  skippedMilliseconds += 100_000;
+  const fromStore = await cache.get("held", load);
+  expect(fromStore).not.toBe(first);
+  expect(fromStore).toEqual(first);
+  expect(load).toHaveBeenCalledTimes(1);
+});
+
+test.each([false, true])(
+  "forget reaches a copy in memory after generationSeconds (loaded again: %p)",
+  async (isLoaded) => {
+    const tiers = { CACHE_ORIGIN_TTL_SECONDS: 300, CACHE_GENERATION_SECONDS: 5 };
+    const reader = await replica(tiers);
+    const writer = await replica(tiers);
+    const { load } = source();
+    const key = `changed-${isLoaded}`;
+    await reader.get(key, load);
+    await writer.forget(key);
+    if (isLoaded) await writer.get(key, load);
+    skippedMilliseconds += 5_000;
+    expect(await reader.get(key, load)).toBe("value 2");
+  },
+);
+
 test("a hit takes one round trip, and a miss three", async () => {
   const cache = await replica({ CACHE_GENERATION_SECONDS: 0 });
   const commands = jest.spyOn(Redis.prototype, "sendCommand");
