@@ -134,6 +134,7 @@ export { Observability, type ObservabilityArgs } from "./observability/observabi
 export * from "./observability/prometheus-operator";
 export { ReleaseAnalysis, type ReleaseAnalysisArgs } from "./observability/release-analysis";
 export { TenantTiers, type TenantTiersArgs, type TierQuota } from "./tenancy/tenant-tiers";
+export * from "./connected";
 export * from "./edge";
 export * from "./events";
 export * from "./service";

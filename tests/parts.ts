@@ -246,6 +246,12 @@ export const longParts: Record<string, LongPart> = {
     nodeTools: shop,
     isSerial: true,
   },
+  connected: {
+    covers: "`components/connected` or `components/wiring`. The example with all six components answers from pods",
+    files: ["long/six-components"],
+    nodeTools: [...toolsOfNodes, ...kafka, ...vitess, "redis-server"],
+    isSerial: true,
+  },
   orders: {
     covers: "events, the outbox or sagas. The shop takes orders while pods and a broker are killed",
     files: ["long/shop"],

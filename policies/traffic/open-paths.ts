@@ -1,11 +1,13 @@
 import { BlockList, isIPv4 } from "node:net";
-import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { aws } from "../resources/aws";
 import { hasReason, namespaceOf, ofKind, selects } from "../resources/kubernetes";
 import { podLabels, withPods } from "../resources/lookup";
 import { podOf } from "../resources/pods";
 import { valuesAt } from "../resources/requirements";
 import { at, equal, every, isMissing, list, some, textOf, unknown, type Answer, type Value } from "../resources/values";
+import { mayHavePort } from "../resources/reach";
+import { checkBothEnds } from "./both-ends";
 
 export const openPaths = definePolicy<object>({
   name: "open-paths",
@@ -14,14 +16,16 @@ export const openPaths = definePolicy<object>({
   severity: "medium",
   level: "advisory",
   since: "0.3.0",
-  description: "Pods can reach the credentials of their IAM role, and the external hosts that their Sidecar names.",
-  protects: "services that deploy without an error, and then time out on their first call to AWS or to a store",
+  description:
+    "Calls, routes and connections to stores are open at both ends. Pods reach their IAM credentials and external hosts.",
+  protects: "services that deploy without an error, and then time out on their first call",
   fix: "open the path; if another stack does, say so in the annotation omega-policies/external",
   url: "https://docs.aws.amazon.com/eks/latest/userguide/pod-id-how-it-works.html",
   settings: {},
   stack: (resources) => [
     ...resources.filter(({ type }) => type === aws.podIdentity).flatMap((role) => checkAgent(role, resources)),
     ...ofKind(resources, "networking.istio.io:Sidecar").flatMap((sidecar) => checkHosts(sidecar, resources)),
+    ...addedIn("0.4.0", checkBothEnds(resources)).filter(({ resource }) => isOwn(resource)),
   ],
 });
 
@@ -39,17 +43,9 @@ function hasAgent(block: Value): Answer {
   return addresses.check(agent);
 }
 
-function mayBeHttp(entry: Value): boolean {
-  const [port, end] = [at(entry, "port"), at(entry, "endPort")];
-  if (at(entry, "protocol") === "UDP") return false;
-  if (typeof port !== "number" || end === unknown) return true;
-  return port <= 80 && 80 <= (typeof end === "number" ? end : port);
-}
-
 /** Whether a rule for egress may lead to the agent. */
 function leadsToAgent(rule: Value): Answer {
-  const ports = list(at(rule, "ports"));
-  if (ports.length > 0 && !ports.some(mayBeHttp)) return false;
+  if (!mayHavePort(rule, 80)) return false;
   const peers = at(rule, "to");
   if (peers === unknown) return unknown;
   const blocks = list(peers).map((peer) => at(peer, "ipBlock"));

@@ -13,7 +13,7 @@ export interface ComponentExample {
 
 /** The example in the comment of each exported component. */
 export function componentExamples(): ComponentExample[] {
-  const entryPoints = ["", "edge", "events", "service"].map((path) => join(components, path, "index.ts"));
+  const entryPoints = ["", "connected", "edge", "events", "service"].map((path) => join(components, path, "index.ts"));
   const exported = new Set(entryPoints.flatMap((file) => readFileSync(file, "utf8").match(/\b[A-Z]\w+/g) ?? []));
   const files = readdirSync(components, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".ts"));
   return files.flatMap((file) => {

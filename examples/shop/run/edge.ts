@@ -21,7 +21,7 @@ export class Edge {
   private host = "";
 
   constructor(
-    private readonly stack: DeclaredStack,
+    private readonly stack: Pick<DeclaredStack, "resources">,
     private readonly gateway: Gateway,
   ) {}
 
@@ -31,6 +31,10 @@ export class Edge {
       return {};
     };
     this.runtime = await startWorker(this.stack.resources, known, (request) => this.fetch(request));
+  }
+
+  async stop(): Promise<void> {
+    await this.runtime?.dispose();
   }
 
   /** Takes the entries and files of a later update. */

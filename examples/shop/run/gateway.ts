@@ -27,7 +27,7 @@ interface Secret {
 
 /** The region's entrance, as the edge sees it. */
 export class Gateway {
-  private constructor(
+  constructor(
     private readonly address: string,
     private readonly port: number,
     private readonly authority: string,

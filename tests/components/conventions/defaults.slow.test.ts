@@ -17,7 +17,7 @@ const examples = new Map(componentExamples().map(({ name, source = "" }) => [nam
 const wholes: Record<string, string[]> = {
   CounterStore: ["RateLimiter", "Gateway"],
   EdgeLoadBalancer: ["EdgeLoadBalancer", "EdgeZone", "OriginTrust"],
-  EdgeWorker: ["EdgeWorker", "EdgeZone"],
+  EdgeWorker: ["EdgeWorker", "EdgeZone", "EdgeLoadBalancer"],
   LogAgent: ["LogAgent", "TelemetryCollector"],
   RateLimiter: ["RateLimiter", "Gateway"],
 };
@@ -39,7 +39,11 @@ const context: Record<string, () => unknown> = {
 };
 
 function run(source: string): void {
-  pulumi.runtime.setAllConfig({ "project:pspKey": "key", "project:edgeDatabasePassword": "password" });
+  pulumi.runtime.setAllConfig({
+    "project:pspKey": "key",
+    "project:dnsToken": "token",
+    "project:edgeDatabasePassword": "password",
+  });
   const { code } = transformSync(source, { loader: "ts", format: "cjs" });
   const used = Object.entries(context).filter(([name]) => new RegExp(`\\b${name}\\b`).test(source));
   const load = (module: string): unknown => (module.startsWith("omega-platform") ? omega : jest.requireActual(module));

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as omega from "../../../components";
+import * as connected from "../../../components/connected";
 import { awsSamples } from "./aws";
 import { edgeSamples } from "./edge";
 import { serviceSamples } from "./services";
@@ -14,5 +15,6 @@ const sampleOf = (component: unknown) =>
 
 /** Each public component by its name, with its sample if it has one. tests/e2e/conventions.test.ts runs the samples. */
 export const components = Object.entries(omega)
-  .filter(([, value]) => isComponent(value))
+  // The children of connected components depend on the whole program: tests/components/connected has them.
+  .filter(([name, value]) => isComponent(value) && !(name in connected))
   .map(([name, component]) => ({ name, sample: sampleOf(component) }));

@@ -1,0 +1,196 @@
+import * as pulumi from "@pulumi/pulumi";
+import type { DataNamespace } from "../data/data-namespace";
+import { type BackupArgs, backupDefaults } from "../database/backups";
+import { DatabaseEngine } from "../database/capabilities";
+import { completed, type ShardedDatabaseArgs } from "../database/database-args";
+import type { Keyspace } from "../database/engine";
+import { engineFacts } from "../database/engines";
+import { databaseProblems } from "../database/problems";
+import type { ShardedDatabase } from "../database/sharded-database";
+import type { TableDefinition } from "../database/tables";
+import type { VitessSettings } from "../database/vitess/settings";
+import { etcdMembers } from "../database/vitess/topology";
+import { eventTables } from "../entities/event-tables";
+import { entityTable } from "../entities/expansion";
+import { Bulkhead, priorityClassName } from "../mesh/bulkheads";
+import type { Size } from "../service/size";
+import { applyDefaults, type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
+import type { WithLiterals } from "../shared/literals";
+import { type BucketKey, databaseClients, type DatabaseWiring, wireDatabase } from "../wiring/database";
+import type { DatabaseUse, Use } from "./uses";
+import type { MemberArgs } from "./mesh";
+import { type DeclaredService, inMesh, nameProblems, relationsOf } from "./relations";
+
+export interface DatabaseArgs
+  extends
+    MemberArgs,
+    Pick<ShardedDatabaseArgs, "gibibytes" | "storageClassName" | "drillDays" | "recovery" | "postgres" | "external"> {
+  /**
+   * vitess: sharded MySQL. postgres: CloudNativePG, without shards. external: a database that somebody else runs. Changing it replaces
+   * the data. Default vitess.
+   */
+  engine?: DatabaseEngine.Vitess | DatabaseEngine.Postgres | DatabaseEngine.External;
+  /** Namespace that is created for it. Changing it replaces the data. Default: `<the mesh's namespace>-<the component's name>`. */
+  namespace?: string;
+  /** Databases of the services. Each service uses one. */
+  keyspaces: DatabaseKeyspace[];
+  /** Size of each instance, which also decides how many connections it accepts. Default small. */
+  size?: Size;
+  /** Zones and backups. Required with the engine vitess. */
+  vitess?: DatabaseVitess;
+}
+
+export interface DatabaseKeyspace extends Pick<
+  Keyspace,
+  "name" | "shards" | "reshardTo" | "reshardStep" | "extensions"
+> {
+  /** Tables beside those that the services' entities and events need. Default none. */
+  tables?: TableDefinition[];
+}
+
+export interface DatabaseVitess extends Omit<VitessSettings, "backups" | "etcdAcrossZones"> {
+  /** Whether each of etcd's three members must have a zone of its own. Default: true with three zones or more. */
+  etcdAcrossZones?: boolean;
+  /** A bucket that must exist. New replicas start from it. */
+  backups: DatabaseBackups;
+}
+
+export interface DatabaseBackups extends Omit<
+  BackupArgs,
+  "intervalHours" | "retentionDays" | "deleteExpired" | "folder"
+> {
+  /** Folder in the bucket. Changing it hides the earlier backups. Default: `<project>-<stack>`. */
+  folder?: string;
+  /** Access key of the bucket, from which the Secret for `credentials` is made. Default none. */
+  key?: BucketKey;
+  /** Hours between two backups. Must divide a day. Default 6. */
+  intervalHours?: number;
+  /** Days after which a backup is deleted. The newest two complete ones of each shard stay. Default 30. */
+  retentionDays?: number;
+}
+
+/**
+ * The sharded database. A service that has it in `uses` gets an account for one keyspace, a pool that fits, the path through both
+ * network policies, the CA and the variables `DATABASE_*`.
+ *
+ * Creates a namespace, the servers with their backups, and a job for the tables. Vitess' operator must be in the cluster already.
+ *
+ * @example
+ * import { Database, Mesh, Service } from "omega-platform";
+ *
+ * const mesh = new Mesh("books");
+ * const database = new Database("database", {
+ *   mesh,
+ *   keyspaces: [{ name: "orders", shards: 2 }],
+ *   vitess: {
+ *     zones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
+ *     backups: { bucket: "books-backups", region: "eu-west-1" },
+ *   },
+ * });
+ * new Service("web", { mesh, image: "registry.example.com/web:1.0.0", uses: [database.with({ entities: ["order"] })] });
+ */
+export class Database extends pulumi.ComponentResource {
+  /** Host for writes. */
+  readonly writerHost: pulumi.Output<string>;
+  /** Its namespace. */
+  readonly namespace: pulumi.Output<DataNamespace>;
+  /** The servers, accounts and jobs. */
+  readonly shardedDatabase: pulumi.Output<ShardedDatabase>;
+
+  constructor(name: string, args: WithLiterals<DatabaseArgs>, options?: pulumi.ComponentResourceOptions);
+  constructor(name: string, args: DatabaseArgs, options?: pulumi.ComponentResourceOptions) {
+    super("omega:index:Database", name, {}, inMesh(args.mesh, options));
+    const relations = relationsOf(args.mesh);
+    const { engine = DatabaseEngine.Vitess, namespace = `${relations.namespace}-${name}` } = args;
+    const chosen = { ...args, engine, namespace };
+    const { parts, output } = relations.join(this, {
+      title: `Database "${name}"`,
+      claims: [`the namespace ${namespace}`],
+      problems: () => [...nameProblems({ name, namespace }), ...problemsOf(chosen, relations.usersOf(this))],
+      create: ({ namespace: clients, operators, isMonitored, authority }) => {
+        const { certManager, prometheus, cloudNativePg, barmanCloud } = operators;
+        const wiring: DatabaseWiring = {
+          args: { ...argumentsOf(chosen, relations.usersOf(this)), isMonitored },
+          authority: authority(),
+          bucketKey: args.vitess?.backups.key,
+          dependsOn: [clients, ...certManager, ...prometheus, ...cloudNativePg, ...barmanCloud],
+        };
+        return wireDatabase(name, wiring, { parent: this });
+      },
+    });
+    const { operators, usualMaxReplicas } = engineFacts(chosen);
+    for (const operator of operators) relations.operators.add(operator);
+    if (args.postgres?.backups !== undefined) relations.operators.add("barmanCloud");
+    relations.stores.set(this, {
+      usualMaxReplicas,
+      accessOf: (service) => ({
+        connection: parts().database.connectionOf(service.name),
+        dependsOn: [parts().database],
+      }),
+    });
+    this.writerHost = output(({ database }) => database.writerEndpoint.host);
+    this.namespace = output((created) => created.namespace);
+    this.shardedDatabase = output(({ database }) => database);
+    this.registerOutputs({ writerHost: this.writerHost });
+  }
+
+  /** The database with a service's own settings, for its `uses`. */
+  with(settings: WithLiterals<DatabaseUse>): Use;
+  with(settings: DatabaseUse): Use {
+    return { kind: "database", targets: [this], settings };
+  }
+}
+
+type ChosenArgs = DatabaseArgs & Required<Pick<DatabaseArgs, "engine" | "namespace">>;
+
+function argumentsOf({ mesh, ...args }: ChosenArgs, services: readonly DeclaredService[]): DatabaseWiring["args"] {
+  const { namespace: clientsNamespace, protectData } = relationsOf(mesh);
+  const keyspaceOf = ({ database }: DeclaredService): string => database?.keyspace ?? args.keyspaces[0]?.name ?? "";
+  const users = services.map((service) => ({
+    ...service,
+    database: { ...service.database, keyspace: keyspaceOf(service) },
+  }));
+  const keyspaces = args.keyspaces.map((keyspace) => {
+    const own = services.filter((service) => keyspaceOf(service) === keyspace.name);
+    return { ...keyspace, tables: tablesOf(keyspace, own) };
+  });
+  const filled = completed({
+    ...args,
+    clientsNamespace,
+    keyspaces,
+    clients: databaseClients(args, users),
+    vitess: args.vitess && vitessOf(args.vitess),
+    priorityClassName: priorityClassName(Bulkhead.Critical),
+  });
+  return { ...filled, namespace: args.namespace, protectData };
+}
+
+/** The declared tables, and those that the library needs for these services. */
+function tablesOf({ tables = [] }: DatabaseKeyspace, users: readonly DeclaredService[]): TableDefinition[] {
+  const entities = users.flatMap(({ database }) => database?.entities ?? []);
+  const forEvents = users.some(({ events }) => events !== undefined) ? eventTables : [];
+  const undeclared = forEvents.filter(({ name }) => !tables.some((table) => table.name === name));
+  return [...tables, ...undeclared, ...entities.map((name) => entityTable({ name }))];
+}
+
+function vitessOf({ backups: { key: _key, ...backups }, ...vitess }: DatabaseVitess): VitessSettings {
+  // Two stacks that shared a folder would restore each other's rows.
+  const folder = `${pulumi.getProject()}-${pulumi.getStack()}`;
+  return {
+    ...vitess,
+    etcdAcrossZones: vitess.etcdAcrossZones ?? vitess.zones.length >= etcdMembers,
+    backups: { ...applyDefaults({ ...backupDefaults, folder }, backups), deleteExpired: true },
+  };
+}
+
+function problemsOf(args: ChosenArgs, users: readonly DeclaredService[]): ArgumentProblem[] {
+  const undecided = args.keyspaces.length > 1 ? users.filter(({ database }) => database?.keyspace === undefined) : [];
+  const names = users.map(({ name }) => name);
+  return [
+    ...undecided.map(({ name }) => ({
+      path: `${name}.keyspace`,
+      reason: "is missing, and there are several: choose one by with({ keyspace })",
+    })),
+    ...placed(listPlaces("clients", names), databaseProblems(argumentsOf(args, users))),
+  ];
+}

@@ -1,0 +1,32 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { CacheUse } from "../cache/regional-cache";
+import type { DatabaseClient } from "../database/engine";
+import type { ConsumerLag } from "../service/autoscaling";
+import type { ServiceDependency } from "../service/contract";
+
+/** How a service uses a database. */
+export interface DatabaseUse extends Pick<DatabaseClient, "consistency" | "reads"> {
+  /** Keyspace that the service reads and writes. It can't use others. Default: the database's only one. */
+  keyspace?: string;
+  /** Most connections of one replica. Default: up to 5, on postgres 10, so that all services fit at their most replicas. */
+  connectionsPerReplica?: number;
+  /** Names of the entities that the service stores with the library, e.g. `order`. Each gets its table. Default none. */
+  entities?: string[];
+}
+
+/** How a service uses an event stream. */
+export interface EventUse {
+  /** Event types that it publishes, e.g. `order.*`. Default none. */
+  publishes?: string[];
+  /** Event types that it handles, e.g. `order.created`. It gets topics for their retries and dead letters. Default none. */
+  consumes?: string[];
+  /** Adds replicas when events wait, with KEDA. `{}` is enough. Default: only CPU counts. */
+  consumerLag?: Pick<ConsumerLag, "messagesPerReplica" | "pollingSeconds" | "cooldownSeconds">;
+}
+
+/** An entry of a service's `uses`, as the method `with` of a database, a cache, an event stream or a service returns it. */
+export type Use =
+  | { kind: "database"; targets: [pulumi.Resource]; settings: DatabaseUse }
+  | { kind: "cache"; targets: [pulumi.Resource]; settings: CacheUse }
+  | { kind: "events"; targets: [pulumi.Resource]; settings: EventUse }
+  | { kind: "service"; targets: pulumi.Resource[]; settings: ServiceDependency };

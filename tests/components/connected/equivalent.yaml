@@ -1,0 +1,34 @@
+# The sections of a stack file that says the same as examples/six-components. The test adds Cloudflare's networks and the outbox's tables.
+namespace: books
+hasZones: true
+regions: [{ name: books, location: { latitude: 53, longitude: -8 } }]
+cloudflareAccountId: 0123456789abcdef0123456789abcdef
+edge:
+  zone: { name: books.example, id: fedcba9876543210fedcba9876543210 }
+gateway: { hosts: [www.books.example], certificateSecret: books-certificate }
+database:
+  engine: vitess
+  keyspaces: [{ name: books, shards: 2 }]
+  vitess:
+    zones: { books: [eu-west-1a, eu-west-1b, eu-west-1c] }
+    backups: { buckets: { books: { bucket: books-backups, region: eu-west-1 } }, deleteExpired: true }
+cache:
+  tiers: { browserSeconds: 60, edgeSeconds: 3600, regionalSeconds: 600, originSeconds: 30 }
+events:
+  namespace: books-events
+  topics: [{ name: books, events: [book.*] }]
+entities:
+  - { name: book, owner: web, keyspace: books, schemas: [{ type: object, properties: { title: { type: string } } }] }
+services:
+  - name: stock
+    image: registry.example.com/books/stock:1.0.0
+    replicas: { min: 2, max: 100 }
+    consumes: [book.created]
+  - name: web
+    image: registry.example.com/books/web:1.0.0
+    replicas: { min: 2, max: 100 }
+    dependencies: [{ service: stock }]
+    database: { keyspace: books }
+    cache: { profile: shared }
+    publishes: [book.*]
+    routes: [{ path: /books, isPublic: true }]

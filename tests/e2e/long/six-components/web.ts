@@ -1,0 +1,31 @@
+import { randomUUID } from "node:crypto";
+import { createService } from "omega-platform/runtime";
+import { answerBy } from "../../../../examples/shop/routes";
+
+const service = createService({ schemas: "event-schemas" });
+/** A value from the region's store is parsed anew, and one from memory is the same object. */
+const seen = new WeakSet<object>();
+
+async function read(id: string): Promise<object> {
+  const request = randomUUID();
+  const value = await service.cached(id, async () => ({
+    loadedBy: request,
+    book: await service.entities.get("book", id),
+  }));
+  const tier = seen.has(value) ? "memory" : "region";
+  seen.add(value);
+  return { request, book: value.book, source: value.loadedBy === request ? "database" : tier };
+}
+
+async function create(id: string): Promise<object> {
+  const answer = await service.call("stock", "/");
+  const book = await service.entities.create("book", { title: `Title of ${id}` }, id);
+  return { id: book.id, stock: await answer.json() };
+}
+
+void service.start(
+  answerBy({
+    "GET /books/:id": async ({ id }) => ({ headers: service.cacheHeaders(), body: await read(id) }),
+    "POST /books/:id": async ({ id }) => ({ status: 201, body: await create(id) }),
+  }),
+);
