@@ -6,7 +6,8 @@ const youCreateIt = "Default: you create the Secret";
 export const secretKeys = {
   imageRegistryPassword: "Password of imageRegistry",
   schemaRegistryPassword: `Value of schemaRegistry.database.password. ${youCreateIt}`,
-  databaseBackupKey: "Secret access key of database.postgres.backups.accessKeyId",
+  databaseBackupKey:
+    "Secret access key of database.postgres.backups.accessKeyId, or of the accessKeyId of Vitess' bucket",
   acmeCloudflareToken: `Value of gateway.acme.cloudflareToken. ${youCreateIt}`,
   telemetryAuthorization: `Value of observability.backend.authorization. ${youCreateIt}`,
   secrets: "Secret variables by service or job, each set with --path omega:secrets.<service>.<VARIABLE>",

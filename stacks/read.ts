@@ -4,7 +4,7 @@ import { lineOf, listOf, UserError } from "../stack-file/errors";
 import { isSecretKey } from "../stack-file/secrets";
 import { otherStacks, readStack, refusal, type Stack } from "../stack-file/stack";
 import type { DataLayout } from "./configuration/previous";
-import { clusterSecretWarnings } from "./secrets/cluster-secrets";
+import { clusterSecretWarnings, unfilledSecrets } from "./secrets/cluster-secrets";
 import { missingVariables, secretNameErrors } from "./secrets/secret-variables";
 import { readServiceSecrets } from "./secrets/service-secrets";
 import { Scope } from "./schema";
@@ -14,6 +14,7 @@ import { backupHourWarnings } from "./foundation/backup-hour";
 import { backupWarnings } from "./database/postgres";
 import { vitessWarnings } from "./database/vitess";
 import { dialectWarnings } from "./database/dialects";
+import { withoutDisabledEdge } from "./edge/disabled";
 import { readStaticFiles } from "./edge/file-folder";
 import { moduleFileErrors } from "./edge/modules";
 import { edgeWarnings } from "./edge/plan";
@@ -21,6 +22,7 @@ import { eventArchiveWarnings } from "./events/archive";
 import { eventsWarnings } from "./events/events";
 import { schemaWarnings } from "./events/schemas";
 import type { PlatformConfig, RelatedStacks } from "./configuration/platform-config";
+import { bucketWarnings, originWarnings } from "./configuration/reach-warnings";
 import { sampleWarnings } from "./configuration/sample-values";
 import { sharedNames } from "./configuration/shared-names";
 import { withSmallDefaults } from "./configuration/small-stack";
@@ -70,7 +72,9 @@ export function readConfiguration(
   const { name, directory, layers } = stack;
   const given = Object.keys(layers[0].secrets).filter(isSecretKey);
   const { parent } = relatedStacks;
-  const written = parent === undefined ? stack.sections : besideParent(stack.sections, parent, name);
+  const written = withoutDisabledEdge(
+    parent === undefined ? stack.sections : besideParent(stack.sections, parent, name),
+  );
   const together = withSmallDefaults({ ...joinedDefaults(relatedStacks), ...withoutForeignSections(written) }, name);
   const { sections, errors: found } = validate(together, given, previous, relatedStacks);
   const ofServices = sections && readServiceSecrets(stack, sections);
@@ -109,14 +113,21 @@ export function readConfiguration(
     ...backupWarnings(sections),
     ...(backups?.warnings ?? []),
     ...vitessWarnings(sections, previous),
+    ...bucketWarnings(sections, previous),
     ...dialectWarnings(sections, () => otherStacks(stack)),
   ];
+  const placeholders = sampleWarnings(
+    layers.map((layer) => ({ ...layer, sections: withoutDisabledEdge(layer.sections) })),
+  );
   const warnings = [
-    ...(scope === Scope.Global || scope === Scope.Region ? sampleWarnings(layers) : []),
+    ...placeholders,
+    // In a stack that is filled in, another tool may create them.
+    ...(placeholders.length === 0 || scope === Scope.Global ? [] : unfilledSecrets(sections, stack)),
     ...[...stack.warnings, ...stack.borrowed].map(lineOf),
     ...(scope === Scope.Global ? [] : [...ofServices.warnings, ...clusterSecretWarnings(sections, stack)]),
     ...(parent?.warnings ?? shared.warnings),
     ...edgeWarnings(sections),
+    ...originWarnings(sections),
     ...folder.warnings,
     // The shared stack has no engines.
     ...(scope === Scope.Global ? [] : engineWarnings()),

@@ -123,7 +123,7 @@ export class ApiGateway extends pulumi.ComponentResource {
     relations.operators.add("gatewayApi").add("certManager").add("metricsServer");
     const { requestsPerMinute } = rateLimits ?? {};
     relations.gateway = { namespace, routes: routesOf(args), hosts, authentication, requestsPerMinute };
-    this.address = output(({ gateway }) => gateway.address);
+    this.address = output(({ gateway }) => gateway).address;
     this.namespace = output((created) => created.namespace);
     this.gateway = output(({ gateway }) => gateway);
     this.rateLimiter = output(({ rateLimiter }) => rateLimiter);

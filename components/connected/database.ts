@@ -65,8 +65,10 @@ export interface DatabaseBackups extends Omit<
   key?: BucketKey;
   /** Hours between two backups. Must divide a day. Default 6. */
   intervalHours?: number;
-  /** Days after which a backup is deleted. The newest two complete ones of each shard stay. Default 30. */
+  /** Days after which a backup expires. The newest two complete ones of each shard stay. Default 30. */
   retentionDays?: number;
+  /** Whether a daily job deletes expired backups. Default true. */
+  deleteExpired?: boolean;
 }
 
 /**
@@ -128,7 +130,9 @@ export class Database extends pulumi.ComponentResource {
         dependsOn: [parts().database],
       }),
     });
-    this.writerHost = output(({ database }) => database.writerEndpoint.host);
+    this.writerHost = output(({ database }) => database).apply(({ writerEndpoint }) =>
+      pulumi.output(writerEndpoint.host),
+    );
     this.namespace = output((created) => created.namespace);
     this.shardedDatabase = output(({ database }) => database);
     this.registerOutputs({ writerHost: this.writerHost });
@@ -179,7 +183,7 @@ function vitessOf({ backups: { key: _key, ...backups }, ...vitess }: DatabaseVit
   return {
     ...vitess,
     etcdAcrossZones: vitess.etcdAcrossZones ?? vitess.zones.length >= etcdMembers,
-    backups: { ...applyDefaults({ ...backupDefaults, folder }, backups), deleteExpired: true },
+    backups: applyDefaults({ ...backupDefaults, folder, deleteExpired: true }, backups),
   };
 }
 

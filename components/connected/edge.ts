@@ -111,7 +111,7 @@ export class Edge extends pulumi.ComponentResource {
       create: () => wireEdge(name, wiringOf(name, args), { parent: this }),
     });
     relations.edgeHost = originHost(relations.namespace, args.zone);
-    this.versionId = output(({ worker }) => worker.versionId);
+    this.versionId = output(({ worker }) => worker).versionId;
     this.worker = output(({ worker }) => worker);
     this.zone = output(({ zone }) => zone);
     this.loadBalancer = output(({ loadBalancer }) => loadBalancer);

@@ -72,7 +72,7 @@ export class Mesh extends pulumi.ComponentResource {
         return foundation;
       },
     });
-    this.namespaceName = output((parts) => parts.namespace.namespaceName);
+    this.namespaceName = output((parts) => parts.namespace).namespaceName;
     this.namespace = output((parts) => parts.namespace);
     this.operators = output((parts) => parts.operators);
     this.registerOutputs({ namespaceName: this.namespaceName });

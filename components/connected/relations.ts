@@ -80,7 +80,7 @@ export interface Joined<Parts> {
   /** For other members, while these are created. */
   parts: () => Parts;
   /** One of the parts, for the program. */
-  output: <Part>(pick: (parts: Parts) => pulumi.Input<Part>) => pulumi.Output<Part>;
+  output: <Part>(pick: (parts: Parts) => Part) => pulumi.Output<Part>;
 }
 
 /**

@@ -64,7 +64,7 @@ export interface ServiceArgs
    */
   uses?: (Service | Database | TieredCache | Use)[];
   /** Hosts outside the cluster that it calls. Default none. */
-  externalHosts?: (Pick<ExternalDependency, "host"> & Partial<ExternalDependency>)[];
+  externalHosts?: (Pick<ExternalDependency, "host"> & Partial<Omit<ExternalDependency, "host">>)[];
   /** Semantic version. The library keeps the cached values of versions apart. Default: the image's tag, or 0.0.0 if the image is an Output. */
   version?: string;
   /** A fixed number, or the bounds of its autoscaler. Default 2 to 100, or to as many as its PostgreSQL has connections for. */

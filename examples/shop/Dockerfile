@@ -1,14 +1,14 @@
-# The image gets the schemas of Pulumi.dev.yaml: first add what stack.yaml has to that file.
-# docker build --file examples/shop/Dockerfile --build-arg SERVICE=order --tag shop/order:1.0.0 .
+# make build STACK=shop builds it for each service, from the repository's root.
 FROM node:22-slim AS build
-ARG SERVICE
 WORKDIR /build
 COPY package.json package-lock.json ./
 COPY policies/package.json policies/
+COPY runtime/package.json runtime/
 RUN npm ci --ignore-scripts
 COPY . .
-RUN npm run event-schemas -- dev event-schemas \
- && npx esbuild examples/shop/$SERVICE/index.ts --bundle --platform=node --external:pg-native --outfile=service.js
+RUN npm run event-schemas -- shop event-schemas
+ARG SERVICE
+RUN npx esbuild examples/shop/$SERVICE/index.ts --bundle --platform=node --external:pg-native --outfile=service.js
 
 FROM node:22-slim
 WORKDIR /service

@@ -1,21 +1,23 @@
-# What differs where the services run in pods on one machine. `make shop` puts it over the stack file and stack.yaml.
+# What differs where the services run in pods on one machine. `make shop` puts it over Pulumi.shop.yaml.
 config:
   # Nothing here waits for a chart that only KEDA needs.
   omega:operators: { keda: false }
-  omega:chaos: null
-  omega:schemaRegistry: null
-  omega:gateway: { replicas: { min: 2, max: 3 }, size: small }
+  # The Worker runs in workerd, which trusts the gateway's private CA.
+  omega:edge: { enabled: true }
+  omega:gateway: { acme: null, replicas: { min: 2, max: 3 }, size: small }
+  # What a real deployment adds to the file.
+  omega:images: null
+  omega:acmeCloudflareToken: null
   # The shop's page takes the traces.
-  omega:observability: { backend: { host: telemetry.default.svc.cluster.local }, accessLogs: errors-and-slow }
-  # Its image is none of the shop's.
-  omega:events: { redrive: null }
+  omega:observability:
+    backend: { host: telemetry.default.svc.cluster.local }
+    traceSamplingPercent: 100
+    accessLogs: errors-and-slow
   omega:database:
     keyspaces:
       - { name: shop, shards: 1 }
-    # Apart from the backups of dev. None is taken here, so no job has to delete any.
-    vitess: { backups: { buckets: { us-east: { folder: shop } }, deleteExpired: false } }
+    # Apart from real backups. None is taken here, so no job has to delete any.
+    vitess: { backups: { buckets: { us-east: { folder: local } }, deleteExpired: false } }
   omega:services:
     # Each shard has its primary only.
     - { name: catalog, database: { reads: primary } }
-    # Without a database cluster of its own.
-    - { name: payment, isolation: shared }

@@ -8,7 +8,7 @@ const mesh = new Mesh("books");
 const database = new Database("database", {
   mesh,
   keyspaces: [{ name: "books", shards: 2 }],
-  vitess: { zones: config.requireObject("zones"), backups: { bucket: "books-backups", region: "eu-west-1" } },
+  vitess: { zones: config.requireObject("zones"), backups: config.requireObject("backups") },
 });
 const tiers = { browserSeconds: 60, edgeSeconds: 3600, regionalSeconds: 600, originSeconds: 30 };
 const cache = new TieredCache("cache", { mesh, tiers });

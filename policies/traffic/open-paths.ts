@@ -7,7 +7,7 @@ import { podOf } from "../resources/pods";
 import { valuesAt } from "../resources/requirements";
 import { at, equal, every, isMissing, list, some, textOf, unknown, type Answer, type Value } from "../resources/values";
 import { mayHavePort } from "../resources/reach";
-import { checkBothEnds } from "./both-ends";
+import { checkBothEnds } from "../resources/closed-paths";
 
 export const openPaths = definePolicy<object>({
   name: "open-paths",

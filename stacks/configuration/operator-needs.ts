@@ -1,4 +1,4 @@
-import { CacheEngine, Dialect, EventBusEngine } from "../../components";
+import { CacheEngine, DatabaseEngine, Dialect, EventBusEngine } from "../../components";
 import { engineFacts } from "../../components/database/engines";
 import { operators } from "../../components/foundation/operators/charts";
 import { isDedicated } from "./isolation";
@@ -103,10 +103,14 @@ export const hasMesh = (sections: Sections): boolean => sections.platform !== un
 export const isMonitored = (sections: Sections & Pick<PlatformSections, "observability">): boolean =>
   sections.observability !== undefined || (sections.scope === Scope.Services && isNeeded("prometheus", sections));
 
-/** Whether Kafka gets alerts. Vitess always has its own, so Prometheus is there anyway. */
-export const hasAlerts = (sections: Sections & Pick<PlatformSections, "observability">): boolean =>
-  isMonitored(sections) ||
-  (sections.database !== undefined && engineFacts(sections.database).operators.includes("prometheus"));
+/** Whether Kafka gets alerts. Vitess and Aurora always have their own, and the policies then ask for those of consumers too. */
+export function hasAlerts(sections: PlatformSections): boolean {
+  const { database, services, entities } = sections;
+  const hasRules = database?.engine === DatabaseEngine.Vitess || database?.engine === DatabaseEngine.Aurora;
+  const hasConsumers =
+    services.some(({ consumes }) => consumes.length > 0) || entities.some(({ hooks = [] }) => hooks.length > 0);
+  return isMonitored(sections) || (hasRules && hasConsumers);
+}
 
 /** Whether the stack installs an operator: something needs it, and the cluster doesn't have it. */
 export const installs = (operator: OperatorName, sections: Sections): boolean =>

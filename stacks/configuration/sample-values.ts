@@ -1,11 +1,11 @@
 import { basename } from "node:path";
 import type { FileLayer } from "../../stack-file/inheritance";
 
-/** Reserved hosts, ids of zeros, the sample's domain for Workers, and its certificates by a part of their issuer in Base64. */
-const sample = /\.example\b|\bexample\.com\b|^0{32}$|:0{12}:|^shop\.workers\.dev$|c2FtcGxlIGF1dGhvcml0/;
+/** Reserved hosts, ids of zeros, the sample's zones and domain for Workers, and its certificates by a part of their issuer in Base64. */
+const sample = /\.example\b|\bexample\.com\b|^0{32}$|:0{12}:|^shop\.workers\.dev$|^us-east[abc]$|c2FtcGxlIGF1dGhvcml0/;
 
 /**
- * Warns about values that production can't work with, because they are still the sample's.
+ * Warns about values that a real cluster can't work with, because they are still the sample's.
  *
  * @param layers the stack's own first. Of inherited files there is only a number, because their own plans list them
  */

@@ -26,6 +26,7 @@ import { isMonitored } from "../configuration/operator-needs";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { DataLayout, LayoutOutput } from "../configuration/previous";
+import { vitessBucket } from "../configuration/vitess-bucket";
 import { contentErrors, keyspacesOf, reshardingsOf, shardLayout } from "./shard-layout";
 import { apartTenants, isolationsOf } from "../tenancy/lifecycle";
 import { withStorageTables } from "../tenancy/storage";
@@ -279,6 +280,7 @@ function buildDatabase(
 ): Pick<RegionDatabase, "component" | "keyspaces"> & Required<Pick<LayoutOutput, "reshardings">> {
   const { name, section, services, clientsNamespace } = part;
   const shape = shapeOf(section, { ...config, services }, region.name, further);
+  const accessKeyId = vitessBucket(config)?.accessKeyId;
   const wiring: DatabaseWiring = {
     args: {
       ...shape,
@@ -291,6 +293,8 @@ function buildDatabase(
     },
     authority,
     labels: regionLabels(config.environment, region.name),
+    bucketKey:
+      accessKeyId === undefined ? undefined : { accessKeyId, secretAccessKey: config.secrets.databaseBackupKey ?? "" },
     dependsOn,
     onAws:
       cloud && ((args, namespace) => stackEngineOf(section).buildOnAws?.({ part, config, args, cloud, namespace })),

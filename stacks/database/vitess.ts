@@ -7,7 +7,7 @@ import { etcdMembers } from "../../components/database/vitess/topology";
 import { autoModeVolumes } from "../../components/foundation/auto-mode-defaults";
 import type { DataLayout } from "../configuration/previous";
 import type { RegionCloud } from "../foundation/cluster";
-import { type DatabaseSection, type PlatformSections, Scope } from "../schema";
+import { type DatabaseSection, type PlatformSections } from "../schema";
 import type { StackEngine } from "./engine";
 
 export const vitessInStack: StackEngine = {
@@ -25,10 +25,7 @@ export const vitessInStack: StackEngine = {
 };
 
 /** Also of what can't be checked without an earlier update: in a plan, and in a stack's first update. */
-export function vitessWarnings(
-  { scope, database }: Pick<PlatformSections, "scope" | "database">,
-  { shards }: DataLayout,
-): string[] {
+export function vitessWarnings({ database }: Pick<PlatformSections, "database">, { shards }: DataLayout): string[] {
   if (database?.engine !== DatabaseEngine.Vitess) return [];
   const steps = database.keyspaces.flatMap(({ name, reshardStep }, index) =>
     reshardStep === undefined || Object.hasOwn(shards, name)
@@ -38,15 +35,10 @@ export function vitessWarnings(
             "pulumi preview checks it on a stack that has the keyspace. A new keyspace needs only shards",
         ],
   );
-  // This scope installs, and lists, all other operators that it needs.
   const operator =
     "database.engine: vitess needs its operator, which the stack doesn't install " +
     "(docs/vitess.md, What a cluster must have for Vitess)";
-  return [
-    ...(scope === Scope.Services && Object.keys(shards).length === 0 ? [operator] : []),
-    ...steps,
-    ...undecided(database),
-  ];
+  return [...(Object.keys(shards).length === 0 ? [operator] : []), ...steps, ...undecided(database)];
 }
 
 /** Settings that are off unless the file says so, because they could harm a running database. `false` ends the warning too. */
@@ -100,7 +92,7 @@ function backupVolumes(
 /** Without credentials in the file, Vitess' pods use an IAM role for the backups' bucket. */
 function allowBackups(part: string, { vitess, namespace }: DatabaseSection, region: string, cloud: RegionCloud): void {
   const store = vitess?.backups.buckets[region];
-  if (store === undefined || store.credentials !== undefined || store.endpoint !== undefined) return;
+  if (store === undefined || (store.credentials ?? store.accessKeyId ?? store.endpoint) !== undefined) return;
   const bucket = `arn:aws:s3:::${store.bucket}`;
   // The operator gives its pods the default ServiceAccount, except the one that lists backups.
   const accounts = { [`${part}-backups`]: "default", [backupStorageName(part)]: backupStorageName(part) };

@@ -28,7 +28,9 @@ export const cacheSchema = argumentsOf("RegionalCacheArgs", {
   engine: z
     .enum(CacheEngine)
     .default(CacheEngine.Dragonfly)
-    .describe("dragonfly: in the cluster. elasticache: ElastiCache Serverless for Valkey; needs cluster.source eks"),
+    .describe(
+      "dragonfly: in the cluster. elasticache: ElastiCache Serverless for Valkey; needs cluster.source eks. Changing it replaces the data",
+    ),
   namespace: namespaceFor("cache", "the caches"),
   gibibytes: whole(cacheBounds.gibibytes).default(cacheDefaults.gibibytes),
   replicas: whole(cacheBounds.replicas).default(cacheDefaults.replicas),

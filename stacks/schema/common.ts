@@ -31,7 +31,9 @@ export const sectionNamespaces = {
 export const namespaceFor = (section: keyof typeof sectionNamespaces, what: string) =>
   dnsLabel
     .default(sectionNamespaces[section])
-    .describe(`Namespace that is created for ${what} only`)
+    .describe(
+      `Namespace that is created for ${what} only${["gateway", "chaos"].includes(section) ? "" : ". Changing it replaces the data in it"}`,
+    )
     .register(servicesDefaults, { inServices: `\`<namespace>-${sectionNamespaces[section]}\`` });
 
 export const hostName = z.string().regex(/^[a-z0-9.-]+\.[a-z0-9-]+$/, "must be a host name such as shop.example");
@@ -52,7 +54,8 @@ export const secretKey = z.strictObject({ secretName, key });
 export const wholeSecret = z.strictObject({ secretName });
 
 /** The key by which releases up to 0.2.0 named a Secret. */
-export const olderForm = (ofToday: string) => objectName.exactOptional().describe(`Older form of ${ofToday}`);
+export const olderForm = (ofToday: string) =>
+  objectName.exactOptional().meta({ deprecated: true, description: `Deprecated: use ${ofToday}` });
 
 /** Refuses a map that names a Secret in both forms. */
 export const inOneForm = (ofToday: string, older = `${ofToday}SecretName`) =>

@@ -111,6 +111,11 @@ const vitessSchema = argumentsOf("VitessSettings", {
             .describe("Folder in the bucket. Stacks and regions that share a bucket need different ones. Default none"),
           region: z.string().min(1).describe("Region of the bucket. auto for R2"),
           endpoint: z.url().exactOptional().describe("URL of an object store with the S3 API, e.g. R2. Default: AWS"),
+          accessKeyId: z
+            .string()
+            .min(1)
+            .exactOptional()
+            .describe("Id of an access key, in place of credentials. Its secret is databaseBackupKey"),
           credentials: storeSecretKey
             .exactOptional()
             .describe("Secret in the database's namespace with an AWS credentials file. Default: the role of the pods"),
@@ -246,7 +251,7 @@ const externalSchema = argumentsOf("ExternalSettings", {
 })
   .check(inOneForm("authority"), inOneForm("admin"))
   .exactOptional()
-  .describe("Settings of the engine external: a database that already exists");
+  .describe("Settings of the engine external: a database that already exists. Changing it replaces the data");
 
 export const databaseSchema = argumentsOf("ShardedDatabaseArgs", {
   engine: z

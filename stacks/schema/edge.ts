@@ -45,6 +45,13 @@ export const filesSchema = argumentsOf("FileSettings", {
 export type FilesSection = z.output<typeof filesSchema>;
 
 export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
+  enabled: z
+    .boolean()
+    .exactOptional()
+    .meta({ default: true })
+    .describe(
+      "false: the stack is as without this section, and needs no Cloudflare account. An existing edge is deleted",
+    ),
   zone: argumentsOf("PlatformZone", {
     name: hostName,
     id: z.string().regex(/^[0-9a-f]{32}$/, "must be 32 hexadecimal digits: the dashboard shows it beside the zone"),

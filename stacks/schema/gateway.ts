@@ -15,6 +15,7 @@ import {
 } from "../../components/gateway/routes";
 import { gatewayDefaults } from "../../components/gateway/workload";
 import { isQualifiedName } from "../../components/kubernetes/names";
+import { cloudflareNetworks } from "../../components/edge/networks";
 import {
   argumentsOf,
   dnsLabel,
@@ -74,13 +75,21 @@ const replicaNumber = whole([2, maxGatewayReplicas]);
 
 /** The name alone is the older form. */
 const tlsSecret = z
-  .union([wholeSecret, objectName], { error: "must be a map such as { secretName: shop-tls }" })
+  .union([wholeSecret, objectName.meta({ deprecated: true })], {
+    error: "must be a map such as { secretName: shop-tls }",
+  })
   .transform((given) => (typeof given === "string" ? given : given.secretName));
 
 export const gatewaySchema = argumentsOf("GatewayArgs", {
   namespace: namespaceFor("gateway", "the gateway"),
   hosts: z.array(z.string()).min(1),
-  sources: z.array(z.string()).min(1),
+  sources: z
+    .array(z.string())
+    .min(1)
+    .transform((sources) => sources.flatMap((source) => (source === "cloudflare" ? cloudflareNetworks : source)))
+    .describe(
+      "CIDRs that may connect, each /8 (IPv6: /16) or smaller. cloudflare stands for the edge's IPv4 networks. [internet] opens the gateway to everybody, for a public site without an edge; port 80 then redirects to HTTPS",
+    ),
   certificateSecret: tlsSecret
     .exactOptional()
     .describe(
@@ -93,7 +102,9 @@ export const gatewaySchema = argumentsOf("GatewayArgs", {
     zones: z.array(z.string()).min(1).exactOptional(),
   })
     .exactOptional()
-    .describe("Public CA that issues the gateway's certificate. Default: a private CA, for development only"),
+    .describe(
+      "Public CA that issues the gateway's certificate. Default: a private CA, which neither browsers nor the edge trust",
+    ),
   previews: z
     .strictObject({
       domain: z

@@ -31,16 +31,22 @@ const isCidr = (text: string): boolean => z.union([z.cidrv4(), z.cidrv6()]).safe
 const cidr = z.string().refine(isCidr, "must be a CIDR such as 10.0.0.0/16");
 
 const regionSchema = z.strictObject({
-  name: dnsLabel.describe("Name of the region, e.g. us-east"),
+  name: dnsLabel.describe(
+    "Name of the region, e.g. us-east. Changing it replaces the data of stores at AWS, which are named after it",
+  ),
   aws: z
     .string()
     .regex(/^[a-z]{2}(-[a-z]+)+-\d$/, "must be an AWS region such as us-east-1")
     .optional()
-    .describe("AWS region, e.g. us-east-1. Required if cluster.source is eks"),
+    .describe(
+      "AWS region, e.g. us-east-1. Changing it replaces the data of the whole region. Required if cluster.source is eks",
+    ),
   cidrBlock: z
     .string()
     .optional()
-    .describe("IPv4 block of the region's VPC, from /16 to /20. Regions must not overlap"),
+    .describe(
+      "IPv4 block of the region's VPC, from /16 to /20. Regions must not overlap. Changing it replaces the VPC, and the data of the stores in it",
+    ),
   network: networkSchema.exactOptional(),
   clusterName: z
     .string()
@@ -82,7 +88,7 @@ export const sections = {
       "What the stack contains. services: services on an existing cluster, which others may use too. single: everything, on a cluster of its own. region: one region of several. global: what the regions share",
     ),
   environment: dnsLabel.describe(
-    "Name of the environment, which becomes a label and a tag. Default if scope is services: the stack's name",
+    "Name of the environment, which becomes a label and a tag. Changing it replaces the data of stores at AWS and Cloudflare, which are named after it. Default if scope is services: the stack's name",
   ),
   inherits: dnsLabel
     .optional()
@@ -111,7 +117,9 @@ export const sections = {
   region: dnsLabel.optional().describe("Name of the stack's region. Required if scope is region"),
   namespace: dnsLabel
     .default("shop")
-    .describe("Kubernetes namespace of the services")
+    .describe(
+      "Kubernetes namespace of the services. Changing it replaces the data of their volumes, and of stores whose namespaces are named after it",
+    )
     .register(servicesDefaults, { inServices: "the stack's name" }),
   namespacePrefix: z
     .string()
@@ -157,7 +165,9 @@ export const sections = {
     .strictObject({
       source: z
         .enum(ClusterSource)
-        .describe("existing: a cluster of your kubeconfig. eks: the platform creates an EKS cluster"),
+        .describe(
+          "existing: a cluster of your kubeconfig. eks: the platform creates an EKS cluster. Changing it replaces the data of all stores",
+        ),
       stack: stackReference
         .exactOptional()
         .describe(
@@ -222,12 +232,11 @@ export const sections = {
   cache: cacheSchema.optional(),
   database: databaseSchema.optional(),
   services: z.array(serviceSchema).default([]).describe("Services, each with its image, routes and calls"),
-  serviceOverrides: z
-    .record(z.string(), z.record(z.string(), z.unknown()))
-    .optional()
-    .describe(
-      "Older form of servicePatches. Each setting replaces the whole one of an inherited service, and only the nearest file's count",
-    ),
+  serviceOverrides: z.record(z.string(), z.record(z.string(), z.unknown())).optional().meta({
+    deprecated: true,
+    description:
+      "Deprecated: use servicePatches. Each setting replaces the whole one of an inherited service, and only the nearest file's count",
+  }),
   servicePatches: z
     .record(z.string(), z.record(z.string(), z.unknown()))
     .optional()
@@ -268,7 +277,7 @@ export const sections = {
     .string()
     .regex(/^[0-9a-f]{32}$/, "must be 32 hexadecimal digits")
     .optional()
-    .describe("Id of the Cloudflare account. Required with edge"),
+    .describe("Id of the Cloudflare account. Changing it replaces the data of the edge's stores. Required with edge"),
 };
 
 export { type SecretKey, secretKeys } from "../../stack-file/secrets";

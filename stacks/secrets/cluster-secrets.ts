@@ -4,6 +4,7 @@ import { ClusterSecret } from "../../components";
 import type { Stack } from "../../stack-file/stack";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
+import { vitessBucket } from "../configuration/vitess-bucket";
 import type { PlatformSections, SecretKey } from "../schema";
 import { secretErrors } from "./secrets";
 
@@ -26,9 +27,14 @@ const named = {
 } as const;
 
 /** A value needs the name of a Secret to be written to. */
-export function clusterSecretErrors(sections: Sections, secrets: readonly SecretKey[]): ConfigurationError[] {
-  const hasBackupKey = sections.database?.postgres.backups?.accessKeyId !== undefined;
-  const ofBackups = secretErrors("databaseBackupKey", "database.postgres.backups.accessKeyId", hasBackupKey, secrets);
+export function clusterSecretErrors(sections: PlatformSections, secrets: readonly SecretKey[]): ConfigurationError[] {
+  const bucket = vitessBucket(sections);
+  const keyId = bucket?.accessKeyId ?? sections.database?.postgres.backups?.accessKeyId;
+  const keyPath = `${bucket?.path ?? "database.postgres.backups"}.accessKeyId`;
+  const ofBackups = secretErrors("databaseBackupKey", keyPath, keyId !== undefined, secrets);
+  if (bucket?.accessKeyId !== undefined && bucket.credentials !== undefined) {
+    ofBackups.push({ path: keyPath, reason: "takes the place of credentials, which is set too: remove one of them" });
+  }
   const unnamed = Object.entries(named).flatMap(([key, { path, of }]) =>
     secrets.some((secret) => secret === key) && of(sections) === undefined
       ? [{ path, reason: `is missing, but ${key} is set` }]
@@ -46,6 +52,14 @@ export const clusterSecretWarnings = (sections: Sections, { layers: [own, ...par
       `${key}: ${basename(parent.file)} sets it, and secrets aren't inherited. ` +
       `Unless another tool creates the Secret ${place.secretName}, run: ${setCommand(key)}`
     );
+  });
+
+/** Secrets that the file names, and that no stack of its chain fills. */
+export const unfilledSecrets = (sections: Sections, { layers, setCommand }: Stack): string[] =>
+  Object.entries(named).flatMap(([key, { path, of }]) => {
+    const place = of(sections);
+    if (place === undefined || layers.some(({ secrets }) => key in secrets)) return [];
+    return `${path}: create the Secret ${place.secretName}, or run: ${setCommand(key)}`;
   });
 
 /** Creates the Secret if this stack has its value. Otherwise somebody else does, e.g. External Secrets. */

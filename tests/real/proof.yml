@@ -1,4 +1,4 @@
-# One region and the edge in real accounts: made, asked, updated again and destroyed. Not run yet: nobody has had the accounts. It costs money
+# Pulumi.shop.yaml in real accounts: made, asked, updated again and destroyed. Not run yet: nobody has had the accounts. It costs money
 # for some hours. What it needs is in tests/real/README.md.
 name: proof
 
@@ -18,7 +18,7 @@ defaults:
 env:
   # By this beginning the deploying role knows the roles that it may make.
   STACK: prod-proof
-  CLUSTER: proof-proof
+  CLUSTER: proof-us-east
 
 jobs:
   prove:
@@ -54,8 +54,9 @@ jobs:
         env:
           SECRETS_PROVIDER: ${{ vars.PULUMI_SECRETS_PROVIDER }}
         run: |
-          node --require tsx/cjs tests/real/stacks.ts "$STACK" > "Pulumi.$STACK.yaml"
+          JWKS=$(npx tsx examples/shop/token.ts keys) node --require tsx/cjs tests/real/stacks.ts "$STACK" > "Pulumi.$STACK.yaml"
           pulumi stack select --create "$STACK" --secrets-provider "$SECRETS_PROVIDER"
+          printf %s "$CLOUDFLARE_API_TOKEN" | pulumi config set --secret --stack "$STACK" omega:acmeCloudflareToken
       # EKS writes the last logs of a cluster after their group was deleted, and a new cluster needs the group's name.
       - name: Delete what the last proof's cluster wrote at its end
         run: |
@@ -65,9 +66,18 @@ jobs:
           AWS_REGION: ${{ fromJSON(vars.PROOF_SETTINGS).region }}
       - name: Update it, held to the policy pack
         run: pulumi up --stack "$STACK" --yes --non-interactive --policy-pack policies 2>&1 | tee up.log
+      # The first update has created the repositories.
+      - name: Build the images, and start the services
+        run: |
+          registry=$(pulumi stack output ecr --stack "$STACK" --json | jq --raw-output .registry)
+          aws ecr get-login-password --region "$(cut -d. -f4 <<< "$registry")" |
+            docker login "${registry%%/*}" --username AWS --password-stdin
+          OMEGA_REGISTRY=$registry node bin/omega-platform.js build --stack "$STACK"
+          pulumi up --stack "$STACK" --yes --non-interactive --policy-pack policies 2>&1 | tee up-services.log
       - name: Send a request through the edge
         run: |
-          curl --fail --silent --show-error --retry 60 --retry-delay 10 --retry-all-errors \
+          echo "Authorization: Bearer $(npx tsx examples/shop/token.ts customer)" > header
+          curl --header @header --fail --silent --show-error --retry 60 --retry-delay 10 --retry-all-errors \
             --include "https://$HOST/products" 2>&1 | tee request.log
       - name: Update it again, which must change nothing
         run: pulumi up --stack "$STACK" --yes --non-interactive --expect-no-changes 2>&1 | tee up-again.log

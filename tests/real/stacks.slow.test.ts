@@ -1,6 +1,8 @@
 import { parse } from "yaml";
 import type { PlannedResource } from "../../cli/plan/plan";
 import type { StackFile } from "../../cli/plan/stack-file";
+import { TokenIssuer } from "../../examples/shop/run/tokens";
+import { evaluate } from "../policies/evaluate";
 import { plannedFile } from "../stacks/planned";
 import { cloud, stackFile, stacks } from "./stacks";
 
@@ -32,6 +34,8 @@ test.each([stacks.small, stacks.dev])(
 );
 
 test("what is brought up on a real account has each store that AWS runs, and the edge", async () => {
-  const types = (await resourcesOf(cloud(settings))).map(({ type }) => type.split(":").at(-1));
+  const resources = await resourcesOf(cloud(settings, new TokenIssuer("shop").jwks));
+  expect(evaluate(resources).map(({ message }) => message)).toEqual([]);
+  const types = resources.map(({ type }) => type.split(":").at(-1));
   expect(types).toEqual(expect.arrayContaining(["ServerlessCache", "ClusterInstance", "WorkerVersion"]));
 });

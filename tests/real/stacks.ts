@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { stringify } from "yaml";
 import { readStackFile } from "../../cli/plan/stack-file";
 import { projectRoot } from "../../cli/shared/paths";
+import { itemsOf, recordOf } from "../../stack-file/values";
 
 type Sections = Record<string, unknown>;
 
@@ -76,24 +77,43 @@ function built(): Sections {
   return { ...kept, services: [{ ...web, build: "./templates/service/app" }, ...others] };
 }
 
-/** Every kind of store that AWS runs, at its smallest, and the edge before it. */
-export function cloud({ region, network, cidrBlock, runner, zone, email, ...edge }: CloudSettings): Sections {
-  const { cluster, gateway } = sectionsOf("prod") as Record<string, Sections>;
+/**
+ * Pulumi.shop.yaml with its edge, on EKS and the stores that AWS runs.
+ *
+ * @param jwks of examples/shop/token.ts
+ */
+export function cloud(settings: CloudSettings, jwks: string): Sections {
+  const { region, network, cidrBlock, runner, zone, email, workersDomain, cloudflareAccountId } = settings;
+  const production = sectionsOf("prod");
+  const shop = sectionsOf("shop");
+  const authentication = without(recordOf(recordOf(shop.gateway).authentication), ["jwksUri"]);
+  const keyspaces = itemsOf(recordOf(shop.database).keyspaces).map((keyspace) =>
+    without(recordOf(keyspace), ["shards"]),
+  );
   return {
-    ...{ scope: "single", environment: "proof", cluster, cloudflareAccountId: edge.cloudflareAccountId },
-    regions: [{ name: "proof", aws: region, cidrBlock, network, location: { latitude: 0, longitude: 0 } }],
+    ...shop,
+    environment: "proof",
+    cluster: production.cluster,
+    cloudflareAccountId,
+    // So that the repositories go with their images.
+    allowDataDeletion: true,
+    regions: itemsOf(shop.regions).map((each) => ({ ...recordOf(each), aws: region, cidrBlock, network })),
     foundation: { apiSources: [runner], alarmEmail: email },
     cost: { owner: "platform", costCenter: "proof" },
-    operators: { highlyAvailable: false },
-    gateway: { hosts: [`api.${zone.name}`], sources: gateway?.sources, loadBalancer: gateway?.loadBalancer },
-    edge: {
-      ...{ zone, workersDomain: edge.workersDomain },
-      ...{ assetsHost: `assets.${zone.name}`, flagsHost: `flags.${zone.name}` },
+    gateway: {
+      hosts: [`api.${zone.name}`],
+      sources: ["cloudflare"],
+      loadBalancer: recordOf(production.gateway).loadBalancer,
+      acme: { email, cloudflareToken: { secretName: "cloudflare", key: "token" } },
+      authentication: { ...authentication, jwks },
     },
-    events: { engine: "msk", topics: [{ name: "products", events: ["product.*"] }] },
-    database: { engine: "aurora", keyspaces: [{ name: "shop" }], aurora: { instances: 2 } },
+    edge: { ...recordOf(shop.edge), enabled: true, zone, workersDomain },
+    events: { engine: "msk", topics: recordOf(shop.events).topics },
+    eventArchive: {},
+    database: { engine: "aurora", keyspaces, aurora: { instances: 2 } },
     cache: { engine: "elasticache", gibibytes: 1 },
-    services: [{ ...catalog, publishes: ["product.*"], database: { keyspace: "shop" }, cache: { profile: "shared" } }],
+    ecr: {},
+    services: itemsOf(shop.services).map((service) => without(recordOf(service), ["image"])),
   };
 }
 
@@ -102,7 +122,7 @@ export const stacks = {
   built,
   small,
   dev,
-  "prod-proof": () => cloud(JSON.parse(process.env.PROOF_SETTINGS ?? "{}") as CloudSettings),
+  "prod-proof": () => cloud(JSON.parse(process.env.PROOF_SETTINGS ?? "{}") as CloudSettings, process.env.JWKS ?? ""),
 };
 
 export const stackFile = (sections: Sections): string =>

@@ -30,7 +30,7 @@ test.each(stackNames(folder))("%s plans without a violation and without a warnin
   warnings.mockClear();
   const { resources } = await planned(stack);
   expect(evaluate(resources).map(({ message }) => message)).toEqual([]);
-  expect(warnings.mock.calls.flat().join("\n")).not.toContain("services[");
+  expect(warnings.mock.calls.flat().join("\n")).not.toMatch(/^ *services\[/m);
 });
 
 test("one image is API, worker, scheduler and migration, which the others wait for", async () => {

@@ -79,7 +79,8 @@ async function start(folder: string, stack: string): Promise<string> {
     during: screen.during,
   });
   console.log("\nNodes, and images of the services");
-  writeProject(folder, stack);
+  // dev is the default of every command, and lacks the shop's tables.
+  writeProject(folder, stack === "dev" ? shopStack : stack);
   const { resources } = await planProgram(loadProgram(folder), shopStack, readStackFile(folder, shopStack));
   const paths = rehearsalPaths(placesOf(folder).root);
   const cluster = join(paths.controlPlanes, realCluster);

@@ -10,6 +10,7 @@ import { ownRegistry } from "../../../cli/rehearsal/cluster/nodes/registries";
 import { packageRoot, projectRoot } from "../../../cli/shared/paths";
 import { entryPointOf } from "../../../cli/plan/entry-point";
 import { isRecord } from "../../../cli/shared/records";
+import { recordOf } from "../../../stack-file/values";
 
 /** Where the services are, and what they need of the stack. */
 export const shopFolder = join(packageRoot, "examples/shop");
@@ -33,15 +34,15 @@ export const hasCode = (service: string): boolean => existsSync(join(shopFolder,
 
 /** With two pods, a service goes on while one is killed. On few processors only one has two: more would wait for each other. */
 const replicasOf = ({ name }: Service) => (availableParallelism() < 4 && name !== "catalog" ? 1 : { min: 2, max: 3 });
-const small = { resources: { cpu: "100m" }, consumerLag: null };
+const small = { resources: { cpu: "100m" }, consumerLag: null, build: null };
 
 /**
- * Writes a project for the shop: the program is this project's, and the stack has what the services store, their images, and the keys
+ * Writes a project for the shop: the program is this project's, and the stack has images that are made here, and the keys
  * of tokens that are signed here.
  *
  * @param stack whose file it begins with
  */
-export function writeProject(folder: string, stack: string): void {
+export function writeProject(folder: string, stack: string = shopStack): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const project = parse(readFileSync(join(projectRoot, "Pulumi.yaml"), "utf8")) as object;
   const main = relative(folder, entryPointOf(projectRoot).file);
@@ -52,12 +53,10 @@ export function writeProject(folder: string, stack: string): void {
   const { jwks } = new TokenIssuer("", readFileSync(keyFile, "utf8"));
   // It explains what is wrong with the file.
   readStackFile(projectRoot, stack);
-  const files = [
-    join(projectRoot, `Pulumi.${stack}.yaml`),
-    join(shopFolder, "stack.yaml"),
-    join(shopFolder, "small.yaml"),
-  ];
+  const files = [join(projectRoot, `Pulumi.${stack}.yaml`), join(shopFolder, "small.yaml")];
   const config = files.map(configurationOf).reduce(merge) as Record<string, unknown>;
+  // The Worker calls from a node. A merge would add to the list.
+  config["omega:gateway"] = { ...recordOf(config["omega:gateway"]), sources: ["10.0.0.0/8"] };
   const services = (config["omega:services"] as Service[]).map((service) =>
     hasCode(service.name)
       ? merge(service, { ...small, replicas: replicasOf(service), image: imageOf(service) })

@@ -25,7 +25,7 @@ const folder = join(projectRoot, ".rehearsal/bench-shop");
 export const shopSchemas = join(folder, "event-schemas");
 
 export async function planShop(): Promise<Shop> {
-  writeProject(folder, "dev");
+  writeProject(folder);
   writeEventSchemas(shopStack, shopSchemas, folder);
   const { resources } = await planStack(folder, shopStack);
   const propsOf = <Props>(pattern: RegExp) =>

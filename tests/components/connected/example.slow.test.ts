@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import type { PlannedResource } from "../../../cli/plan/plan";
-import { cloudflareNetworks } from "../../../components/edge/networks";
 import { eventTables } from "../../../components/entities/event-tables";
 import { plannedSections } from "../../stacks/planned";
 import type { Inputs } from "../service/made";
@@ -19,18 +18,21 @@ beforeAll(async () => {
   const config = Object.fromEntries(settings.map(([key, value]) => [key.replace("six-components:", ""), value]));
   ofProgram = await resourcesOf(() => jest.requireActual(join(example, "index.ts")), config);
   const sections = read(__dirname, "equivalent.yaml");
-  sections.gateway.sources = cloudflareNetworks;
   sections.database.keyspaces[0].tables = eventTables;
   ofFile = (await plannedSections("prod", sections)).resources;
 }, 120_000);
 
-/** What objects of a kind say, by namespace and name. Only the store of the rate limits has another name in a program. */
+/** What objects of a kind say, by namespace and name. The CA and the store of the rate limits have longer names in a program. */
 function specsOf(resources: PlannedResource[], kind: string): object {
   const entries = objectsOf(resources, kind).map(({ metadata, spec, rules, subjects }) => [
     `${metadata.namespace}/${metadata.name}`,
     spec ?? rules ?? subjects,
   ]);
-  return JSON.parse(JSON.stringify(Object.fromEntries(entries)).replaceAll("cache-counters", "counters"));
+  return JSON.parse(
+    JSON.stringify(Object.fromEntries(entries))
+      .replaceAll("cache-counters", "counters")
+      .replaceAll("books-stores", "stores"),
+  );
 }
 
 test("the example has no finding, with all checks enforced", () => {

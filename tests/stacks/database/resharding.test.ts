@@ -76,7 +76,7 @@ test("it warns until the file says whether backups are deleted, and whether etcd
   const warnings = (settings: object, backups: object) => {
     const own = { zones: { east: ["a", "b", "c"] }, ...settings, backups: { buckets: {}, ...backups } };
     const database = databaseSchema.parse({ engine: "vitess", vitess: own });
-    return vitessWarnings({ scope: Scope.Single, database }, emptyLayout).map((line) => line.split(":")[0]);
+    return vitessWarnings({ database }, { ...emptyLayout, shards: { shop: 1 } }).map((line) => line.split(":")[0]);
   };
   expect(warnings({}, {})).toEqual(["database.vitess.backups.deleteExpired", "database.vitess.etcdAcrossZones"]);
   expect(warnings({ etcdAcrossZones: false }, { deleteExpired: false })).toEqual([]);

@@ -28,7 +28,7 @@ const written = `
 const decrypted = (pin: string) => `{"gone":{},"web":{"PIN":"${pin}"},"worker":{"app.debug":"true"}}`;
 const secure = { secure: "v1:aG3Ss+4qTxGxzKCl:XU0CfRITX/S9GXyB6FDv8PqxMbI=" };
 
-const image = "registry.example.com/shop/web:1.0.0";
+const image = "registry.acme.test/shop/web:1.0.0";
 const fromPsp = (key: string) => [{ variable: "PSP", secretName: "psp", key }];
 const application = (web: object = {}, other: object = {}) => ({
   "omega:scope": "services",
@@ -61,7 +61,7 @@ const changed = (one: Plan, other: Plan) =>
 const warned = () => warnings.mock.calls.flat().join("\n");
 
 test("a value is in the Secrets of its service and of what is like it, and nothing else depends on it", async () => {
-  write("dev", application({ configuration: { URL: "https://shop.example/$(PIN)" } }), written);
+  write("dev", application({ configuration: { URL: "https://acme.test/$(PIN)" } }), written);
   const before = await plan("dev", { "omega:secrets": decrypted("0123") });
   expect(warned()).toBe("");
   expect(
@@ -78,7 +78,7 @@ test("a value is in the Secrets of its service and of what is like it, and nothi
           containers: [
             {
               envFrom: [{ secretRef: { name: "web.secrets" } }],
-              env: expect.arrayContaining([{ name: "URL", value: "https://shop.example/$(PIN)" }]),
+              env: expect.arrayContaining([{ name: "URL", value: "https://acme.test/$(PIN)" }]),
             },
           ],
         },

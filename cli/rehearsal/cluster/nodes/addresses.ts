@@ -1,3 +1,4 @@
+import { BlockList, isIPv4 } from "node:net";
 import { join } from "node:path";
 import { commandLine } from "../../../shared/command-line";
 import type { KubernetesApi } from "../api/client";
@@ -12,7 +13,13 @@ import { forwardByKubectl } from "./port-forward";
 
 interface Service {
   metadata: { name: string; namespace: string };
-  spec: { type: string; clusterIP: string; selector?: object; ports: { port: number; protocol: string }[] };
+  spec: {
+    type: string;
+    clusterIP: string;
+    selector?: object;
+    loadBalancerSourceRanges?: string[];
+    ports: { port: number; protocol: string }[];
+  };
   status: { loadBalancer?: { ingress?: { ip?: string }[] } };
 }
 
@@ -56,7 +63,7 @@ export async function addresses(
     // kubectl forwards to a pod.
     return port === undefined || address === "None" || (isKind && !spec.selector)
       ? []
-      : [{ name, address, port, service: metadata }];
+      : [{ name, address, port, service: metadata, sources: spec.loadBalancerSourceRanges ?? [] }];
   });
   await stopForwarding(folder, prefixOf(stack), targets);
   if (hasMesh && balanced.length === 0)
@@ -65,6 +72,10 @@ export async function addresses(
   const lines: string[] = [];
   for (const target of targets) {
     const { service, port } = target;
+    if (!isKind && !admitsNode(target.sources) && !(await isReachable(folder, target, nodes))) {
+      lines.push(`  - ${service.name}: no address, because its sources don't include this machine, ${nodeAddress(0)}`);
+      continue;
+    }
     const what = `${service.name}, which doesn't answer at port ${port}`;
     if (!isKind) await waitFor(what, () => isReachable(folder, target, nodes), 120);
     const local = await (isKind ? forwardByKubectl(nodes, target, what) : forwardService(folder, target, nodes));
@@ -75,6 +86,16 @@ export async function addresses(
     `Running here, until ${commandLine("rehearse down", { stack })} or ${commandLine("rehearse stop")}:`,
     ...lines,
   ].join("\n");
+}
+
+/** A gateway behind the edge admits only Cloudflare's networks. */
+function admitsNode(sources: readonly string[]): boolean {
+  const admitted = new BlockList();
+  for (const source of sources) {
+    const [address = "", prefix] = source.split("/");
+    if (isIPv4(address)) admitted.addSubnet(address, Number(prefix));
+  }
+  return sources.length === 0 || admitted.check(nodeAddress(0));
 }
 
 /** Forwarded connections come from the first node, which a stack's NetworkPolicy would keep from the pods of other nodes. */

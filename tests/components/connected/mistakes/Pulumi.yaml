@@ -1,2 +1,3 @@
 name: mistakes
 runtime: nodejs
+main: index.ts

@@ -37,6 +37,8 @@ export class DeployedExample {
     const { config } = parse(readFileSync(file, "utf8"));
     config["six-components:registry"] = registry;
     config["six-components:zones"] = ["local-1a", "local-1b", "local-1c"];
+    // No backup is taken here, and the image of the job that deletes them needs a registry.
+    config["six-components:backups"].deleteExpired = false;
     writeFileSync(file, stringify({ config }));
     const nodes = { count: 3, tools: await provideNodeTools() };
     await startControlPlanes([realCluster], { ...(await controlPlaneOptions(this.paths)), nodes });

@@ -2,7 +2,7 @@ import { createService } from "omega-platform/runtime";
 
 const service = createService({
   schemas: "event-schemas",
-  handlers: { "book.created": async ({ aggregateId }) => console.log(`handled ${aggregateId}`) },
+  handlers: { "book.created": async ({ data }) => console.log(`handled ${Reflect.get(data, "id")}`) },
 });
 
 void service.start((request, response) => {

@@ -11,7 +11,7 @@ import { plannedFile } from "../../../stacks/planned";
 test("the shop's stack passes the policies, switches unread events off, and all of its images are made here", async () => {
   const folder = mkdtempSync(join(tmpdir(), "omega-shop-"));
   try {
-    writeProject(folder, "dev");
+    writeProject(folder);
     const { resources } = await plannedFile(shopStack, readStackFile(folder, shopStack), false);
     expect(evaluate(resources).map(({ message }) => message)).toEqual([]);
     const order = resources.find(({ name }) => name === "order-deployment");

@@ -1,8 +1,7 @@
 // The checks of open-paths that follow a call, a route or a store's connection to its other end, if that is in the stack.
-import type { Finding, Resource } from "../pack/policy";
-import { namespaceOf, objectName, ofKind } from "../resources/kubernetes";
-import { byName, withPods } from "../resources/lookup";
-import { podOf } from "../resources/pods";
+import { namespaceOf, objectName, ofKind } from "./kubernetes";
+import { byName, withPods } from "./lookup";
+import { podOf } from "./pods";
 import {
   closedEnds,
   limits,
@@ -13,14 +12,22 @@ import {
   networkPoliciesOf,
   networkPolicy,
   selectedBy,
-} from "../resources/reach";
-import { valuesAt } from "../resources/requirements";
-import { at, equal, isMissing, list, textOf, unknown, type Value } from "../resources/values";
+} from "./reach";
+import { valuesAt } from "./requirements";
+import type { Resource } from "./resource";
+import { at, equal, isMissing, list, textOf, unknown, type Value } from "./values";
+
+interface ClosedPath {
+  resource: Resource;
+  path: string;
+  reason: string;
+  fix: string;
+}
 
 const vitess = "planetscale.com:VitessCluster";
 const storeKinds = [vitess, "kafka.strimzi.io:Kafka", "dragonflydb.io:Dragonfly", "postgresql.cnpg.io:Cluster"];
 
-export const checkBothEnds = (resources: readonly Resource[]): Finding[] => [
+export const checkBothEnds = (resources: readonly Resource[]): ClosedPath[] => [
   ...ofKind(resources, "networking.istio.io:Sidecar").flatMap((sidecar) => checkCalls(sidecar, resources)),
   ...ofKind(resources, "gateway.networking.k8s.io:HTTPRoute").flatMap((route) => checkRoute(route, resources)),
   ...checkStores(resources),
@@ -69,13 +76,13 @@ function podPort(servicePort: Value, workload: Resource): Value {
   return at(named?.value, "containerPort");
 }
 
-function checkCalls(resource: Resource, resources: readonly Resource[]): Finding[] {
+function checkCalls(resource: Resource, resources: readonly Resource[]): ClosedPath[] {
   const callers = selectedBy(
     namespaceOf(resource),
     at(resource.props, "spec", "workloadSelector", "labels"),
     resources,
   );
-  return valuesAt(resource.props, "spec.egress[].hosts[]").flatMap(({ path, value }): Finding[] => {
+  return valuesAt(resource.props, "spec.egress[].hosts[]").flatMap(({ path, value }): ClosedPath[] => {
     const [, name, namespace] = /\/([\w-]+)\.([\w-]+)\.svc\./.exec(textOf(value)) ?? [];
     const obstacle = name && obstacleTo({ namespace, name }, callers, resources);
     if (!obstacle) return [];
@@ -84,7 +91,7 @@ function checkCalls(resource: Resource, resources: readonly Resource[]): Finding
   });
 }
 
-function checkRoute(resource: Resource, resources: readonly Resource[]): Finding[] {
+function checkRoute(resource: Resource, resources: readonly Resource[]): ClosedPath[] {
   const own = namespaceOf(resource);
   const gateways = list(at(resource.props, "spec", "parentRefs")).flatMap((parent) =>
     selectedBy(
@@ -95,7 +102,7 @@ function checkRoute(resource: Resource, resources: readonly Resource[]): Finding
   );
   const backends = valuesAt(resource.props, "spec.rules[].backendRefs[]");
   const distinct = new Map(backends.map((backend) => [textOf(backend.value), backend]));
-  return [...distinct.values()].flatMap(({ path, value }): Finding[] => {
+  return [...distinct.values()].flatMap(({ path, value }): ClosedPath[] => {
     const backend: Address = {
       namespace: at(value, "namespace") ?? own,
       name: at(value, "name"),
@@ -123,7 +130,7 @@ function policiesOfClosed(
 }
 
 /** Operators create the stores' pods, so any policy of their namespace may be the one that admits a client. */
-function checkStores(resources: readonly Resource[]): Finding[] {
+function checkStores(resources: readonly Resource[]): ClosedPath[] {
   const stores = ofKind(resources, ...storeKinds);
   return [...new Set(stores.map(namespaceOf))].flatMap((namespace) => {
     const policies = policiesOfClosed(namespace, "Ingress", resources);
@@ -138,7 +145,7 @@ function checkStores(resources: readonly Resource[]): Finding[] {
         ({ value }) =>
           equal(at(value, "port"), port) !== false && mayInclude(at(value, "networkPolicyPeers"), namespace, client),
       );
-    return withPods(resources).flatMap((resource): Finding[] => {
+    return withPods(resources).flatMap((resource): ClosedPath[] => {
       const port = portsInto(namespace, resource, resources).find((each) => !mayAdmit(resource, each));
       if (port === undefined) return [];
       const reason = `connects to port ${textOf(port)} of a store in ${textOf(namespace)}, where no NetworkPolicy admits it`;
@@ -164,7 +171,7 @@ function portsInto(namespace: Value, workload: Resource, resources: readonly Res
     .flatMap((rule) => list(at(rule, "ports")).map((entry) => at(entry, "port")));
 }
 
-function checkAdmission(resource: Resource, resources: readonly Resource[]): Finding[] {
+function checkAdmission(resource: Resource, resources: readonly Resource[]): ClosedPath[] {
   const namespace = ofKind(resources, "core:Namespace").find(
     (each) => equal(objectName(each), namespaceOf(resource)) === true,
   );
@@ -180,12 +187,12 @@ function checkAdmission(resource: Resource, resources: readonly Resource[]): Fin
   ];
 }
 
-function checkBucket(resource: Resource, resources: readonly Resource[]): Finding[] {
+function checkBucket(resource: Resource, resources: readonly Resource[]): ClosedPath[] {
   const egress = policiesOfClosed(namespaceOf(resource), "Egress", resources).map(({ props }) =>
     at(props, "spec", "egress"),
   );
   if (egress.length === 0 || egress.includes(unknown)) return [];
-  return valuesAt(resource.props, "spec.backup.locations[].s3").flatMap(({ path, value }): Finding[] => {
+  return valuesAt(resource.props, "spec.backup.locations[].s3").flatMap(({ path, value }): ClosedPath[] => {
     const endpoint = at(value, "endpoint") ?? "https://s3.amazonaws.com";
     if (isMissing(value) || typeof endpoint !== "string" || !URL.canParse(endpoint)) return [];
     const url = new URL(endpoint);
@@ -214,7 +221,7 @@ function checkBucket(resource: Resource, resources: readonly Resource[]): Findin
 }
 
 /** The platform's Worker has the addresses of its regions in a module of settings. */
-function checkOrigins(resource: Resource, resources: readonly Resource[]): Finding[] {
+function checkOrigins(resource: Resource, resources: readonly Resource[]): ClosedPath[] {
   const names = ofKind(
     resources,
     "cloudflare:index/dnsRecord:DnsRecord",
@@ -226,7 +233,7 @@ function checkOrigins(resource: Resource, resources: readonly Resource[]): Findi
   const origins = Buffer.from(content, "base64")
     .toString()
     .matchAll(/"origin":\s*"https:\/\/((origin-[\w-]+)[^"]+)"/g);
-  return [...origins].flatMap(([, host, label]): Finding[] => {
+  return [...origins].flatMap(([, host, label]): ClosedPath[] => {
     if (names.includes(host) || names.includes(label)) return [];
     const reason = `send requests to ${host}, which has no DNS record in this stack`;
     return [{ resource, path: "modules", reason, fix: "create an EdgeLoadBalancer or that record, or use Edge" }];
