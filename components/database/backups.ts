@@ -9,6 +9,7 @@ export interface SecretKeyReference {
 
 /** Backups outside the cluster, in a bucket that must exist. */
 export interface BackupArgs {
+  /** Name of the bucket. */
   bucket: pulumi.Input<string>;
   /**
    * Folder in the bucket. Databases of the same name that share a bucket need different ones, or each restores the other's

@@ -17,8 +17,9 @@ import type { TenantIsolations } from "./tenancy";
 import type { VitessSettings } from "./vitess/settings";
 
 export interface ShardedDatabaseArgs extends ProtectionArgs {
+  /** Changing it replaces the data. */
   engine: DatabaseEngine;
-  /** Name of the database's namespace: a `DataNamespace`. */
+  /** Name of the database's namespace: a `DataNamespace`. Changing it replaces the data in it. */
   namespace: pulumi.Input<string>;
   /** Name of the namespace of the services that use it. */
   clientsNamespace: pulumi.Input<string>;

@@ -46,7 +46,7 @@ export interface IndexDefinition {
 
 /** A table as a service declares it. Each engine's DDL, VSchema, policies and grants are made from it. */
 export interface TableDefinition {
-  /** Name of the table, e.g. order_items. */
+  /** Name of the table, e.g. order_items. Another name is a new, empty table. */
   name: string;
   /** All columns except the tenant's, which a shared database adds. */
   columns: ColumnDefinition[];
@@ -60,7 +60,7 @@ export interface TableDefinition {
 
 /** Content of a keyspace, the same for all engines. */
 export interface KeyspaceContent {
-  /** Name of the keyspace, e.g. orders. Services connect to it as their database. */
+  /** Name of the keyspace, e.g. orders. Services connect to it as their database. Changing it replaces the data: the new keyspace is empty. */
   name: string;
   /** Tables that the platform creates. */
   tables: TableDefinition[];

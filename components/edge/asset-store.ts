@@ -7,7 +7,7 @@ import { field } from "../shared/inputs";
 export interface AssetStoreArgs extends ProtectionArgs {
   /** Cloudflare account that owns the bucket. */
   accountId: pulumi.Input<string>;
-  /** Name of the bucket, unique in the account. */
+  /** Name of the bucket, unique in the account. Changing it replaces the data. */
   bucketName: pulumi.Input<string>;
   /** Region with the most readers. It only counts when the bucket is created. */
   location?: pulumi.Input<string>;

@@ -21,7 +21,7 @@ export interface EntityHookDeclaration {
 
 /** A kind of data. A schema and hooks are enough to declare it. */
 export interface EntityDefinition {
-  /** Name of the kind of data, e.g. user, with up to 30 characters. Its events are user.created and user.updated. */
+  /** Name of the kind of data, e.g. user, with up to 30 characters. Its events are user.created and user.updated. Another name is a new, empty table. */
   name: string;
   /** Service that writes the table and publishes the events. No other service does. */
   owner: string;

@@ -42,9 +42,9 @@ export enum EventBusEngine {
 }
 
 export interface EventBusArgs extends ProtectionArgs {
-  /** strimzi: Kafka in the cluster. msk: Amazon MSK with Express brokers. */
+  /** strimzi: Kafka in the cluster. msk: Amazon MSK with Express brokers. Changing it replaces the data. */
   engine: EventBusEngine;
-  /** Namespace for all objects of the bus in the cluster: a `DataNamespace`. */
+  /** Namespace for all objects of the bus in the cluster: a `DataNamespace`. Changing it replaces the data in it. */
   namespace: pulumi.Input<string>;
   /** Name of the namespace of the services that use it. */
   clientsNamespace: pulumi.Input<string>;
@@ -54,7 +54,7 @@ export interface EventBusArgs extends ProtectionArgs {
   clients: DeepInput<string[]>;
   /** Kafka's brokers. */
   brokers?: Brokers;
-  /** Version of Kafka. Default: 4.3.1 with strimzi, 3.8.x with msk. */
+  /** Version of Kafka. Lowering it on MSK replaces the data. Default: 4.3.1 with strimzi, 3.8.x with msk. */
   kafkaVersion?: pulumi.Input<string>;
   /** strimzi: throughput of each service at each broker. More is delayed. */
   quotas?: DeepInput<ClientQuotas>;

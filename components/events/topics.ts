@@ -34,7 +34,7 @@ export interface PeakThroughput {
 
 /** A topic as it is declared. */
 export interface TopicDeclaration {
-  /** Name of the topic, e.g. orders. */
+  /** Name of the topic, e.g. orders. Changing it replaces the data: the new topic is empty. */
   name: string;
   /** Event types in this topic, e.g. order.*. Each type belongs to one topic only. */
   events: string[];

@@ -27,7 +27,7 @@ export interface ServiceVolume {
   path: string;
   /** Size in GiB. You can raise it later, but not lower it. From 1 to 65,536. */
   gibibytes: pulumi.Input<number>;
-  /** StorageClass of the volume. Default: the cluster's default. */
+  /** StorageClass of the volume. Changing it replaces the data. Default: the cluster's default. */
   storageClassName?: pulumi.Input<string>;
   /** Name of its PersistentVolumeClaim. Set it to keep the data of a renamed service. Default: the service's name and the path, e.g. db-var-lib. */
   claimName?: string;

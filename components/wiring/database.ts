@@ -45,6 +45,7 @@ export function databaseClients(engine: ChosenEngine, users: readonly DatabaseUs
 
 /** An access key of an object store that speaks S3. */
 export interface BucketKey {
+  /** Id of the key. */
   accessKeyId: pulumi.Input<string>;
   /** The state always encrypts it. */
   secretAccessKey: pulumi.Input<string>;

@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { componentExamples } from "./component-examples";
+import { componentExamples, manualSections } from "./component-examples";
 
 const folder = join(__dirname, "code-examples");
 
@@ -16,6 +16,7 @@ declare const provider: import("@pulumi/pulumi").ProviderResource;
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder);
+writeFileSync(join(folder, "reuse.ts"), [...manualSections().values()].join("\n"));
 // Each gets a file of its own, for the compiler.
 for (const { name, file, source } of componentExamples()) {
   if (source !== undefined) writeFileSync(join(folder, `${name}.ts`), `${source}\n${context}`);

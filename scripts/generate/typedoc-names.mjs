@@ -1,0 +1,24 @@
+// A TypeDoc plug-in that keeps docs/api.md short.
+import { Converter, PageEvent } from "typedoc";
+
+/** @param {import("typedoc").Application} application */
+export function load({ converter, renderer }) {
+  // `WithLiterals<Args>` becomes a link to Args. TypeDoc would write all of it out.
+  converter.on(Converter.EVENT_CREATE_SIGNATURE, (context, signature, declaration) => {
+    for (const [index, { type }] of (declaration?.parameters ?? []).entries()) {
+      if (type?.typeName?.text !== "WithLiterals") continue;
+      signature.parameters[index].type = converter.convertType(context, type.typeArguments[0]);
+    }
+  });
+  // The tables have the inherited members, so nobody needs their origin.
+  converter.on(Converter.EVENT_END, ({ project }) => {
+    for (const reflection of Object.values(project.reflections)) {
+      delete reflection.typeHierarchy;
+      delete reflection.overwrites;
+    }
+  });
+  // Only headings are linked. The anchors of properties would take their names, such as #mesh.
+  renderer.on(PageEvent.END, (page) => {
+    page.contents = page.contents.replaceAll(/<a id="[^"]*"><\/a> /g, "").replaceAll(/\]\((#\w+)-\d+\)/g, "]($1)");
+  });
+}
