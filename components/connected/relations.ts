@@ -184,7 +184,7 @@ export function nameProblems(names: Record<string, string>): ArgumentProblem[] {
 
 /** Every output fails with this error, and Pulumi would put a prefix before its message for each of them. */
 function lastingError(message: string): pulumi.RunError {
-  return Object.defineProperty(new pulumi.RunError(message), "message", { get: () => message, set: () => undefined });
+  return Object.defineProperty(new pulumi.RunError(message), "message", { get: () => message, set: () => {} });
 }
 
 function conflictsOf(members: readonly Member<unknown>[]): string[] {

@@ -104,7 +104,7 @@ export const isMonitored = (sections: Sections & Pick<PlatformSections, "observa
   sections.observability !== undefined || (sections.scope === Scope.Services && isNeeded("prometheus", sections));
 
 /** Whether Kafka gets alerts. Vitess and Aurora always have their own, and the policies then ask for those of consumers too. */
-export function hasAlerts(sections: PlatformSections): boolean {
+export function hasAlerts(sections: Sections & Pick<PlatformSections, "observability" | "entities">): boolean {
   const { database, services, entities } = sections;
   const hasRules = database?.engine === DatabaseEngine.Vitess || database?.engine === DatabaseEngine.Aurora;
   const hasConsumers =

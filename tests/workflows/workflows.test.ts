@@ -162,6 +162,8 @@ describe.each([
     });
     expect(did).toEqual([
       [up, false, undefined],
+      // The proof starts its services once their images are in its repositories.
+      ...(file === "proof.yml" ? [[up, false, undefined]] : []),
       ["curl", false, undefined],
       [up, true, undefined],
       [down, false, "always()"],
