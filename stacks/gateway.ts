@@ -106,6 +106,7 @@ function gatewayArgs(
     hosts: section.hosts,
     sources,
     limits,
+    rawPaths: section.rawPaths,
     replicas,
     size,
     certificateSecretName: certificateSecret,

@@ -138,7 +138,7 @@ function behaviourOf(args: EdgeArgs): EdgeBehaviour {
     routes: withCachePaths([...routes.values(), ...modules.map(moduleRoute)], { uncachedPaths, cacheKeyHeaders }),
     tiers,
     apiSeconds: Math.min(behaviourDefaults.apiSeconds, tiers?.edgeSeconds ?? defaultTiers.edgeSeconds),
-    authentication: authentication && tokensOf(authentication),
+    authentication: authentication && tokensOf(authentication, [...services.flatMap((each) => each.routes), ...modules]),
   };
 }
 

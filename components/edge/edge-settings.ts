@@ -55,6 +55,12 @@ export interface EdgeBehaviour extends ModuleSources {
   apiSeconds?: number;
   /** Largest request body in bytes. Default 1,048,576, from 0 to 104,857,600. */
   bodyBytes?: number;
+  /** Methods besides GET, HEAD, OPTIONS, POST, PUT, PATCH and DELETE, e.g. PROPFIND for WebDAV. Default none. */
+  extraMethods?: readonly string[];
+  /** The gateways' `rawPaths`. Default none. */
+  rawPaths?: readonly string[];
+  /** The gateways' limit for headers, if it is above 16 KiB. A URL may have half of it. */
+  maxHeaderKibibytes?: number;
   /** The gateways' settings; they check tokens again. Default: the edge checks no token, and takes no tenant from one. */
   authentication?: TokenSettings;
   /** Of responses from a cache, one in this many is logged. 1 logs all of them. Default 100, from 1 to 1,000,000. */
@@ -99,6 +105,8 @@ export const streamRoute = { waitMilliseconds: 3_600_000, bodyBytes: 524_288_000
  */
 const networkMilliseconds = 1_000;
 
+const leastHeaderKibibytes = 16;
+
 /** Seconds in an isolate's memory, which purges don't reach. */
 const memorySeconds = 5;
 /** An eighth of an isolate's memory: https://developers.cloudflare.com/workers/platform/limits/ */
@@ -118,7 +126,8 @@ export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "vers
     hitLogSampling = behaviourDefaults.hitLogSampling,
   } = behaviour;
   const { edge } = cacheTiers(CacheProfile.Shared, behaviour.tiers);
-  const { modules = [] } = behaviour;
+  const { modules = [], extraMethods, rawPaths, maxHeaderKibibytes = 0 } = behaviour;
+  const headerBytes = 1024 * Math.max(leastHeaderKibibytes, maxHeaderKibibytes);
   const ofModules = modules.filter(({ path }) => !routes.some((route) => route.path === path)).map(moduleRoute);
   return {
     hosts,
@@ -151,7 +160,7 @@ export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "vers
       memorySeconds,
       memoryBytes,
     },
-    limits: { urlBytes: 8192, headerBytes: 16_384, bodyBytes },
+    limits: { urlBytes: headerBytes / 2, headerBytes, bodyBytes, extraMethods, rawPaths },
     authentication,
     hitLogSampling,
   };

@@ -36,6 +36,8 @@ export interface EdgeZoneArgs {
   machinePaths?: DeepInput<string[]>;
   /** Zones of other people's Workers that may call every path without a token, e.g. `partner.workers.dev`. Default none. */
   allowedWorkerZones?: DeepInput<string[]>;
+  /** Methods besides GET, HEAD, OPTIONS, POST, PUT, PATCH and DELETE, e.g. PROPFIND for WebDAV. Default none. */
+  extraMethods?: DeepInput<string[]>;
   /** Settings of the firewall's OWASP Core Ruleset. */
   owasp?: DeepInput<OwaspSettings>;
   /** `<account>.workers.dev`, from which queued writes are sent again. Default: nothing is queued. */
@@ -130,7 +132,7 @@ export class EdgeZone extends pulumi.ComponentResource {
     const rules = {
       http_request_cache_settings: derived(hosts, (known) => cacheRules(known, versioned, hasCustomCacheKeys)),
       http_ratelimit: derived([hosts, requestsPerTenSeconds], (known) => rateLimitRules(...known)),
-      http_request_firewall_custom: derived([hosts, args.machinePaths, args.allowedWorkerZones], (known) =>
+      http_request_firewall_custom: derived([hosts, args.machinePaths, args.allowedWorkerZones, args.extraMethods], (known) =>
         firewallRules(...known),
       ),
       http_request_firewall_managed: derived([hosts, args.owasp], ([known, owasp]) =>

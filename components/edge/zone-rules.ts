@@ -1,6 +1,7 @@
 import type * as cloudflare from "@pulumi/cloudflare";
 import type { CacheTiers } from "../cache/tiers";
 import { edgeHeaders, edgeKeyHeader, edgeTenantHeader } from "../gateway/headers";
+import { usualMethods } from "./worker/requests";
 
 type Rule = cloudflare.types.input.RulesetRule;
 
@@ -143,6 +144,7 @@ export function firewallRules(
   { zone, origins, machines, workers }: ZoneHosts,
   machinePaths: readonly string[] = [],
   workerZones: readonly string[] = [],
+  extraMethods: readonly string[] = [],
 ): Rule[] {
   const own = [zone, ...(workers === undefined ? [] : [workers])];
   const isMachine = [has("authorization"), ...isBelow(machinePaths)].join(" or ");
@@ -162,7 +164,7 @@ export function firewallRules(
     {
       ref: "methods",
       description: "Methods that no service answers",
-      expression: 'not http.request.method in {"GET" "HEAD" "OPTIONS" "POST" "PUT" "PATCH" "DELETE"}',
+      expression: `not http.request.method in ${quoted([...usualMethods, ...extraMethods])}`,
       action: "block",
     },
     {

@@ -17,7 +17,7 @@ export interface TokenAuthentication {
   tenantClaim?: string;
   /** Claim with the tenant's tier. Write nested claims with dots. Default tier. */
   tierClaim?: string;
-  /** true: services get the whole token, not only the headers with tenant and tier. Default false. */
+  /** true: services get the whole token, not only the headers with tenant and tier. Public routes then refuse foreign tokens. Default false. */
   forwardsToken?: boolean;
 }
 

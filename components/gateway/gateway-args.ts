@@ -45,6 +45,11 @@ export interface GatewayArgs {
   previews?: GatewayPreviews;
   /** Which tokens are valid. Required unless all routes are public. */
   authentication?: DeepInput<TokenAuthentication>;
+  /**
+   * Paths below which %2F and semicolons reach the service as they are, e.g. /projects for /projects/a%2Fb. No route may begin
+   * below one. Default none.
+   */
+  rawPaths?: DeepInput<string[]>;
   /** Size and duration of requests that the gateway accepts. */
   limits?: DeepInput<RequestLimits>;
   /** How the cloud creates the load balancer. It must keep the callers' addresses. */

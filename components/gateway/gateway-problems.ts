@@ -1,7 +1,7 @@
 import { isIPv4, isIPv6 } from "node:net";
 import { autoscalingBounds, replicaProblems } from "../service/autoscaling";
 import { type ArgumentProblem, boundsProblems, ifKnown, ifUnwrapped, wholeNumberProblems } from "../shared/arguments";
-import type { TokenAuthentication } from "./authentication";
+import { isWithin, type TokenAuthentication } from "./authentication";
 import type { GatewayArgs } from "./gateway-args";
 import { internet, isOpen } from "./internet";
 import { requestLimitBounds } from "./limits";
@@ -59,12 +59,25 @@ export function gatewayProblems(args: GatewayArgs, wasOpen = isOpen(args.sources
     );
   });
   problems.found.push(
+    ...ifKnown(args.rawPaths ?? [], (paths) => rawPathProblems(paths, args)),
     ...boundsProblems("limits.", limits ?? {}, requestLimitBounds),
     ...wholeNumberProblems("trustedProxies", args.trustedProxies, ...proxyBounds),
     ...ifKnown(replicas, (known) => (known === undefined ? [] : replicaProblems(known, maxGatewayReplicas))),
     ...boundsProblems("autoscaling.", autoscaling ?? {}, autoscalingBounds),
   );
   return problems.found;
+}
+
+/** A service that decodes `/a/b%2Fc` would answer for a route `/a/b`, whose rules the request has passed by. */
+function rawPathProblems(paths: string[], { routes, guests = [] }: Pick<GatewayArgs, "routes" | "guests">): ArgumentProblem[] {
+  const all = [...routes, ...guests.flatMap((guest) => guest.routes)];
+  return paths.flatMap((raw, index) => {
+    const path = `rawPaths[${index}]`;
+    if (!/^(\/|(\/[\w.~-]+)+)$/.test(raw)) return [{ path, reason: `"${raw}" must be a path such as /projects` }];
+    const below = all.find((route) => route.path !== raw && isWithin(route.path, raw));
+    if (below === undefined) return [];
+    return [{ path, reason: `would let requests bypass the route ${below.path}: name a path without routes below it` }];
+  });
 }
 
 const sourcesProblems = (path: string, sources: string[]): ArgumentProblem[] =>

@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { beforeRouter, connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
 import { applyDefaults } from "../shared/arguments";
+import { hasStatus, refusalHeaders } from "./requests";
 import { bodyBounds, type GatewayRoute, isStream, routePatches } from "./routes";
 
 /** Limits of a request before a service gets it. */
@@ -53,6 +54,17 @@ export function serviceHeadersPatch(): EnvoyPatch {
 const httpType = "type.googleapis.com/envoy.extensions.filters.http";
 const bodyFilter = "envoy.filters.http.buffer";
 
+const explained = (status: number, text: string): object => ({
+  filter: hasStatus(status),
+  body: { inline_string: text },
+  headers_to_add: refusalHeaders,
+});
+
+const explanations = [
+  explained(413, "The body is too large. The limit is the route's maxBodyBytes, or gateway.limits.maxBodyBytes."),
+  explained(431, "The headers exceed gateway.limits.maxHeaderKibibytes or gateway.limits.maxHeaders."),
+];
+
 /** Limits of headers and bodies. Those of time are in the proxies' own settings, see `proxyConfiguration`. */
 export function limitPatches(limits: RequestLimits, routes: GatewayRoute[]): EnvoyPatch[] {
   const { maxBodyBytes, maxHeaderKibibytes, maxHeaders } = requestLimits(limits);
@@ -60,6 +72,7 @@ export function limitPatches(limits: RequestLimits, routes: GatewayRoute[]): Env
     connectionManagerPatch("GATEWAY", {
       max_request_headers_kb: maxHeaderKibibytes,
       common_http_protocol_options: { max_headers_count: maxHeaders },
+      local_reply_config: { mappers: explanations },
     }),
     beforeRouter("GATEWAY", {
       name: bodyFilter,

@@ -11,6 +11,7 @@ import {
 import { derived, picked, unwrapped } from "../shared/inputs";
 import { jwtRule, protectedRules, publicRules } from "./authentication";
 import { edgeTenantPatch, visitorsHostPatch } from "./edge-patches";
+import { foreignCredentialPatches } from "./foreign-credentials";
 import { KubernetesGateway, KubernetesHttpRoute, type ObjectReference, type RedirectRule } from "./gateway-api";
 import type { GatewayArgs } from "./gateway-args";
 import { httpRoute, listenerName } from "./http-route";
@@ -125,8 +126,9 @@ export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[]
     filter(
       "requests",
       0,
-      derived(proxiesBefore(gateway), (proxies) => [
-        ...requestPatches(trustsEdge, proxies > 0),
+      derived({ ...picked(gateway, "authentication", "rawPaths"), proxies: proxiesBefore(gateway) }, (known) => [
+        ...foreignCredentialPatches(known.authentication),
+        ...requestPatches(trustsEdge, known.proxies > 0, known.rawPaths),
         retryPatch(),
         ...hedgePatches(routes),
       ]),

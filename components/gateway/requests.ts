@@ -2,13 +2,33 @@ import { connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
 import { keepsEdgeTenant } from "./edge-patches";
 import { proxyHeaders } from "./headers";
+import { encodedSlash, neverInPaths, parameters, pathRefusal, rawPrefix, traversal } from "./paths";
 import { type GatewayRoute, routePatches } from "./routes";
 
-/**
- * Other ways to write a path. The path decides on access, but some servers drop what follows `;` in a segment, or decode twice. A
- * route before all others answers such requests 400.
- */
-const ambiguous = ".*(;|%3[bB]|%[01][0-9a-fA-F]|%7[fF]|%25(2[eEfF]|5[cC])).*";
+/** Routes before all others, which answer 400 to ambiguous paths. */
+function pathPatches(rawPaths: readonly string[]): EnvoyPatch[] {
+  if (rawPaths.length === 0) return [refusedPaths("ambiguous-path", [parameters, neverInPaths])];
+  return [
+    // Otherwise Envoy redirects to the path with decoded slashes, before it has chosen a route.
+    connectionManagerPatch("GATEWAY", { path_with_escaped_slashes_action: "KEEP_UNCHANGED" }),
+    refusedPaths("ambiguous-path", [traversal, neverInPaths]),
+    refusedPaths("ambiguous-path.outside-raw", [parameters, encodedSlash], rawPaths),
+  ];
+}
+
+function refusedPaths(name: string, patterns: string[], exceptBelow?: readonly string[]): EnvoyPatch {
+  const headers = exceptBelow?.map((path) => ({
+    name: ":path",
+    string_match: { prefix: rawPrefix(path) },
+    invert_match: true,
+  }));
+  const value = {
+    name,
+    match: { safe_regex: { regex: `.*(${patterns.join("|")}).*` }, headers },
+    direct_response: { status: 400, body: { inline_string: pathRefusal } },
+  };
+  return { applyTo: "HTTP_ROUTE", match: { context: "GATEWAY" }, patch: { operation: "INSERT_FIRST", value } };
+}
 
 /**
  * Java servers write a new session into the links of their first page, as in `/cart;jsessionid=1A`. By then the browser has the
@@ -84,11 +104,18 @@ export function refusalPatch(): EnvoyPatch {
   return connectionManagerPatch("GATEWAY", { local_reply_config: { mappers: [mapper] } });
 }
 
-function addHeaders(headers: Readonly<Record<string, string>>, append_action: string) {
+/** Matches the gateway's own answers with this status. */
+export const hasStatus = (status: number): object => ({
+  status_code_filter: {
+    comparison: { op: "EQ", value: { default_value: status, runtime_key: `omega.refusals.status_${status}` } },
+  },
+});
+
+export function addHeaders(headers: Readonly<Record<string, string>>, append_action: string) {
   return Object.entries(headers).map(([key, value]) => ({ header: { key, value }, append_action }));
 }
 
-const connectionManager = "envoy.filters.network.http_connection_manager";
+export const connectionManager = "envoy.filters.network.http_connection_manager";
 
 /** Headers that show attackers which software answers. */
 const revealingHeaders = ["server", "x-powered-by", "x-aspnet-version"];
@@ -103,21 +130,10 @@ export const healthPath = "/healthz";
  * @param trustsEdge whether all callers are an edge that may name the tenant of a host
  * @param isBehindProxy whether callers are proxies, not the visitors themselves
  */
-export function requestPatches(trustsEdge: boolean, isBehindProxy: boolean): EnvoyPatch[] {
+export function requestPatches(trustsEdge: boolean, isBehindProxy: boolean, rawPaths: readonly string[] = []): EnvoyPatch[] {
   const isOfPlatform = { remove_on_match: { key_matcher: { prefix: platformPrefix, ignore_case: true } } };
   return [
-    {
-      applyTo: "HTTP_ROUTE",
-      match: { context: "GATEWAY" },
-      patch: {
-        operation: "INSERT_FIRST",
-        value: {
-          name: "ambiguous-path",
-          match: { safe_regex: { regex: ambiguous } },
-          direct_response: { status: 400 },
-        },
-      },
-    },
+    ...pathPatches(rawPaths),
     {
       applyTo: "HTTP_FILTER",
       match: { context: "GATEWAY", listener: { filterChain: { filter: { name: connectionManager } } } },

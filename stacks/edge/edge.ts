@@ -53,6 +53,7 @@ export function buildEdge(
       robots,
       machinePaths,
       allowedWorkerZones,
+      extraMethods: edge.extraMethods,
       owasp,
       workersDomain,
       assetsHost,

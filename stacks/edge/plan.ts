@@ -85,7 +85,8 @@ export function edgeWarnings({ edge, services }: Pick<PlatformSections, "edge" |
 export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBehaviour {
   const { flagsHost, flagTokens, breaker, drained } = edge;
   const { regionMilliseconds, deadlineMilliseconds, assetsPath, apiSeconds, bodyBytes, hitLogSampling } = edge;
-  const { authentication, hosts = [] } = sections.gateway ?? {};
+  const { authentication, hosts = [], rawPaths, limits } = sections.gateway ?? {};
+  const routed = [...sections.services.flatMap(({ routes }) => routes), ...sections.teams.flatMap(({ routes }) => routes)];
   return {
     zone: edge.zone,
     hosts,
@@ -106,7 +107,10 @@ export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBeha
     drained,
     flagsHost,
     tiers: sections.cache?.tiers,
-    authentication: authentication && tokensOf(authentication),
+    extraMethods: edge.extraMethods,
+    rawPaths,
+    maxHeaderKibibytes: limits?.maxHeaderKibibytes,
+    authentication: authentication && tokensOf(authentication, [...routed, ...edge.modules]),
   };
 }
 

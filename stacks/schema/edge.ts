@@ -135,6 +135,7 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
   robots: z.enum(RobotAction).default(zoneDefaults.robots),
   machinePaths: z.array(path).default([]),
   allowedWorkerZones: z.array(hostName).default([]),
+  extraMethods: z.array(z.string().regex(/^[A-Z-]+$/, "must be a method such as PROPFIND")).exactOptional(),
   owasp: argumentsOf("OwaspSettings", {
     paranoiaLevel: whole(paranoiaLevels).default(zoneDefaults.paranoiaLevel),
     exemptPaths: z.array(path).default([]),

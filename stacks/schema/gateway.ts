@@ -130,6 +130,7 @@ export const gatewaySchema = argumentsOf("GatewayArgs", {
     tierClaim: claim.default(claimDefaults.tierClaim),
     forwardsToken: z.boolean().default(false),
   }).exactOptional(),
+  rawPaths: z.array(path).exactOptional(),
   limits: argumentsOf("RequestLimits", {
     maxBodyBytes: requestLimit("maxBodyBytes"),
     maxHeaderKibibytes: requestLimit("maxHeaderKibibytes"),

@@ -48,7 +48,13 @@ export interface EdgeSettings {
   timeouts: { regionMilliseconds: number; deadlineMilliseconds: number };
   breaker: BreakerSettings;
   cache: EdgeCacheSettings;
-  limits: { urlBytes: number; headerBytes: number; bodyBytes: number };
+  limits: {
+    urlBytes: number;
+    headerBytes: number;
+    bodyBytes: number;
+    extraMethods?: readonly string[];
+    rawPaths?: readonly string[];
+  };
   /** Settings of the region's gateway, which checks tokens again. Default: the edge checks none. */
   authentication?: TokenSettings;
   /**
@@ -150,6 +156,8 @@ export interface TokenSettings {
   jwksUri?: string;
   jwks?: string;
   tenantClaim: string;
+  /** At these paths and below, credentials that aren't the issuer's go on unverified, as those of nobody. Default none. */
+  publicPaths?: readonly string[];
 }
 
 export interface KeyValueStore {

@@ -26,6 +26,7 @@ import {
   networkOf,
   normalQuery,
   readRequest,
+  withTracking,
 } from "./requests";
 import { mostQueuedBytes, queueWrite } from "./retries";
 import { RequestLog, serverTiming, type Telemetry, traceOf } from "./telemetry";
@@ -67,7 +68,7 @@ export class Edge {
     const refusal = problemOf(answer);
     if (refusal !== undefined) telemetry.problem = refusal;
     for (const name of internalHeaders) answer.headers.delete(name);
-    answer.headers.set("server-timing", serverTiming(telemetry));
+    answer.headers.append("server-timing", serverTiming(telemetry));
     if (!(read instanceof Response) && !this.settings.hosts.includes(read.host)) {
       // A tenant decides about the subdomains of its own domain.
       answer.headers.set("strict-transport-security", "max-age=31536000");
@@ -88,7 +89,7 @@ export class Edge {
         telemetry.cache = "flags";
         return await this.answerFlags(request, invocation);
       }
-      const caller = await this.tenants.callerOf(request, read.host, this.bindings, invocation);
+      const caller = await this.tenants.callerOf(request, read, this.bindings, invocation);
       if (caller instanceof Response) return caller;
       if (caller.tenant !== undefined) telemetry.tenant = caller.tenant.id;
       const route = this.routeOf(read.path);
@@ -105,7 +106,7 @@ export class Edge {
       const denial = module && moduleRefusal(module, caller, this.settings.authentication !== undefined);
       if (denial !== undefined) return denial;
       const exchange = { request, read, caller, route, module, telemetry, invocation };
-      const answer = isShared(exchange) ? varied(await this.answerShared(exchange), route) : await this.pass(exchange);
+      const answer = isShared(exchange) ? withTracking(varied(await this.answerShared(exchange), route), read, this.settings.hosts) : await this.pass(exchange);
       // The region is asked first, because it may have routes that the edge doesn't know.
       if (route === undefined && isUnrouted(answer)) {
         return await withMissingPage(bucket, request, read.path, files, answer);
@@ -256,7 +257,8 @@ export class Edge {
     const { request, read, route, telemetry } = exchange;
     telemetry.cache = "pass";
     if (headerBytes(request.headers) > this.settings.limits.headerBytes) {
-      return problem(431, "headers-too-large", `At most ${this.settings.limits.headerBytes} bytes.`);
+      const detail = `At most ${this.settings.limits.headerBytes} bytes: see gateway.limits.maxHeaderKibibytes.`;
+      return problem(431, "headers-too-large", detail);
     }
     const length = Number(request.headers.get("content-length") ?? Infinity);
     // Small bodies are read whole, as they may be sent to a second region; the others stream to one region only.
@@ -352,7 +354,7 @@ export class Edge {
     const { request, read, caller, telemetry } = exchange;
     const headers = forwardedHeaders(request, read.host, isKept, exchange.route?.cacheKeyHeaders);
     headers.set("traceparent", (telemetry.traceparent ??= traceOf(request.headers)));
-    if (caller.tenant !== undefined && caller.isKnown) {
+    if (caller.tenant !== undefined && caller.isKnown && !caller.isForeign) {
       headers.set(edgeTenantHeader, caller.tenant.id);
       headers.set(edgeTierHeader, caller.tenant.tier);
     }
@@ -409,11 +411,11 @@ interface Exchange {
 }
 
 /**
- * Whether all who send the same request may share the answer. Partial answers, WebSockets and answers to a token can't be shared.
+ * Whether all who send the same request may share the answer. Partial answers, WebSockets and answers to credentials can't be shared.
  */
-function isShared({ request, caller, route }: Exchange): boolean {
+function isShared({ request, route }: Exchange): boolean {
   const isWhole = !request.headers.has("range") && !request.headers.has("upgrade");
-  return isRead(request) && route?.cached === true && !caller.hasToken && isWhole;
+  return isRead(request) && route?.cached === true && !request.headers.has("authorization") && isWhole;
 }
 
 /** A gateway refuses a path without a route, in plain text or without a body. A service's own page or JSON stays. */

@@ -104,10 +104,10 @@ function limited(body: ReadableStream<Uint8Array>, most: number, abort: AbortCon
 
 function contextOf(call: ModuleCall): ModuleContext {
   const { module, caller, request, invocation } = call;
-  const token = call.checksTokens ? bearerOf(request) : undefined;
+  const token = call.checksTokens && caller.hasToken ? bearerOf(request) : undefined;
   // It was verified before the route was chosen.
   const claims = token === undefined ? undefined : decodeJwt(token);
-  const { tenant } = caller;
+  const tenant = caller.isForeign ? undefined : caller.tenant;
   return {
     // Copies, because the next requests use the originals.
     tenant: tenant && { id: tenant.id, tier: tenant.tier, dataRegion: tenant.dataRegion },
@@ -137,10 +137,10 @@ function logFailure({ file }: ModuleSettings, error: unknown): void {
 }
 
 /** Keeps browsers and proxies from giving one caller's answer to another, whatever the module has said. */
-export function forOneCaller(answer: Response, { hasToken }: Caller): Response {
+export function forOneCaller(answer: Response, { hasToken, isForeign }: Caller): Response {
   const { headers } = answer;
   if (!namesIn(headers.get("vary")).includes("authorization")) headers.append("vary", "authorization");
-  if (!hasToken) return answer;
+  if (!hasToken && !isForeign) return answer;
   for (const name of ["cdn-cache-control", "cloudflare-cdn-cache-control"]) headers.delete(name);
   const kept = [...directivesOf(headers.get("cache-control"))]
     .filter(([name]) => !["public", "private", "s-maxage"].includes(name))

@@ -1,4 +1,5 @@
 import { edgeHeaders, proxyHeaders, tenantHeader, tierHeader } from "../../gateway/headers";
+import { encodedSlash, neverInPaths, pathRefusal, rawPrefix, traversal } from "../../gateway/paths";
 import type { EdgeSettings } from "./bindings";
 import { problem } from "./problems";
 
@@ -12,20 +13,26 @@ export interface EdgeRequest {
   query: string;
 }
 
-const methods = new Set(["GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE"]);
+export const usualMethods = ["GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE"];
+const idempotentMethods = ["GET", "HEAD", "OPTIONS", "PUT", "DELETE"];
 
 export const isRead = ({ method }: Request): boolean => method === "GET" || method === "HEAD";
 
-/**
- * Parts of a path that two servers could read differently: encoded slashes, backslashes, dots, percent signs and control
- * characters, empty segments, path parameters, and all that RFC 3986 doesn't allow.
- */
-const ambiguous = /%(?:2[ef5]|5c|[01][0-9a-f]|7f)|%(?![0-9a-f]{2})|\/\/|\/\.{1,2}(?:\/|$)|[^\w.~!$&'()*+,=:@%/-]/i;
+/** What RFC 3986 doesn't allow in a path. */
+const malformed = /%(?![0-9a-fA-F]{2})|[^\w.~!$&'()*+,;=:@%/-]/;
+const refused = new RegExp([neverInPaths, traversal, malformed.source].join("|"));
+/** An encoded semicolon is the gateway's to refuse, because files and modules can't misread it. */
+const onlyInRawPaths = new RegExp(`;|${encodedSlash}`);
 
-export const isAmbiguous = (path: string): boolean => ambiguous.test(path);
+export const isAmbiguous = (path: string, rawPaths: readonly string[] = []): boolean =>
+  refused.test(path) || (onlyInRawPaths.test(path) && !rawPaths.some((raw) => path.startsWith(rawPrefix(raw))));
 
 /** RFC 3986 doesn't allow these in a path, but browsers send them as they are, e.g. in `Sans[wght].woff2`. */
 const leftByBrowsers = /[[\]|^]/g;
+
+/** The gateway's proxy decodes dots and merges slashes too. */
+const normalPath = (path: string): string =>
+  path.replace(leftByBrowsers, encodeURIComponent).replace(/%2e/gi, ".").replace(/\/{2,}/g, "/");
 
 /** The same rule as the gateway's: see `withoutSession` there. */
 const newSession = /^([^;]*);jsessionid=[^;/]*$/i;
@@ -45,25 +52,29 @@ export function readRequest(
   bodyBytesOf: (path: string) => number | undefined = () => undefined,
 ): EdgeRequest | Response {
   const { method, url } = request;
-  if (!methods.has(method)) {
-    return problem(405, "method-not-allowed", `${method} is not answered here.`, { Allow: [...methods].join(", ") });
+  const { extraMethods = [], rawPaths, urlBytes } = limits;
+  if (!usualMethods.includes(method) && !extraMethods.includes(method)) {
+    const Allow = [...usualMethods, ...extraMethods].join(", ");
+    return problem(405, "method-not-allowed", `${method} isn't in edge.extraMethods.`, { Allow });
   }
-  if (url.length > limits.urlBytes) return problem(414, "address-too-long", `At most ${limits.urlBytes} bytes.`);
+  if (url.length > urlBytes) {
+    return problem(414, "address-too-long", `At most ${urlBytes} bytes: half of gateway.limits.maxHeaderKibibytes.`);
+  }
   const start = url.indexOf("/", url.indexOf("//") + 2);
   const authority = url.slice(url.indexOf("//") + 2, start < 0 ? undefined : start);
   const target = start < 0 ? "/" : url.slice(start);
   const mark = target.indexOf("?");
   const query = mark < 0 ? "" : target.slice(mark);
-  const path = target.slice(0, target.length - query.length).replace(leftByBrowsers, encodeURIComponent);
+  const path = normalPath(target.slice(0, target.length - query.length));
   const [, plain] = newSession.exec(path) ?? [];
-  if (plain !== undefined && !ambiguous.test(plain)) {
+  if (plain !== undefined && !isAmbiguous(plain, rawPaths)) {
     return new Response(null, { status: 307, headers: { Location: plain + query, "Cache-Control": "no-store" } });
   }
-  if (ambiguous.test(path)) return problem(400, "ambiguous-path", "The path can be read in more than one way.");
+  if (isAmbiguous(path, rawPaths)) return problem(400, "ambiguous-path", pathRefusal);
   const length = request.headers.get("content-length");
   const bodyBytes = bodyBytesOf(path) ?? limits.bodyBytes;
   if (length !== null && Number(length) > bodyBytes) {
-    return problem(413, "body-too-large", `At most ${bodyBytes} bytes.`);
+    return problem(413, "body-too-large", `At most ${bodyBytes} bytes: see the route's maxBodyBytes, and edge.bodyBytes.`);
   }
   const host = authority.toLowerCase().replace(/:\d+$/, "");
   return { method, host, path, query };
@@ -76,11 +87,30 @@ export function readRequest(
  * @param query without the question mark
  */
 export function normalQuery(query: string): string {
-  const nameOf = (field: string) => field.split("=", 1)[0] ?? "";
   const kept = query.split("&").filter((field) => field !== "" && !tracking.test(nameOf(field)));
   if (kept.length === 0) return "";
   const compare = (one: string, other: string) => (one < other ? -1 : Number(one > other));
   return `?${kept.sort((one, other) => compare(nameOf(one), nameOf(other))).join("&")}`;
+}
+
+const nameOf = (field: string): string => field.split("=", 1)[0] ?? "";
+
+/**
+ * Gives a shared redirect this visitor's tracking parameters, which its service didn't get. A target with a query of its own, which
+ * may be signed, or at a foreign host stays as it is.
+ *
+ * @param hosts the platform's own
+ */
+export function withTracking(answer: Response, { host, query }: EdgeRequest, hosts: readonly string[]): Response {
+  const location = answer.headers.get("location");
+  if (location === null || !URL.canParse(location, `https://${host}`)) return answer;
+  const target = new URL(location, `https://${host}`);
+  const fields = query.slice(1).split("&").filter((field) => tracking.test(nameOf(field)));
+  const isOwn = target.host === host || hosts.includes(target.host);
+  if (fields.length === 0 || !isOwn || target.search !== normalQuery(query.slice(1))) return answer;
+  const added = `${target.search === "" ? "?" : "&"}${fields.join("&")}`;
+  answer.headers.set("location", location.replace(/\??(?=#|$)/, () => added));
+  return answer;
 }
 
 /** Whether a path is a prefix of whole segments of another one. */
@@ -89,7 +119,7 @@ export const coversPath = (prefix: string, path: string): boolean =>
 
 /** Whether the request can be sent twice without another effect. */
 export function isRepeatable({ method, headers }: Pick<Request, "method" | "headers">): boolean {
-  return method !== "POST" && method !== "PATCH" ? true : headers.has("idempotency-key");
+  return idempotentMethods.includes(method) || headers.has("idempotency-key");
 }
 
 /** Address of the visitor. With IPv6 it is the /64 network, because one visitor has all of it. */

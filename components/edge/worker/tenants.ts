@@ -2,6 +2,7 @@ import { hostKey, partKey, type TenantPart, type TenantRecord, tenantKey } from 
 import type { Bindings, Invocation } from "./bindings";
 import { Lookup } from "./lookup";
 import { problem } from "./problems";
+import type { EdgeRequest } from "./requests";
 import { bearerOf, type Identity, type Tokens } from "./tokens";
 
 /** Who sends a request. */
@@ -9,6 +10,8 @@ export interface Caller {
   /** Undefined on the platform's own hosts for a request without a token, or with one that names no tenant. */
   tenant: TenantRecord | undefined;
   hasToken: boolean;
+  /** Whether it has credentials that only the service can check. Then the service isn't told a tenant. */
+  isForeign: boolean;
   /**
    * Whether the region gets the tenant's name. The host doesn't prove it if there is an unchecked token, which may belong to
    * another tenant.
@@ -38,7 +41,7 @@ export class Tenants {
   /** @returns a refusal if the host is unknown, the tenant is suspended, or the token is invalid or belongs to another tenant */
   async callerOf(
     request: Request,
-    host: string,
+    { host, path }: Pick<EdgeRequest, "host" | "path">,
     { TENANTS }: Bindings,
     invocation: Invocation,
   ): Promise<Caller | Response> {
@@ -49,8 +52,9 @@ export class Tenants {
     const isPlatform = this.hosts.has(host);
     const byHost = isPlatform ? undefined : await record(hostKey(host));
     if (!isPlatform && byHost === undefined) return problem(404, "unknown-host", "Nobody is served at this host.");
-    const token = bearerOf(request);
-    if (token === undefined && request.headers.has("authorization")) return unauthorized();
+    const isForeign = this.passesCredentials(request, path);
+    const token = isForeign ? undefined : bearerOf(request);
+    if (token === undefined && !isForeign && request.headers.has("authorization")) return unauthorized();
     const identity =
       token === undefined || this.tokens === undefined ? undefined : await this.identify(token, this.tokens);
     if (identity instanceof Response) return identity;
@@ -69,7 +73,14 @@ export class Tenants {
     const tenant = byHost ?? byToken;
     if (tenant?.suspended === true) return problem(403, "suspended", "This tenant is suspended.");
     const isOwn = proven !== undefined || this.tokens === undefined;
-    return { tenant, hasToken: token !== undefined, isKnown: identity !== unchecked, isOwn };
+    return { tenant, hasToken: token !== undefined, isForeign, isKnown: identity !== unchecked, isOwn };
+  }
+
+  private passesCredentials(request: Request, path: string): boolean {
+    const credentials = request.headers.get("authorization");
+    if (credentials === null) return false;
+    if (this.tokens === undefined) return bearerOf(request) === undefined;
+    return this.tokens.isPublic(path) && this.tokens.isForeign(credentials);
   }
 
   private async identify(token: string, tokens: Tokens): Promise<Identity | typeof unchecked | Response> {
@@ -82,7 +93,10 @@ export class Tenants {
   }
 }
 
+const invalidToken =
+  "The token isn't valid here and now. Other credentials need a route with isPublic, and no gateway.authentication.forwardsToken.";
+
 const unauthorized = () =>
-  problem(401, "invalid-token", "The token isn't valid here and now.", {
+  problem(401, "invalid-token", invalidToken, {
     "WWW-Authenticate": 'Bearer error="invalid_token"',
   });

@@ -1,6 +1,7 @@
-import { createLocalJWKSet, createRemoteJWKSet, errors, type JWTPayload, jwtVerify, type JWTVerifyGetKey } from "jose";
+import { createLocalJWKSet, createRemoteJWKSet, decodeJwt, errors, type JWTPayload, jwtVerify, type JWTVerifyGetKey } from "jose";
 import type { TokenSettings } from "./bindings";
 import { Memory } from "./memory";
+import { coversPath } from "./requests";
 
 /** What a valid token says. */
 export interface Identity {
@@ -18,6 +19,16 @@ export class Tokens {
   constructor(private readonly settings: TokenSettings) {
     const { jwks = '{"keys":[]}', jwksUri } = settings;
     this.keys = jwksUri === undefined ? createLocalJWKSet(JSON.parse(jwks)) : createRemoteJWKSet(new URL(jwksUri));
+  }
+
+  isPublic(path: string): boolean {
+    return this.settings.publicPaths?.some((each) => coversPath(each, path)) === true;
+  }
+
+  /** Whether an Authorization header has no token that names the issuer. A gateway would find one anywhere in it. */
+  isForeign(credentials: string): boolean {
+    const payloads = credentials.split(".").slice(1, -1);
+    return payloads.length <= mostPayloads && !payloads.some((payload) => issuerOf(payload) === this.settings.issuer);
   }
 
   /**
@@ -39,6 +50,17 @@ export class Tokens {
       if (error instanceof errors.JOSEError && !isAboutKeys(error)) return undefined;
       throw error;
     }
+  }
+}
+
+/** Bounds the work for one header. An encrypted token has three parts between dots. */
+const mostPayloads = 32;
+
+function issuerOf(payload: string): string | undefined {
+  try {
+    return decodeJwt(`.${payload}.`).iss;
+  } catch {
+    return undefined;
   }
 }
 

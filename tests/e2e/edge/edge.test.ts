@@ -296,14 +296,31 @@ test.each(["/products/streams", "/carts/streams"])(
   10_000,
 );
 
+test("a Basic login reaches the service, and its answer isn't cached", async () => {
+  answerAll({ "cache-control": "public, max-age=60" }, "private");
+  const headers = { authorization: "Basic eDp5" };
+  expect(await (await edge.fetch("https://shop.test/products/basic", { headers })).text()).toBe("private");
+  expect(edge.region("us-east").seen[0]?.headers).toMatchObject(headers);
+  answerAll({}, "public");
+  expect(await (await edge.fetch("https://shop.test/products/basic")).text()).toBe("public");
+});
+
+test("a cached redirect has each visitor's own campaign", async () => {
+  answerAll({ "cache-control": "public, max-age=60", location: "/products/new" }, "moved", 301);
+  for (const query of ["?utm_source=mail", "?gclid=1", ""]) {
+    const answer = await edge.fetch(`https://shop.test/products/campaign${query}`, { redirect: "manual" });
+    await answer.text();
+    expect(answer.headers.get("location")).toBe(`/products/new${query}`);
+  }
+  expect(edge.seen).toHaveLength(1);
+});
+
 describe("what is refused", () => {
   test.each([
     ["https://nobody.test/products", {}, 404],
     ["https://shop.test/a%2f..%2fadmin", {}, 400],
-    ["https://shop.test/products//1", {}, 400],
     [`https://shop.test/${"a".repeat(9000)}`, {}, 414],
     ["https://shop.test/carts", { headers: { cookie: "a".repeat(17_000) } }, 431],
-    ["https://shop.test/carts", { headers: { authorization: "Basic eDp5" } }, 401],
   ])("%.60s is answered without a region being asked", async (url, init, status) => {
     expect((await edge.fetch(url, init)).status).toBe(status);
     expect(edge.seen).toEqual([]);

@@ -33,13 +33,13 @@ async function times(count: number, url: string, init: Parameters<TestEdge["fetc
 test("refusals of each kind: the first, and then one in so many", async () => {
   await times(11, "https://nobody.test/products?secret=1");
   await times(1, "https://shop.test/a%2fb");
-  await times(1, "https://shop.test/reports", { headers: { authorization: "Basic c2VjcmV0" } });
+  await times(1, "https://flags.test/reports", { headers: { authorization: "Basic c2VjcmV0" } });
   const logged = await linesBefore("after-refusals");
   expect(logged.map(({ problem, status, host, path }) => [problem, status, host, path])).toEqual([
     ["unknown-host", 404, "nobody.test", "/products"],
     ["unknown-host", 404, "nobody.test", "/products"],
     ["ambiguous-path", 400, undefined, undefined],
-    ["invalid-token", 401, "shop.test", "/reports"],
+    ["invalid-token", 401, "flags.test", "/reports"],
   ]);
   for (const { traceparent, method } of logged) {
     expect(traceparent).toMatch(/^00-[0-9a-f]{32}-[0-9a-f]{16}-0[01]$/);

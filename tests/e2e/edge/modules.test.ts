@@ -107,6 +107,14 @@ const fromCentre = (path: string, host?: string) =>
     return ["memory", "centre"].includes(sourceOf(answer) ?? "") && text;
   });
 
+test("a foreign token reaches a public module without claims and tenant, and no other module", async () => {
+  const token = new TokenIssuer("https://other.example").sign({ aud: "shop", sub: "ann", tenant: "acme" });
+  const headers = { authorization: `Bearer ${token}` };
+  const seen = await known("/open", { headers });
+  expect([seen.user, seen.tenant, seen.headers.authorization]).toEqual([undefined, undefined, headers.authorization]);
+  expect((await ask("/products/mine", { headers })).status).toBe(401);
+});
+
 describe("100,000 rows of 1 KB", () => {
   const fetched = async () =>
     Number((await database.query<{ last_value: string }>("SELECT last_value FROM fetched")).rows[0]?.last_value);

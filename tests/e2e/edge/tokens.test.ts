@@ -63,6 +63,7 @@ beforeAll(async () => {
     audiences: [audience],
     jwksUri: `http://127.0.0.1:${port}/keys`,
     tenantClaim: "tenant",
+    publicPaths: ["/hooks"],
   };
   const tenants = [
     acme,
@@ -156,6 +157,23 @@ test.each<[string, () => Promise<string>]>([
   expect([answer.status, await typeOf(answer)]).toEqual([401, "urn:omega:edge:invalid-token"]);
   expect(answer.headers.get("www-authenticate")).toContain("invalid_token");
   expect(edge.seen).toEqual([]);
+});
+
+describe("on a public path", () => {
+  const hook = (authorization: string) => edge.fetch("https://acme.tenants.test/hooks/1", { headers: { authorization } });
+
+  test("foreign credentials pass, without a tenant", async () => {
+    const all = ["Basic eDp5", "Bearer key", `Bearer ${await token({ tenant: "acme", issuer: "https://other.test" })}`];
+    for (const credentials of all) await hook(credentials);
+    const seen = edge.region("eu-west").seen.map(({ headers }) => [headers.authorization, headers["x-omega-edge-tenant"]]);
+    expect(seen).toEqual(all.map((credentials) => [credentials, undefined]));
+  });
+
+  test("the issuer's tokens are verified, wherever they stand in the header", async () => {
+    expect((await hook(`Bearer ${await token({ tenant: "acme", expires: "-1m" })}`)).status).toBe(401);
+    expect((await hook(`Key a.b, Bearer ${await token({ tenant: "gone" })}`)).status).toBe(401);
+    expect(edge.seen).toEqual([]);
+  });
 });
 
 function signedWithPublicKey(): Promise<string> {

@@ -5,6 +5,7 @@ import {
   networkOf,
   normalQuery,
   readRequest,
+  withTracking,
 } from "../../../../components/edge/worker/requests";
 
 const limits = { urlBytes: 2048, headerBytes: 16_384, bodyBytes: 1000 };
@@ -26,7 +27,6 @@ test.each([
   "/a%2F..%2Fb",
   "/a%5cb",
   "/a\\b",
-  "/a//b",
   "/a/../b",
   "/a/./b",
   "/a/..",
@@ -42,7 +42,7 @@ test.each([
   "/ä",
 ])("%s can be read in more than one way, and is refused", (target) => expect(raw(target)).toBe(400));
 
-test.each(["/", "/products/1", "/products/a%20b", "/products/%C3%A4", "/a.b/..c/d...", "/a-b_c~d!$&'()*+,=:@"])(
+test.each(["/", "/products/1", "/files/50%25-off.pdf", "/products/a%20b", "/products/%C3%A4", "/a.b/..c/d...", "/a-b_c~d!$&'()*+,=:@"])(
   "%s is taken as it is",
   (target) => expect(raw(target)).toBe(200),
 );
@@ -54,6 +54,7 @@ test("what browsers leave unescaped in a path is read in its escaped form", () =
 
 test.each([
   ["/a;jsessionid=1A2B.node1?b=c", "/a?b=c"],
+  ["//evil.test;jsessionid=1", "/evil.test"],
   ["/;JSESSIONID=1", "/"],
 ])("%s names a new session, and is asked for again as %s", (target, location) => {
   const answer = readRequest({ method: "GET", url: at(target), headers: new Headers() } as Request, limits);
@@ -61,7 +62,7 @@ test.each([
   expect((answer as Response).headers.get("location")).toBe(location);
 });
 
-test.each(["//evil.test;jsessionid=1", "/\\evil.test;jsessionid=1", "/a;b;jsessionid=1", "/a;jsessionid=1/b"])(
+test.each(["/\\evil.test;jsessionid=1", "/a;b;jsessionid=1", "/a;jsessionid=1/b"])(
   "%s is refused all the same",
   (target) => expect(raw(target)).toBe(400),
 );
@@ -170,7 +171,7 @@ test("what may be sent twice", () => {
   const repeatable = (method: string, headers: Record<string, string> = {}) =>
     isRepeatable(new Request(at("/"), { method, headers }));
   expect(["GET", "HEAD", "OPTIONS", "PUT", "DELETE"].every((method) => repeatable(method))).toBe(true);
-  expect(["POST", "PATCH"].some((method) => repeatable(method))).toBe(false);
+  expect(["POST", "PATCH", "LOCK"].some((method) => repeatable(method))).toBe(false);
   expect(repeatable("POST", { "idempotency-key": "1" })).toBe(true);
 });
 
@@ -182,4 +183,15 @@ test.each([
   ["::1", "0:0:0:0"],
 ])("a visitor at %s has all of %s", (address, network) => {
   expect(networkOf(new Request(at("/"), { headers: { "cf-connecting-ip": address } }))).toBe(network);
+});
+
+test.each([
+  ["?utm_source=mail", "/new", "/new?utm_source=mail"],
+  ["?gclid=$&a=1", "https://www.shop.test/?a=1#top", "https://www.shop.test/?a=1&gclid=$#top"],
+  ["?utm_source=mail", "/file?signature=1", "/file?signature=1"],
+  ["?utm_source=mail", "https://other.test/", "https://other.test/"],
+])("for the query %s, a shared redirect to %s leads to %s", (query, location, expected) => {
+  const answer = new Response(null, { status: 301, headers: { location } });
+  const request = { method: "GET", host: "shop.test", path: "/", query };
+  expect(withTracking(answer, request, ["www.shop.test"]).headers.get("location")).toBe(expected);
 });

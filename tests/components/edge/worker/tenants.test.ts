@@ -33,7 +33,7 @@ const callerOf = (
   const invocation = { waitUntil: () => undefined } as unknown as Invocation;
   return new Tenants(["shop.test"], undefined).callerOf(
     request,
-    host,
+    { host, path: "/" },
     { TENANTS: store } as unknown as Bindings,
     invocation,
   );
@@ -69,9 +69,7 @@ test("whatever host and token come: a tenant is found by a host of its own alone
       if (caller instanceof Response) {
         const problem = problemOf(caller);
         if (problem === "unknown-host") return expect([name === "shop.test", expected]).toEqual([false, undefined]);
-        if (problem === "suspended") return expect(expected?.suspended).toBe(true);
-        expect(problem).toBe("invalid-token");
-        return expect(headers.has("authorization")).toBe(true);
+        return expect([problem, expected?.suspended]).toEqual(["suspended", true]);
       }
       expect(caller.tenant).toEqual(expected);
       expect(expected?.suspended ?? false).toBe(false);
