@@ -1,6 +1,7 @@
 /** What a preview takes from its parent. Whatever isn't named here stays with the parent. */
 
 import type { Problem } from "./errors";
+import { controllerOf, isInCloud } from "./ingress-controllers";
 import type { Layer } from "./inheritance";
 import { outsideData } from "./outside-data";
 import { filtered, isRecord, itemsOf, only, recordOf, type Settings } from "./values";
@@ -103,18 +104,22 @@ export function previewSections(
     );
   }
   if (scope === "global") refuse("preview", `${parent.stack} is what regions share: inherit from a region's stack`);
+  const admitted = ["allowedNamespaces", ...(needsCidrs(all.ingress) ? ["allowedCidrs"] : [])];
   const sections = {
     ...only(all, inherited),
     ...only(own, ownOnly),
     ...Object.fromEntries(workloads),
     ...ownStores(all, own, file, refuse),
     cluster: { ...only(all.cluster, ["context", "stack", "cidrs", "nodePools"]), source: "existing" },
-    networkPolicy: { ...only(all.networkPolicy, ["allowedNamespaces"]), ...recordOf(own.networkPolicy), enabled: true },
+    networkPolicy: { ...only(all.networkPolicy, admitted), ...recordOf(own.networkPolicy), enabled: true },
     operators: { ...recordOf(own.operators), install: false },
     allowDataDeletion: true,
   };
   return { sections, errors, warnings };
 }
+
+/** A load balancer reaches a preview from the same subnets as its parent. */
+const needsCidrs = (ingress: unknown): boolean => isInCloud(controllerOf(ingress));
 
 /** @param named its settings in the preview's own file */
 function smaller(entry: Settings, named: Settings): Settings {

@@ -2,126 +2,115 @@
 
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { previewProblems } from "../components/gateway/previews";
-import { isHost, routeProblems } from "../components/gateway/route-problems";
+import { solverLabels, solverPort } from "../components/certificates/certificates";
 import { type GatewayRoute, httpRouteRules, isStream, routeBounds, routeHosts } from "../components/gateway/routes";
-import { annotationProblems } from "../components/kubernetes/names";
 import { inNamespace } from "../components/service/network-policy";
-import { listPlaces, placed } from "../components/shared/arguments";
-import type { ConfigurationError } from "./configuration/configuration-error";
-import { hasMesh, neededOperators } from "./configuration/operator-needs";
-import { backendErrors, isRouted, placesOfRoutes, routesOf } from "./gateway";
-import { type PlatformSections, Scope } from "./schema";
+import { albPrefix, controllerOf } from "../stack-file/ingress-controllers";
+import { isRouted, routesOf } from "./gateway";
+import type { PlatformSections } from "./schema";
 
 type Section = NonNullable<PlatformSections["ingress"]>;
+type Sections = Pick<PlatformSections, "ingress" | "services" | "networkPolicy" | "patches">;
+type Annotations = Record<string, string>;
 
-/** Another proxy would ignore these keys of a route. */
-const ofOwnGateway = ["timeoutMilliseconds", "hedgeMilliseconds", "idleSeconds", "maxBodyBytes", "cors"] as const;
-
-export function ingressErrors(sections: PlatformSections): ConfigurationError[] {
-  const { ingress, services } = sections;
-  if (ingress === undefined) return [];
-  const { className, gateway, hosts, certificateSecret, previews, annotations = {} } = ingress;
-  const routes = routesOf(services);
-  const places = placesOfRoutes(services);
-  const errors = [
-    ...placed(listPlaces("routes", places), routeProblems(routes, hosts)),
-    ...backendErrors(services),
-    ...placed("ingress", [
-      ...previewProblems(previews, hosts, true),
-      ...annotationProblems("annotations", annotations),
-    ]),
-  ];
-  const refuse = (isWrong: boolean, path: string, reason: string): void => {
-    if (isWrong) errors.push({ path, reason });
-  };
-  refuse((className === undefined) === (gateway === undefined), "ingress", "needs either className or gateway");
-  refuse(
-    gateway !== undefined && certificateSecret !== undefined,
-    "ingress.certificateSecret",
-    "must be left out: the Gateway's listener has the certificate",
-  );
-  refuse(
-    hasMesh(sections),
-    "ingress",
-    `${meshReason(sections)}, which refuses a proxy outside it: use gateway instead`,
-  );
-  hosts.forEach((host, index) => {
-    refuse(!isHost(host), `ingress.hosts[${index}]`, `"${host}" must be a host name such as "shop.example.com"`);
-  });
-  routes.forEach((route, index) => {
-    const at = String(places[index]);
-    refuse(
-      route.isPublic !== true,
-      `${at}.isPublic`,
-      "must be true: only omega:gateway checks tokens, ingress doesn't",
-    );
-    for (const key of ofOwnGateway) {
-      const reason = "needs omega:gateway: leave it out, and set it in your controller, e.g. by ingress.annotations";
-      refuse(route[key] !== undefined, `${at}.${key}`, reason);
-    }
-    const needsGateway = "needs ingress.gateway, because an Ingress has neither headers nor weights";
-    refuse(gateway === undefined && route.version !== undefined, `${at}.version`, needsGateway);
-    refuse(gateway === undefined && route.backends.length > 1, `${at}.backends`, needsGateway);
-  });
-  return errors;
-}
-
-function meshReason(sections: PlatformSections): string {
-  if (sections.scope !== Scope.Services || sections.platform !== undefined) return "the stack is in a mesh";
-  return `the stack needs ${String(neededOperators(sections).find(({ name }) => name === "istio")?.because)}`;
+interface Place {
+  namespace: pulumi.Output<string>;
+  options: pulumi.CustomResourceOptions;
 }
 
 /** Creates the Ingress or the HTTPRoutes, and admits the proxy where `networkPolicy` would keep it out. */
-export function buildIngress(
-  { ingress, services, networkPolicy }: Pick<PlatformSections, "ingress" | "services" | "networkPolicy">,
-  namespace: pulumi.Output<string>,
-  options: pulumi.CustomResourceOptions,
-): void {
+export function buildIngress(sections: Sections, namespace: pulumi.Output<string>, options: pulumi.CustomResourceOptions): void {
+  const { ingress, services, networkPolicy } = sections;
   const routes = routesOf(services);
   if (ingress === undefined || routes.length === 0) return;
+  const place = { namespace, options };
   // In an open namespace a policy would cut off all other callers.
-  const closed = networkPolicy?.enabled === true ? services.filter(({ name }) => isRouted(name, services)) : [];
-  for (const { name, port, targetPort = port } of closed) {
+  if (networkPolicy?.enabled === true) admitProxy(ingress, services, place);
+  if (ingress.gateway !== undefined) {
+    for (const route of routes) createHttpRoute(ingress, route, place);
+    return;
+  }
+  // Many controllers write no address into an Ingress, and Pulumi would wait for one.
+  const annotations = { "pulumi.com/skipAwait": "true", ...controllerAnnotations(sections), ...ingress.annotations };
+  const metadata = { name: "routes", namespace, annotations };
+  new kubernetes.networking.v1.Ingress("routes", { metadata, spec: ingressSpec(ingress, routes) }, options);
+}
+
+/** Google's global load balancers and all its health checks connect from these. */
+const googleRanges = ["35.191.0.0/16", "130.211.0.0/22"];
+
+function admitProxy(ingress: Section, services: Sections["services"], { namespace, options }: Place): void {
+  const ranges = controllerOf(ingress) === "gke" ? googleRanges : [];
+  const from = [inNamespace(ingress.namespace), ...ranges.map((cidr) => ({ ipBlock: { cidr } }))];
+  const admit = (name: string, matchLabels: Record<string, string>, port: number): void => {
     const spec = {
-      podSelector: { matchLabels: { "app.kubernetes.io/name": name } },
+      podSelector: { matchLabels },
       policyTypes: ["Ingress"],
-      ingress: [{ from: [inNamespace(ingress.namespace)], ports: [{ port: targetPort, protocol: "TCP" }] }],
+      ingress: [{ from, ports: [{ port, protocol: "TCP" }] }],
     };
     const metadata = { name: `${name}.from-ingress`, namespace };
     new kubernetes.networking.v1.NetworkPolicy(`ingress-to-${name}`, { metadata, spec }, options);
+  };
+  for (const { name, port, targetPort = port } of services) {
+    if (isRouted(name, services)) admit(name, { "app.kubernetes.io/name": name }, targetPort);
   }
-  const { gateway } = ingress;
-  if (gateway === undefined) {
-    // Many controllers write no address into an Ingress, and Pulumi would wait for one.
-    const annotations = { "pulumi.com/skipAwait": "true", ...ingress.annotations };
-    const metadata = { name: "routes", namespace, annotations };
-    new kubernetes.networking.v1.Ingress("routes", { metadata, spec: ingressSpec(ingress, routes) }, options);
-    return;
-  }
-  for (const route of routes) {
-    const streams: Record<string, string> = isStream(route)
-      ? { "omega-policies/streams": "the Gateway ends them" }
-      : {};
-    // Rules have names only since version 1.4 of the Gateway API.
-    const rules = httpRouteRules({ ...route, timeoutMilliseconds: routeBounds.timeoutMilliseconds[1] }).map(
-      ({ name: _name, ...rule }) => rule,
-    );
-    const parentRefs = [{ namespace: ingress.namespace, ...gateway }];
-    const args = {
-      apiVersion: "gateway.networking.k8s.io/v1",
-      kind: "HTTPRoute",
-      metadata: { name: route.name, namespace, annotations: { ...streams, ...ingress.annotations } },
-      spec: { parentRefs, hostnames: routeHosts(route, ingress.hosts), rules },
-    };
-    new kubernetes.apiextensions.CustomResource(`ingress-route-${route.name}`, args, options);
-  }
+  // cert-manager answers an HTTP-01 challenge with a pod beside the Secret.
+  if (certificateSecretOf(ingress) !== undefined) admit("acme.solver", solverLabels, solverPort);
 }
 
-function ingressSpec(
-  { className, hosts, certificateSecret }: Section,
-  routes: GatewayRoute[],
-): kubernetes.types.input.networking.v1.IngressSpec {
+const issuerAnnotations = ["cert-manager.io/cluster-issuer", "cert-manager.io/issuer"];
+
+/** cert-manager skips an Ingress that names no Secret. */
+function certificateSecretOf({ certificateSecret, gateway, annotations = {} }: Section): string | undefined {
+  const isIssued = gateway === undefined && issuerAnnotations.some((key) => key in annotations);
+  return certificateSecret?.secretName ?? (isIssued ? "routes-tls" : undefined);
+}
+
+/** Clouds' load balancers would use NodePorts, which Services have only by a patch. */
+const targetsPods = ({ patches }: Sections): boolean => !JSON.stringify(patches ?? []).includes('"NodePort"');
+
+function controllerAnnotations(sections: Sections): Annotations {
+  const controller = controllerOf(sections.ingress);
+  // GKE ignores ingressClassName.
+  if (controller === "gke") return { "kubernetes.io/ingress.class": sections.ingress?.className ?? "" };
+  return controller === "alb" && targetsPods(sections) ? { [`${albPrefix}target-type`]: "ip" } : {};
+}
+
+/** What the controller needs at a service's Service. */
+export function backendAnnotations(service: string, sections: Sections): Annotations | undefined {
+  const { ingress, services } = sections;
+  const isBehindGke = ingress?.className !== undefined && controllerOf(ingress) === "gke" && isRouted(service, services);
+  return isBehindGke && targetsPods(sections) ? { "cloud.google.com/neg": '{"ingress":true}' } : undefined;
+}
+
+const accepted = ['@.type=="Accepted"', '@.status=="True"', "@.observedGeneration==$.metadata.generation"].join("&&");
+const untilAccepted = { "pulumi.com/waitFor": `jsonpath={.status.parents[*].conditions[?(${accepted})].status}=True` };
+
+function createHttpRoute(ingress: Section, route: GatewayRoute, { namespace, options }: Place): void {
+  // Timeouts are optional in the Gateway API, and GKE rejects a route that has them.
+  const hasTimeouts = controllerOf(ingress) !== "gke";
+  const streams: Annotations = isStream(route) || !hasTimeouts ? { "omega-policies/streams": "the Gateway ends them" } : {};
+  // Rules have names only since version 1.4 of the Gateway API.
+  const rules = httpRouteRules({ ...route, timeoutMilliseconds: routeBounds.timeoutMilliseconds[1] }).map(
+    ({ name: _name, timeouts, ...rule }) => ({ ...rule, timeouts: hasTimeouts ? timeouts : undefined }),
+  );
+  const parentRefs = [{ namespace: ingress.namespace, ...ingress.gateway }];
+  const awaited = ingress.annotations?.["pulumi.com/skipAwait"] === "true" ? {} : untilAccepted;
+  const args = {
+    apiVersion: "gateway.networking.k8s.io/v1",
+    kind: "HTTPRoute",
+    metadata: { name: route.name, namespace, annotations: { ...awaited, ...streams, ...ingress.annotations } },
+    spec: { parentRefs, hostnames: routeHosts(route, ingress.hosts), rules },
+  };
+  new kubernetes.apiextensions.CustomResource(`ingress-route-${route.name}`, args, options);
+}
+
+/** ingress-nginx 1.12 refuses the whole Ingress for other characters in a Prefix. Its own type is a prefix too. */
+const pathTypeOf = (path: string, ingress: Section): string =>
+  controllerOf(ingress) === "nginx" && /[^\w/-]/.test(path) ? "ImplementationSpecific" : "Prefix";
+
+function ingressSpec(ingress: Section, routes: GatewayRoute[]): kubernetes.types.input.networking.v1.IngressSpec {
+  const { className, hosts } = ingress;
   const used = [...new Set(routes.flatMap((route) => routeHosts(route, hosts)))];
   const pathsOf = (host: string): kubernetes.types.input.networking.v1.HTTPIngressPath[] =>
     routes
@@ -129,13 +118,16 @@ function ingressSpec(
       .flatMap(({ path, backends }) =>
         backends.map(({ service, port }) => ({
           path,
-          pathType: "Prefix",
+          pathType: pathTypeOf(path, ingress),
           backend: { service: { name: service, port: { number: port } } },
         })),
       );
+  const secretName = certificateSecretOf(ingress);
+  // GKE takes managed certificates from annotations, and fails at an entry without a Secret.
+  const hasTls = secretName !== undefined || controllerOf(ingress) !== "gke";
   return {
     ingressClassName: className,
-    tls: [{ hosts: used, secretName: certificateSecret?.secretName }],
+    tls: hasTls ? [{ hosts: used, secretName }] : undefined,
     rules: used.map((host) => ({ host, http: { paths: pathsOf(host) } })),
   };
 }

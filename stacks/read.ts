@@ -21,6 +21,7 @@ import { edgeWarnings } from "./edge/plan";
 import { eventArchiveWarnings } from "./events/archive";
 import { eventsWarnings } from "./events/events";
 import { schemaWarnings } from "./events/schemas";
+import { ingressWarnings } from "./ingress-rules";
 import type { PlatformConfig, RelatedStacks } from "./configuration/platform-config";
 import { bucketWarnings, originWarnings } from "./configuration/reach-warnings";
 import { sampleWarnings } from "./configuration/sample-values";
@@ -108,6 +109,7 @@ export function readConfiguration(
     ...eventsWarnings(sections),
     ...eventArchiveWarnings(sections, previous.volumes?.archive),
     ...schemaWarnings(sections),
+    ...ingressWarnings(sections),
     ...poolWarnings(sections),
     ...backupHourWarnings(sections),
     ...backupWarnings(sections),

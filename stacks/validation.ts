@@ -22,7 +22,7 @@ import { foundationErrors } from "./foundation/foundation";
 import { nodePoolErrors } from "./foundation/node-pools";
 import { sourceErrors } from "./foundation/sources";
 import { gatewayErrors } from "./gateway";
-import { ingressErrors } from "./ingress";
+import { ingressErrors } from "./ingress-rules";
 import { isolationErrors } from "./configuration/isolation";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { egressErrors } from "./configuration/egress";

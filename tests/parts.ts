@@ -224,9 +224,9 @@ export const longParts: Record<string, LongPart> = {
     isSerial: true,
   },
   ingress: {
-    covers: "`init --from` or `omega:ingress`. A Compose file answers through Traefik, with a preview beside it",
+    covers: "`init --from` or `omega:ingress`. A Compose file answers through Traefik, with a certificate by ACME and a preview beside it",
     files: ["long/ingress"],
-    nodeTools: [...toolsOfNodes, "traefik"],
+    nodeTools: [...toolsOfNodes, "traefik", "pebble", "cert-manager-acme", ownProvider],
     isSerial: true,
   },
   kind: {

@@ -25,6 +25,10 @@ export const paths = {
   apiServer: "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes",
   storageClasses: "/apis/storage.k8s.io/v1/storageclasses",
   ingressClasses: "/apis/networking.k8s.io/v1/ingressclasses",
+  ingresses: "/apis/networking.k8s.io/v1/ingresses",
+  clusterIssuers: "/apis/cert-manager.io/v1/clusterissuers",
+  gatewayClasses: "/apis/gateway.networking.k8s.io/v1/gatewayclasses",
+  httpRoutes: "/apis/gateway.networking.k8s.io/v1/httproutes",
   gateways: "/apis/gateway.networking.k8s.io/v1/gateways",
 };
 
@@ -33,6 +37,8 @@ export const error = (reason: string, set?: Settings): Finding[] => [{ level: "e
 export const textAt = (value: unknown, path: string): string => textOf(at(value, path)) ?? "";
 export const listAt = (value: unknown, path = "items"): Settings[] => itemsOf(at(value, path)).filter(isRecord);
 export const nameOf = (object: unknown): string => textAt(object, "metadata.name");
+export const namespaceOf = (object: unknown): string => textAt(object, "metadata.namespace");
+export const titleOf = (object: unknown): string => `${namespaceOf(object)}/${nameOf(object)}`;
 export const ofKind = ({ objects }: Case, kind: string): Settings[] => objects.filter((each) => each.kind === kind);
 export const distinct = (texts: string[]): string[] => [...new Set(texts)].filter((text) => text !== "").sort();
 /** Each map in a value, at any depth. */

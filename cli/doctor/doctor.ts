@@ -9,7 +9,8 @@ import type { Stack } from "../../stack-file/stack";
 import type { Settings } from "../../stack-file/values";
 import { Kubectl } from "../operate/kubectl";
 import { at, type Case, distinct, type Finding, mapsIn, paths, type Rule, textAt } from "./case";
-import { apiServer, gateway, ingressClass, loadBalancers } from "./network";
+import { ingressRules } from "./ingress";
+import { apiServer, loadBalancers } from "./network";
 import { placement, storage } from "./nodes";
 import { istioCni, kindRules, operators, ownNamespace, twice } from "./operators";
 
@@ -20,7 +21,7 @@ export type Answers = Record<string, Settings | Error>;
 /** All that speaks against a stack in a cluster, each once. A rule that reads a refused answer has no verdict. */
 export function findings(given: Case, answers: Answers): Finding[] {
   const all = versionFindings(given.version);
-  const others = [ownNamespace, istioCni, placement, storage, loadBalancers, ingressClass, gateway, apiServer];
+  const others = [ownNamespace, istioCni, placement, storage, loadBalancers, ...ingressRules, apiServer];
   for (const rule of [...twice, ...kindRules(given), ...others]) all.push(...applyRule(rule, given, answers));
   const byContent = new Map(all.map((each) => [JSON.stringify(each), each]));
   return [...byContent.values()];

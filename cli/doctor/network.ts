@@ -1,11 +1,7 @@
 import { BlockList, isIPv6 } from "node:net";
-import { isDeepStrictEqual } from "node:util";
-import { itemsOf, recordOf, type Settings } from "../../stack-file/values";
-import { matchesSelector } from "../shared/selectors";
-import { at, distinct, error, listAt, mapsIn, nameOf, ofKind, paths, type Rule, textAt } from "./case";
+import { itemsOf, type Settings } from "../../stack-file/values";
+import { at, distinct, error, listAt, mapsIn, namespaceOf, ofKind, paths, type Rule, textAt, titleOf } from "./case";
 
-const namespaceOf = (object: unknown): string => textAt(object, "metadata.namespace");
-const titleOf = (object: unknown): string => `${namespaceOf(object)}/${nameOf(object)}`;
 const classOf = (service: unknown): string => textAt(service, "spec.loadBalancerClass");
 const addressesOf = (service: Settings): Settings[] => listAt(service, "status.loadBalancer.ingress");
 const portsOf = (service: Settings): unknown[] => listAt(service, "spec.ports").map(({ port }) => port);
@@ -29,47 +25,6 @@ export const loadBalancers: Rule = (given, read) =>
     const advice = classOf(own) ? "Check gateway.loadBalancer.className" : `Install e.g. MetalLB, ${instead}`;
     return [{ level: alike[0] ? "error" : "unknown", reason: `${start}, and no such Service has one yet. ${advice}` }];
   });
-
-export const ingressClass: Rule = ({ sections }, read) => {
-  const { className, namespace, annotations } = recordOf(sections.ingress);
-  // GKE's controller has no IngressClass, and reads this.
-  if (typeof className !== "string" || recordOf(annotations)["kubernetes.io/ingress.class"] === className) return [];
-  const classes = listAt(read(paths.ingressClasses));
-  const chosen = classes.find((each) => nameOf(each) === className);
-  const home = textAt(chosen ?? classes[0], 'metadata.annotations["meta.helm.sh/release-namespace"]');
-  const moved = home !== "" && home !== namespace && { "ingress.namespace": home };
-  if (classes.length === 0) return error("there is no IngressClass. Install a controller, or use ingress.gateway");
-  const reason = `there is no IngressClass ${className}, only ${classes.map(nameOf).join(", ")}`;
-  if (chosen === undefined) return error(reason, { "ingress.className": nameOf(classes[0]), ...moved });
-  const isClosed = at(sections, "networkPolicy.enabled") === true;
-  return moved && isClosed ? error(`NetworkPolicies don't admit ${home}, where Helm put ${className}`, moved) : [];
-};
-
-/** The listener of `ingress.gateway` must take the stack's routes. */
-export const gateway: Rule = (given, read) => {
-  const ingress = recordOf(given.sections.ingress);
-  const own = given.namespace;
-  if (ingress.gateway === undefined) return [];
-  const { name, namespace = ingress.namespace, sectionName } = recordOf(ingress.gateway);
-  const isOwn = (each: Settings) => nameOf(each) === own;
-  const home = () => ofKind(given, "Namespace").find(isOwn) ?? listAt(read(paths.namespaces)).find(isOwn);
-  const labels = () => ({ ...recordOf(at(home(), "metadata.labels")), "kubernetes.io/metadata.name": own });
-  const listeners = listAt(read(paths.gateways)).flatMap((each) =>
-    listAt(each, "spec.listeners").map((listener) => {
-      const { from, selector } = recordOf(at(listener, "allowedRoutes.namespaces"));
-      const admits =
-        from === "Selector" ? matchesSelector(selector, labels()) : from === "All" || namespaceOf(each) === own;
-      const key = { name: nameOf(each), namespace: namespaceOf(each), sectionName: listener.name };
-      return { key, admits, isSecure: listener.protocol === "HTTPS" };
-    }),
-  );
-  const chosen = listeners.find(({ key }) => isDeepStrictEqual(key, { name, namespace, sectionName }));
-  if (chosen?.admits === true) return [];
-  const other = listeners.find(({ admits, isSecure }) => admits && isSecure);
-  const fault = chosen === undefined ? "doesn't exist" : `admits no routes from the namespace ${own}`;
-  const reason = `the Gateway's listener ${[namespace, name, sectionName].join("/")} ${fault}`;
-  return other ? error(reason, { "ingress.gateway": other.key }) : error(`${reason}. No other one fits: change it`);
-};
 
 function contains(cidr: unknown, address: string): boolean {
   const [network = "", bits] = String(cidr).split("/");

@@ -23,6 +23,8 @@ export interface AgenticServiceArgs extends WorkloadArgs {
   targetPort?: pulumi.Input<number>;
   /** Protocol of the port. tcp is for all that isn't HTTP. Default http1. */
   protocol?: pulumi.Input<Protocol>;
+  /** Further annotations of its Service, e.g. for a load balancer. Default none. */
+  serviceAnnotations?: DeepInput<Record<string, string>>;
   /** Further ports. */
   ports?: DeepInput<FurtherPort[]>;
   /**

@@ -105,7 +105,8 @@ function timeoutSeconds({ rolloutSeconds, minReadySeconds = 0, replicas }: Servi
 export function createAddress(service: ServiceObjects): kubernetes.core.v1.Service | undefined {
   const { name, contract, ports, selector, selecting, metadata, child } = service;
   if (service.port === noPort) return undefined;
-  const annotations = derived(contract, (known) => ({
+  const annotations = derived([contract, service.serviceAnnotations], ([known, further]) => ({
+    ...further,
     ...contractAnnotations(known),
     ...selecting,
     "pulumi.com/skipAwait": "true",

@@ -15,6 +15,7 @@ import type { RegionCloud } from "../foundation/cluster";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { registryNodes } from "../events/schema-registry";
 import { gatewayName, isRouted } from "../gateway";
+import { backendAnnotations } from "../ingress";
 import { revisionForJobs } from "./after-jobs";
 import { servicesBeforeJobs } from "./before-jobs";
 import { isAwaited } from "../../stack-file/images";
@@ -111,6 +112,7 @@ function serviceArgs(
     stores: [...(workload.stores ?? []), ...settingsOf(service, contractOf(service), config)],
     replicas: isAwaited(service.image) ? { min: 0, max: 0 } : service.replicas,
     revision: revisionForJobs(service, config),
+    serviceAnnotations: backendAnnotations(name, config),
     tier: pool?.tier,
     isAutoscaled: isAutoscaled(service),
     consumerLag: lag && { ...lag, ...consumerLag },

@@ -142,6 +142,24 @@ export const catalog = {
     program: "bin/traefik",
     diskMegabytes: 200,
   },
+  // Let's Encrypt's ACME server for tests.
+  pebble: { version: "system", sources: [debianPackages(["pebble"])], program: "usr/bin/pebble", diskMegabytes: 20 },
+  "cert-manager-acme": {
+    version: certManagerVersion,
+    sources: [
+      goProgram("github.com/cert-manager/cert-manager", {
+        main: readFileSync(join(__dirname, "cert-manager-acme.go"), "utf8"),
+        // Without the solver for DNS-01, which needs the SDKs of all clouds.
+        changes: {
+          "pkg/controller/acmechallenges/controller.go": {
+            '\t"github.com/cert-manager/cert-manager/pkg/issuer/acme/dns"\n': "",
+            "c.dnsSolver, err = dns.NewSolver(ctx)": "",
+          },
+        },
+      }),
+    ],
+    diskMegabytes: 66,
+  },
   // The bucket of PostgreSQL's backups.
   weed: {
     version: "4.18",

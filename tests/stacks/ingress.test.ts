@@ -43,7 +43,7 @@ test("routes become one Ingress, whose proxy reaches only their ports, and nothi
     },
   ]);
   const from = [{ namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "proxies" } } }];
-  expect(resources.filter(({ name }) => name.startsWith("ingress-to-")).map(({ props }) => props.spec)).toEqual(
+  expect(resources.filter(({ name }) => /^ingress-to-\w+$/.test(name)).map(({ props }) => props.spec)).toEqual(
     ["web", "api"].map((name) => ({
       podSelector: { matchLabels: { "app.kubernetes.io/name": name } },
       policyTypes: ["Ingress"],
@@ -101,4 +101,44 @@ test.each<[object, string]>([
   [{ gateway: { hosts, sources: ["internet"] } }, "needs Istio, because gateway needs it"],
 ])("%j is refused", async (sections, message) => {
   await expect(stack(sections).plan("dev")).rejects.toThrow(message);
+});
+
+test("an issuer's annotation gives the Secret a name, and admits the solver", async () => {
+  const annotations = { "cert-manager.io/cluster-issuer": "letsencrypt" };
+  const { objects } = await stack({ ingress: { ...place, className: "traefik", annotations } }).plan("dev");
+  expect(objects("Ingress")).toMatchObject([{ spec: { tls: [{ secretName: "routes-tls" }] } }]);
+  expect(JSON.stringify(objects("NetworkPolicy"))).toContain("acme.cert-manager.io/http01-solver");
+});
+
+test.each([
+  ["nginx", "ImplementationSpecific"],
+  ["traefik", "Prefix"],
+])("%s gets a path with a dot as %s", async (className, pathType) => {
+  const { objects } = await stack({ ...routed({ path: "/.well-known" }), ingress: { ...place, className } }).plan("dev");
+  expect(objects("Ingress")).toHaveProperty("0.spec.rules.0.http.paths.0.pathType", pathType);
+});
+
+test("GKE's Ingress has its class as an annotation, no TLS without a Secret, and reaches the pods", async () => {
+  const { objects, resources } = await stack({ ingress: { ...place, className: "gce" } }).plan("dev");
+  expect(objects("Ingress")).toMatchObject([{ metadata: { annotations: { "kubernetes.io/ingress.class": "gce" } } }]);
+  expect(objects("Ingress")).not.toHaveProperty("0.spec.tls");
+  expect(JSON.stringify(objects("Service")).match(/cloud.google.com\/neg/g)).toHaveLength(2);
+  expect(JSON.stringify(objects("NetworkPolicy"))).toContain("35.191.0.0/16");
+  expect(evaluate(resources)).toEqual([]);
+});
+
+test("GKE's Gateway gets no timeouts", async () => {
+  const { objects, resources } = await stack({ ingress: { ...gateway, controller: "gke" } }).plan("dev");
+  expect(objects("HTTPRoute")).toHaveLength(2);
+  expect(JSON.stringify(objects("HTTPRoute"))).not.toContain("timeouts");
+  expect(evaluate(resources)).toEqual([]);
+});
+
+test("an ALB targets the pods, and asks for what only the user knows", async () => {
+  const alb = { ...place, className: "alb" };
+  const asked = /allowedCidrs.*scheme.*certificate-arn/s;
+  const { objects, warnings } = await stack({ ingress: alb }).plan("dev");
+  expect(objects("Ingress")).toMatchObject([{ metadata: { annotations: { "alb.ingress.kubernetes.io/target-type": "ip" } } }]);
+  expect(warnings).toMatch(asked);
+  await expect(stack({ ingress: { ...alb, controller: "alb" } }).plan("dev")).rejects.toThrow("allowedCidrs");
 });

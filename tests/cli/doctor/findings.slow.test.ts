@@ -282,6 +282,39 @@ describe("an ingress", () => {
     );
   });
 
+  const classOf = (name: string, controller: string) => ({
+    [paths.ingressClasses]: list({ ...named(name), spec: { controller } }),
+  });
+
+  test("is written for the controller behind its class", async () => {
+    const behind = (name: string, controller: string) => examined(stack({ className: name }), classOf(name, controller));
+    expect(await behind("public", "k8s.io/ingress-nginx")).toMatchObject([{ set: { "ingress.controller": "nginx" } }]);
+    expect(await behind("public", "example.com/own")).toEqual(one("unknown", "example.com/own"));
+    expect(await behind("alb", "ingress.k8s.aws/alb")).toEqual([
+      ...one("error", "networkPolicy.allowedCidrs"),
+      ...one("warning", "internal"),
+      ...one("warning", "HTTPS"),
+    ]);
+    expect(await examined(stack({ className: "gce" }), {}, "v1.35.1-gke.1")).toEqual([]);
+  });
+
+  test("needs its issuer, and a host that no other namespace serves", async () => {
+    const given = await planned(stack({ className: "traefik", annotations: { "cert-manager.io/cluster-issuer": "acme" } }));
+    const spec = { rules: [{ host: "shop.example.com", http: { paths: [{ path: "/" }] } }] };
+    const beside = (namespace: string, issuer: string) =>
+      findings(given, {
+        ...good,
+        ...classOf("traefik", "traefik.io/ingress-controller"),
+        [paths.ingresses]: list({ ...named("routes", { namespace }), spec }),
+        [paths.clusterIssuers]: list(named(issuer)),
+      });
+    expect(beside("dev", "acme")).toEqual([]);
+    expect(beside("prod", "other")).toEqual([
+      ...one("error", "no ClusterIssuer acme"),
+      ...one("error", "prod/routes already serves shop.example.com/"),
+    ]);
+  });
+
   const gateways = (namespaces: Record<string, object | undefined>) => {
     const listeners = Object.entries(namespaces).map(([name, each]) => ({
       name,
@@ -290,7 +323,7 @@ describe("an ingress", () => {
     }));
     return {
       ...api("gateway.networking.k8s.io/v1", "HTTPRoute"),
-      [paths.gateways]: list({ ...named("public", { namespace: "proxies" }), spec: { listeners } }),
+      [paths.gateways]: list({ ...named("public", { namespace: "proxies" }), spec: { gatewayClassName: "global", listeners } }),
     };
   };
   const attached = stack({ gateway: { name: "public", sectionName: "https" } });
@@ -299,6 +332,12 @@ describe("an ingress", () => {
     expect(await mended(attached, gateways({ ...first, open: { from: "All" } }))).toEqual({
       "ingress.gateway": { name: "public", namespace: "proxies", sectionName: "open" },
     });
+  });
+
+  test("GKE is known behind a Gateway", async () => {
+    const classes = list({ ...named("global"), spec: { controllerName: "networking.gke.io/gateway" } });
+    const answers = { ...gateways({ https: { from: "All" } }), [paths.gatewayClasses]: classes };
+    expect(await mended(attached, answers)).toEqual({ "ingress.controller": "gke" });
   });
 
   test("a listener's selector sees the labels that the namespace will have", async () => {

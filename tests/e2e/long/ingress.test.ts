@@ -1,6 +1,8 @@
+import { once } from "node:events";
 import { readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
 import { join } from "node:path";
+import { connect } from "node:tls";
 import { parseDocument, stringify } from "yaml";
 import { addCompose } from "../../../cli/init/from-compose";
 import { projectFrom } from "../../../cli/init/template";
@@ -13,8 +15,10 @@ import { forwardService, importImages, realCluster } from "../../../cli/rehearsa
 import { provideNodeTools } from "../../../cli/rehearsal/cluster/nodes/tools";
 import { controlPlaneOptions } from "../../../cli/rehearsal/environment";
 import { rehearsalPaths } from "../../../cli/rehearsal/shared/paths";
+import { realProvider } from "../../harness/real-provider";
 import { provideTools } from "../../harness/tools";
 import { ProjectCopy, run, succeeded } from "../support";
+import { acmeImages, acmeObjects } from "./acme";
 
 // From a Compose file to an answer through Traefik: in real pods, with enforced NetworkPolicies and without a mesh. Each test goes on
 // from the one before it.
@@ -44,6 +48,7 @@ function onNodes(): void {
   const file = (name: string) => join(project.root, name);
   const update = (stack: string) => succeeded(project.update({ stack, environment: { OMEGA_NODES: "real" } }));
   const section = { namespace: "traefik", hosts: ["notes.example.com"], previews: { domain: "preview.example.com" } };
+  const hosts = ["notes.example.com", "pr-1.preview.example.com"];
   let port = 0;
 
   const ask = (host: string, path: string, body?: string) => {
@@ -104,6 +109,7 @@ function onNodes(): void {
     );
     const metadata = { name: "traefik", namespace: "traefik", labels: { app: "traefik" } };
     const args = [
+      "--entrypoints.http.address=:8000",
       ...["--entrypoints.https.address=:8443", "--entrypoints.https.http.tls=true", "--global.checknewversion=false"],
       ...["--providers.kubernetesingress", "--providers.kubernetesgateway"],
     ];
@@ -114,7 +120,7 @@ function onNodes(): void {
     const object = (apiVersion: string, kind: string, spec: object) => ({ apiVersion, kind, metadata, spec });
     await apply(
       object("v1", "Pod", { serviceAccountName: "traefik", containers: [{ name: "traefik", image, args }] }),
-      object("v1", "Service", { selector: metadata.labels, ports: [{ port: 8443 }] }),
+      object("v1", "Service", { selector: metadata.labels, ports: [{ name: "https", port: 8443 }, { name: "http", port: 80, targetPort: 8000 }] }),
       object("networking.k8s.io/v1", "IngressClass", { controller: "traefik.io/ingress-controller" }),
       object("gateway.networking.k8s.io/v1", "GatewayClass", { controllerName: "traefik.io/gateway-controller" }),
       object("gateway.networking.k8s.io/v1", "Gateway", { gatewayClassName: "traefik", listeners: [listener] }),
@@ -122,6 +128,8 @@ function onNodes(): void {
     await inTraefik("wait", "--for=condition=Ready", "pod/traefik", "--timeout=120s");
     const address = await inTraefik("get", "service", "traefik", "-o", "jsonpath={.spec.clusterIP}");
     port = await forwardService(cluster, { name: "traefik", address, port: 8443 }, tools);
+    importImages(cluster, await acmeImages(project.root), tools);
+    await apply(...(await acmeObjects(project, { ip: address, hostnames: hosts })));
   });
   afterAll(() => project.remove());
 
@@ -136,7 +144,7 @@ function onNodes(): void {
     const output = addCompose(files, [file("compose.yaml")], project.root, new Date());
     secretPath = /--path (\S+)/.exec(output)?.[1] ?? "";
     writeFileSync(file("Pulumi.notes.yaml"), String(files.get("Pulumi.dev.yaml")));
-    setIngress({ ...section, className: "traefik" });
+    setIngress({ ...section, className: "traefik", annotations: { "cert-manager.io/cluster-issuer": "letsencrypt" } });
     await setSecret("notes", "new-password");
     await update("notes");
     await answers("notes.example.com", 200);
@@ -156,14 +164,43 @@ function onNodes(): void {
     expect((await ask("notes.example.com", "/env")).body).not.toContain("PREVIEW_HOST");
   });
 
+  async function isFromPebble(servername: string): Promise<boolean> {
+    const socket = connect({ host: "127.0.0.1", port, servername, rejectUnauthorized: false });
+    await once(socket, "secureConnect");
+    const certificate = socket.getPeerX509Certificate();
+    socket.destroy();
+    return certificate?.checkHost(servername) !== undefined && certificate.issuer.includes("Pebble");
+  }
+
+  test.each(hosts)("%s gets a certificate by ACME under the NetworkPolicies", async (host) => {
+    await waitFor(`the certificate of ${host}`, () => isFromPebble(host), 180);
+    expect((await ask(host, "/api/info")).status).toBe(200);
+  });
+
   test("both answer through a Gateway too", async () => {
     setIngress({ ...section, gateway: { name: "traefik", sectionName: "https" } });
     for (const stack of ["notes", "pr-1"]) await update(stack);
     expect(await project.kubectl("get", "ingresses", "--all-namespaces", "-o", "name")).toBe("");
     const accepted = '{.items[*].status.parents[*].conditions[?(@.type=="Accepted")].status}';
     const routes = () => project.kubectl("get", "httproutes", "--all-namespaces", "-o", `jsonpath=${accepted}`);
-    await waitFor("two accepted routes", async () => (await routes()) === "True True", 90);
-    for (const host of ["notes.example.com", "pr-1.preview.example.com"]) await answers(host, 200);
+    expect(await routes()).toBe("True True");
+    for (const host of hosts) await answers(host, 200);
+  });
+
+  test("with Pulumi's own provider, an update fails while the Gateway doesn't accept a route", async () => {
+    await realProvider(file("provider"));
+    const variables = `${await project.exports("notes")}\nexport PATH=${file("provider")}:$PATH`;
+    const attachTo = (sectionName: string) => {
+      const annotations = { "pulumi.com/timeoutSeconds": "30" };
+      setIngress({ ...section, gateway: { name: "traefik", sectionName }, annotations });
+      const line = `${variables}\npulumi up --stack notes --yes --skip-preview`;
+      return run("bash", ["-c", line], { cwd: project.root, env: project.environment() });
+    };
+    const refused = await attachTo("missing");
+    expect(refused.output).toMatch(/ingress-route-web.*failed/);
+    expect(refused.code).not.toBe(0);
+    await succeeded(attachTo("https"));
+    await answers("notes.example.com", 200);
   });
 
   test("only its NetworkPolicy admits Traefik", async () => {
