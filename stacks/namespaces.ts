@@ -7,6 +7,7 @@ import {
   Isolation,
   isolationLabel,
   MeshNamespace,
+  PodSecurity,
 } from "../components";
 import { previewLabel } from "../components/gateway/previews";
 import { stackLabel } from "../components/kubernetes/names";
@@ -65,7 +66,7 @@ export function buildNamespaces(
   const registry = config.imageRegistry === undefined ? {} : { imageRegistry: config.imageRegistry };
   const keepsVolumes = (namespace: string): boolean =>
     protectsData(config) &&
-    config.services.some(({ name, volumes = [] }) => volumes.length > 0 && namespaceOf(name, config) === namespace);
+    config.services.some(({ name, volumes = [], sharedVolumes = [] }) => volumes.length + sharedVolumes.length > 0 && namespaceOf(name, config) === namespace);
   const owner = prefixedName(config.namespacePrefix, pulumi.getStack());
   const shared = new MeshNamespace(
     config.namespace,
@@ -80,6 +81,7 @@ export function buildNamespaces(
       },
       inMesh: hasMesh(config),
       networkPolicy: config.networkPolicy,
+      allowsBaseline: config.services.some(({ podSecurity }) => podSecurity === PodSecurity.Baseline),
       allowsExperiments: config.chaos?.enabled === true,
       ...registry,
     },

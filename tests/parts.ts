@@ -229,6 +229,12 @@ export const longParts: Record<string, LongPart> = {
     nodeTools: [...toolsOfNodes, "traefik", "pebble", "cert-manager-acme", ownProvider],
     isSerial: true,
   },
+  compose: {
+    covers: "`init --from`, `podSecurity`, `headless` or `sharedVolumes`. Images with the usual habits start without an edit",
+    files: ["long/compose"],
+    nodeTools: [...toolsOfNodes, ...builder],
+    isSerial: true,
+  },
   kind: {
     covers: "`--nodes kind`, or the version of kind",
     files: ["long/kind"],

@@ -1,5 +1,5 @@
 /** Reads files of variables: `.env`, and those of `env_file`. */
-import { interpolate, type Variables } from "./interpolation";
+import { interpolate, type Variables, withinLimit } from "./interpolation";
 import { Item, readNamedFile } from "./item";
 
 const blanks = String.raw`[ \t]*`;
@@ -18,14 +18,17 @@ const statement = new RegExp(`${comment}|${assignment}|${anythingElse}`, "gm");
 export function readVariables(file: string, at: Item, outer: Variables, found = new Map<string, Item>()): Variables {
   const text = readNamedFile(file, at);
   const variables: Variables = { ...outer, get: (name, place) => outer.get(name, place) ?? found.get(name)?.text };
+  let line = 1;
+  let counted = 0;
   for (const { groups = {}, index } of text.matchAll(statement)) {
     const { name, wrong } = groups;
-    const line = text.slice(0, index).split("\n").length;
+    line += text.slice(counted, index).split("\n").length - 1;
+    counted = index;
     const place = new Item(null, { ...at.source, file }, line, name);
     if (wrong !== undefined) place.error("must be NAME=value, with each quote closed");
     if (name === undefined) continue;
     const value = writtenValue(groups, variables, place) ?? outer.get(name, place);
-    if (value !== undefined) found.set(name, place.with(value));
+    if (value !== undefined) found.set(name, place.with(withinLimit(value, place)));
   }
   return variables;
 }
@@ -67,6 +70,6 @@ export function readRawVariables(file: string, at: Item, outer: Variables, found
       continue;
     }
     const value = written ?? outer.get(name, place);
-    if (value !== undefined) found.set(name, place.with(value));
+    if (value !== undefined) found.set(name, place.with(withinLimit(value, place)));
   }
 }

@@ -1,6 +1,7 @@
 import { amount, seconds } from "./amounts";
+import { roleAfter, withHosts } from "./calls";
+import type { Context } from "./context";
 import type { Item } from "./item";
-import type { Secrets } from "./secrets";
 
 export interface HealthCheck {
   /** The service's key `health`. */
@@ -19,7 +20,7 @@ export function healthTestOf(check: Item): string[] | undefined {
   return isOff ? undefined : words;
 }
 
-export function healthOf(check: Item, secrets: Secrets): HealthCheck | undefined {
+export function healthOf(check: Item, { secrets, parts }: Context): HealthCheck | undefined {
   const [kind, ...words] = healthTestOf(check) ?? [];
   if (kind === undefined) return undefined;
   const interval = amount(check.get("interval"), seconds) ?? 30;
@@ -33,7 +34,8 @@ export function healthOf(check: Item, secrets: Secrets): HealthCheck | undefined
   }
   if (!/^CMD(-SHELL)?$/.test(kind) || words.length === 0) check.error("test must be CMD or CMD-SHELL with a command");
   check.changed("runs at least every 10 s, and six failures in a row restart the container");
-  const argv = kind === "CMD" ? words : ["/bin/sh", "-c", line];
+  const written = kind === "CMD" ? words : ["/bin/sh", "-c", line];
+  const argv = written.map((word, index) => withHosts(word, check, parts, roleAfter(written[index - 1])));
   return {
     health: {
       // Kubernetes would expand $$ and $(NAME).

@@ -1,6 +1,8 @@
 import { existsSync } from "node:fs";
-import { relative, resolve } from "node:path";
+import { relative } from "node:path";
+import { withHosts } from "./calls";
 import type { Context } from "./context";
+import { dockerfilePath, findBuild } from "./dockerfile";
 import { type Item, pathOf } from "./item";
 import type { Part } from "./parts";
 import { valuesOf } from "./project";
@@ -8,19 +10,19 @@ import { valuesOf } from "./project";
 /** A workload's key `image` or `build`. */
 export function imageOf({ item }: Part, context: Context): { image?: string; build?: unknown } {
   const image = item.get("image").text || undefined;
-  const build = findBuild(item, image, context);
+  const build = findBuild(item, context.parts);
   if (build === undefined) {
     if (image === undefined) item.error("needs image or build");
     return { image };
   }
   const sources = pathOf(build.get("context"));
   const dockerfile = build.get("dockerfile").text;
-  if (!existsSync(resolve(sources, dockerfile ?? "Dockerfile"))) {
+  if (!existsSync(dockerfilePath(build))) {
     if (image !== undefined) {
       build.leftOut("has no Dockerfile on this machine, so the image is pulled");
       return { image };
     }
-    build.leftOut("has no Dockerfile on this machine: add one");
+    build.stops("has no Dockerfile on this machine: add one");
   }
   const args = argumentsOf(build, context);
   const target = build.get("target").text;
@@ -30,21 +32,14 @@ export function imageOf({ item }: Part, context: Context): { image?: string; bui
   return { build: needsLongForm ? { context: path, dockerfile, target, args } : path };
 }
 
-/** The service's own `build`, or that of another service with the same image. */
-function findBuild(service: Item, image: string | undefined, { parts }: Context): Item | undefined {
-  const all = parts.map(({ item }) => item);
-  const alike = image === undefined ? [] : all.filter((other) => other.get("image").text === image);
-  return [service, ...alike].map((each) => each.get("build")).find(({ isSet }) => isSet);
-}
-
-function argumentsOf(build: Item, { project, secrets }: Context): Record<string, string> | undefined {
+function argumentsOf(build: Item, { project, parts, secrets }: Context): Record<string, string> | undefined {
   const args = new Map<string, string>();
   for (const [name, at] of valuesOf(build.get("args"), project.variables)) {
     const { text } = at;
     if (text === undefined || secrets.isWhole(name, at) || secrets.isIn(text)) {
       at.leftOut("has no value, or a secret that the image would show");
     } else {
-      args.set(name, text);
+      args.set(name, withHosts(text, at, parts, name));
     }
   }
   return args.size === 0 ? undefined : Object.fromEntries(args);

@@ -1,5 +1,6 @@
 /** https://compose-spec.github.io/compose-spec/12-interpolation.html */
 import type { Item } from "./item";
+import { limits } from "./limits";
 
 export interface Variables {
   get: (name: string, at: Item) => string | undefined;
@@ -13,14 +14,30 @@ const bareReference = /^\$(?<name>\w+)$/;
 /** Matches `${NAME}`, and forms such as `${NAME:-default}`. */
 const bracedReference = /^\$\{(?<name>[_a-z]\w*)(?:(?<colon>:?)(?<operator>[-+?])(?<operand>.*))?\}$/is;
 
-export function interpolate(text: string, variables: Variables, at: Item): string {
-  const found = referenceStart.exec(text);
-  if (found === null) return text;
-  const [start] = found;
-  const afterStart = found.index + start.length;
-  const end = start === "${" ? afterClosingBrace(text, afterStart) : afterStart;
-  const value = start === "$$" ? "$" : valueOf(text.slice(found.index, end), variables, at);
-  return text.slice(0, found.index) + value + interpolate(text.slice(end), variables, at);
+export function interpolate(text: string, variables: Variables, at: Item, depth = 0): string {
+  if (depth > limits.nesting) {
+    at.error(`has more than ${limits.nesting} variables inside each other`);
+    return "";
+  }
+  let result = "";
+  let rest = text;
+  for (let found = referenceStart.exec(rest); found !== null; found = referenceStart.exec(rest)) {
+    const [start] = found;
+    const afterStart = found.index + start.length;
+    const end = start === "${" ? afterClosingBrace(rest, afterStart) : afterStart;
+    const value = start === "$$" ? "$" : valueOf(rest.slice(found.index, end), variables, at, depth);
+    result += rest.slice(0, found.index) + value;
+    rest = rest.slice(end);
+    if (result.length > limits.valueLength) break;
+  }
+  return withinLimit(result + rest, at);
+}
+
+/** The value, or an empty one and an error if it is too long. */
+export function withinLimit(value: string, at: Item): string {
+  if (value.length <= limits.valueLength) return value;
+  at.error(`has more than ${limits.valueLength / 1024} KiB: put it into the image, or into a file of secrets`);
+  return "";
 }
 
 function afterClosingBrace(text: string, from: number): number {
@@ -33,7 +50,7 @@ function afterClosingBrace(text: string, from: number): number {
   return text.length;
 }
 
-function valueOf(reference: string, variables: Variables, at: Item): string {
+function valueOf(reference: string, variables: Variables, at: Item, depth: number): string {
   const match = bareReference.exec(reference) ?? bracedReference.exec(reference);
   const { name, colon, operator, operand = "" } = match?.groups ?? {};
   if (name === undefined) {
@@ -46,7 +63,7 @@ function valueOf(reference: string, variables: Variables, at: Item): string {
   if (!isSet && operator === "?") at.error(`needs the variable ${name}: set it in .env`);
   if (!isSet && operator === undefined) at.guessed("has a variable that isn't set. It is empty, as in Compose");
   const takesOperand = isSet ? operator === "+" : operator === "-";
-  const value = takesOperand ? interpolate(operand, variables, at) : (given ?? "");
+  const value = takesOperand ? interpolate(operand, variables, at, depth + 1) : (given ?? "");
   if (operator !== "+") {
     variables.inserted.push([name, value]);
     at.inserted.push([name, value]);

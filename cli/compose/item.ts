@@ -1,8 +1,10 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
+import { devNull } from "node:os";
 import { relative, resolve } from "node:path";
+import { limits } from "./limits";
 
 export interface Note {
-  kind: "Error" | "Left out" | "Changed" | "Guessed";
+  kind: "Error" | "Stops" | "Left out" | "Changed" | "Guessed";
   /** A file, a line and a path. */
   place: string;
   /** It never quotes a value, which may be a secret. */
@@ -33,7 +35,9 @@ export class Item {
   ) {}
 
   get place(): string {
-    return `${relative(process.cwd(), this.source.file)}:${this.line}`;
+    // A line break would end a comment in a printed command.
+    const file = relative(process.cwd(), this.source.file).replace(/\p{Cc}/gu, "?");
+    return `${file}:${this.line}`;
   }
 
   get isSet(): boolean {
@@ -93,6 +97,11 @@ export class Item {
     this.note("Error", text);
   }
 
+  /** Notes what will probably keep the application from working. */
+  stops(text: string): void {
+    this.note("Stops", text);
+  }
+
   leftOut(text: string): void {
     this.note("Left out", text);
   }
@@ -112,7 +121,7 @@ export const pathOf = (item: Item, text = item.text ?? "."): string => resolve(i
 export const longForm = (entry: Item, key: string): Item =>
   typeof entry.value === "string" ? entry.with(new Map([[key, entry]])) : entry;
 
-export const unreadable = "names a file that is missing, or is neither UTF-8 nor UTF-16";
+export const unreadable = `names a file that is missing, or is neither UTF-8 nor UTF-16, or has over ${limits.fileBytes / 1024 / 1024} MiB`;
 
 /** Reads a file that an item names. If it is `unreadable`, that is the item's error, and the text is empty. */
 export function readNamedFile(file: string, at: Item): string {
@@ -124,6 +133,9 @@ export function readNamedFile(file: string, at: Item): string {
 /** Reads a file with the line ends of any system. Undefined if the file is `unreadable`. */
 export function readText(file: string): string | undefined {
   try {
+    const status = statSync(file);
+    const hasEnd = status.isFile() || file === devNull;
+    if (!hasEnd || status.size > limits.fileBytes) return undefined;
     const bytes = readFileSync(file);
     const isBigEndian = bytes[0] === 0xfe || bytes[0] === 0;
     if (isBigEndian) bytes.swap16();

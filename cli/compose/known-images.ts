@@ -2,7 +2,7 @@
 
 export interface KnownImage {
   name: RegExp;
-  port: number;
+  port?: number;
   /** Its entry point would switch from root to this user. */
   user?: number;
   /** The user of its Alpine variant, if that is another one. */
@@ -32,6 +32,7 @@ const knownImages: KnownImage[] = [
   { name: /^mongo$/, port: 27_017, user: 999, data: "/data/db" },
   { name: /^rabbitmq$/, port: 5672, user: 999, alpineUser: 100, data: "/var/lib/rabbitmq" },
   { name: /^memcached$/, port: 11_211, user: 11_211 },
+  { name: /^wordpress$/, data: "/var/www/html" },
   { name: /^meilisearch$/, port: 7700 },
   { name: /^clickhouse-server$/, port: 8123 },
   { name: /^(elastic|open)search$/, port: 9200 },
@@ -43,3 +44,7 @@ export function knownImage(reference = ""): KnownImage | undefined {
   const name = reference.replace(/^.*\//, "").replace(/[:@][^/]*$/, "");
   return knownImages.find((each) => each.name.test(name));
 }
+
+/** Images of other publishers may have the same name and port, but another user and other folders. */
+export const isOriginal = (reference = ""): boolean =>
+  /^(docker\.io\/)?((library|valkey|postgis|pgvector)\/)?[^/]+$/.test(reference);

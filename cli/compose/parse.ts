@@ -1,18 +1,27 @@
+import { basename } from "node:path";
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from "yaml";
-import { plainValue } from "../../stack-file/yaml";
+import { mostYamlBytes, oddSpaces, plainValue } from "../../stack-file/yaml";
 import { interpolate, type Variables } from "./interpolation";
 import { Item, longForm, readNamedFile, type Source } from "./item";
+import { limits, tooLargeForStack } from "./limits";
 
 type Entry = [key: string, item: Item];
-
-/** Aliases of aliases can make a small file huge. */
-const mostItems = 100_000;
 
 /** A Compose file: interpolated, without aliases, and in the forms that can be merged. */
 export function parseFile(source: Source, variables: Variables, from: Item): Item {
   const lineCounter = new LineCounter();
-  const document = parseDocument(readNamedFile(source.file, from), { schema: "failsafe", lineCounter });
+  const text = readNamedFile(source.file, from);
+  const document = parseDocument(text, { schema: "failsafe", lineCounter });
   let count = 0;
+  let length = 0;
+
+  function counted(scalar: Item): Item {
+    const wasWithin = length <= mostYamlBytes;
+    length += scalar.text?.length ?? 0;
+    if (length <= mostYamlBytes) return scalar;
+    if (wasWithin) scalar.error(tooLargeForStack);
+    return scalar.with("");
+  }
 
   function lineOf(node: unknown): number {
     const offset = isNode(node) ? node.range?.[0] : undefined;
@@ -23,14 +32,14 @@ export function parseFile(source: Source, variables: Variables, from: Item): Ite
     const node = isAlias(written) ? written.resolve(document) : written;
     const at = new Item(null, source, line, path, isNode(node) ? node.tag : undefined);
     count += 1;
-    if (node === undefined || above.includes(node) || count > mostItems) {
+    if (node === undefined || above.includes(node) || count > limits.items) {
       at.error("has an alias without an anchor, or without an end");
       return at;
     }
     const childOf = (child: unknown, key: string, itsLine: number): Item =>
       itemOf(child, at.with(null, key, itsLine), [...above, node]);
     if (isSeq(node)) return at.with(node.items.map((each) => childOf(each, "", lineOf(each))));
-    if (!isMap(node)) return scalarOf(node, at, variables);
+    if (!isMap(node)) return counted(scalarOf(node, at, variables));
     // Extensions at the top count only where an alias uses them.
     const pairs = node.items.filter(({ key }) => path !== "" || !String(key).startsWith("x-"));
     const entries = pairs.map(({ key, value }): Entry => [String(key), childOf(value, String(key), lineOf(key))]);
@@ -42,6 +51,7 @@ export function parseFile(source: Source, variables: Variables, from: Item): Ite
   if (error !== undefined) {
     // The parser's messages quote the file.
     top.error(`isn't YAML: ${error.code.toLowerCase().replaceAll("_", " ")}`);
+    for (const hint of oddSpaces(basename(source.file), text)) top.error(`is unreadable because ${hint}`);
     return top;
   }
   return longForms(itemOf(document.contents, top, []), []);

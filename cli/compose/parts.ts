@@ -1,7 +1,8 @@
 /** What the services of a Compose file are to each other: names, hosts and jobs. */
+import { builtStage, dockerfilePath, findBuild, type Stage } from "./dockerfile";
 import type { Item } from "./item";
 import { type KnownImage, knownImage } from "./known-images";
-import { type Mounts, mountsOf } from "./mounts";
+import { type Mounts, mountsOf, writtenFolders } from "./mounts";
 import type { Project, Service } from "./project";
 import { wordsOf } from "./words";
 
@@ -16,6 +17,9 @@ export interface Part extends Service, Mounts {
   args: string[] | undefined;
   isJob: boolean;
   known: KnownImage | undefined;
+  /** The path of its Dockerfile, if it is built. */
+  dockerfile: string | undefined;
+  stage: Stage | undefined;
   /** Its variables that become the URL of the platform's PostgreSQL. */
   urls: string[];
 }
@@ -32,30 +36,35 @@ const longestName = 38;
 
 export function partsOf(project: Project): Part[] {
   const taken = new Set(project.services.map(({ key }) => key));
+  const written = writtenFolders(project);
   const allHosts = hostsIn(project);
   return project.services.map((service): Part => {
     const { key, item } = service;
     const name = freeName(key, taken);
     taken.add(name);
     const hosts = allHosts.filter((host) => host.key === key).map(({ alias }) => alias);
-    if (hosts.some((host) => host !== name)) item.changed("only its name in the stack is a host: check for others");
+    if (hosts.some((host) => host !== name)) item.changed("only its name in the stack is a host: check images and code for others");
+    const build = findBuild(item, project.services);
+    const stage = build && builtStage(build);
     return {
       ...service,
       name,
       hosts: [...new Set(hosts)],
       needs: needsOf(item),
       isJob: isJob(service, name, project),
-      known: knownImage(item.get("image").text),
+      known: knownImage(stage?.base ?? item.get("image").text),
+      dockerfile: build && dockerfilePath(build),
+      stage,
       command: wordsOf(item.get("entrypoint")),
       args: wordsOf(item.get("command")),
       urls: [],
-      ...mountsOf(item, project),
+      ...mountsOf(item, project, written),
     };
   });
 }
 
 /** Makes a DNS label of a service's key. */
-function freeName(key: string, taken: ReadonlySet<string>): string {
+export function freeName(key: string, taken: ReadonlySet<string>): string {
   const withLetter = /^[a-z]/i.test(key) ? key : `app-${key}`;
   let name = withLetter
     .toLowerCase()

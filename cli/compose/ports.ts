@@ -2,6 +2,7 @@ import { callsTo } from "./calls";
 import { healthTestOf } from "./health";
 import type { Item } from "./item";
 import type { Part } from "./parts";
+import { literal } from "./secret-patterns";
 
 const isPort = (port: number): boolean => Number.isInteger(port) && port > 0 && port < 65_536;
 
@@ -10,21 +11,30 @@ export function portsOf(part: Part, parts: Part[]): number[] {
   const { item } = part;
   const entries = [...item.get("ports").list, ...item.get("expose").list];
   const declared = entries.flatMap((entry) => declaredPort(entry) ?? []);
-  const likely = likelyPort(part);
+  const likely = likelyPort(part, parts);
   const called = callsTo(part, parts).map(({ port }) => Number(port));
   const ports = [...new Set([...declared, ...called])].filter(isPort);
   // That one may be closed to other services, so it is the last resort.
   if (ports.length === 0 && isPort(likely)) ports.push(likely);
-  if (ports.length === 0) item.guessed("no port is known, so NOBODY CAN CALL IT: set port if it has one");
+  if (ports.length === 0) item.guessed("no port is known, so its name leads to all ports of its pod. Routes need port");
   else if (declared.length < ports.length) item.guessed("has only the ports that callers, image or health check show");
   return ports;
 }
 
-/** The image's usual port, or that of the health check. NaN without either. */
-function likelyPort({ item, known }: Part): number {
+/** The image's usual port, or that of the health check or the Dockerfile. NaN without any. */
+function likelyPort(part: Part, parts: Part[]): number {
+  const { item, known, stage, hosts } = part;
   const test = healthTestOf(item.get("healthcheck")) ?? [];
-  const checked = /(?:localhost|127\.0\.0\.1):(\d+)/.exec(test.join(" "))?.[1];
-  return known?.port ?? Number(checked);
+  const own = ["localhost", "127.0.0.1", ...hosts].map(literal).join("|");
+  const checked = new RegExp(String.raw`\b(?:${own}):(\d+)`).exec(test.join(" "))?.[1];
+  if (stage === undefined) return known?.port ?? Number(checked);
+  return Number(checked ?? (runsAsBuilt(part, parts) ? (stage.ports[0] ?? known?.port) : undefined));
+}
+
+/** A worker often has the Dockerfile of its web service, and would never pass a check of that port. */
+function runsAsBuilt(part: Part, parts: Part[]): boolean {
+  const hasTwin = parts.some((other) => other !== part && other.dockerfile === part.dockerfile);
+  return part.command === undefined && part.args === undefined && !hasTwin;
 }
 
 function shortForm(at: Item): string {

@@ -1,14 +1,14 @@
 /** A container's command, variables and files, with the stack's host names and without the values of secrets. */
 import { basename } from "node:path";
 import type { Context } from "./context";
-import type { Item } from "./item";
+import { type Item, readText } from "./item";
 import type { Part } from "./parts";
-import { hostIn } from "./calls";
+import { noteOldHosts, roleAfter, withHosts } from "./calls";
 import { hasSecretName } from "./secret-patterns";
 import { secretName } from "./secrets";
 
 type SecretKey = { secretName: string; key: string };
-type MountedFile = { path: string } & ({ text: string } | SecretKey);
+type MountedFile = { path: string; executable: true | undefined } & ({ text: string } | SecretKey);
 
 interface CommandLine {
   command?: string[];
@@ -50,6 +50,7 @@ function configurationOf(container: Container): Record<string, string> {
   const own = [...part.variables].filter(([name]) => !part.urls.includes(name));
   for (const [name, at] of own) {
     if (secrets.isWhole(name, at)) {
+      noteOldHosts(at.text ?? "", at, container.parts, name);
       keys.set(name, secrets.keyFor(name, at.text ?? "", at));
     } else if (at.text === "" && hasSecretName(name)) {
       at.guessed("is empty. If it needs a password or key, move it to secrets");
@@ -79,19 +80,20 @@ function commandLineOf(container: Container): CommandLine {
 }
 
 function filesOf({ part, parts, secrets }: Container): MountedFile[] {
-  return [...part.files].map(([path, { at, text, file, name = basename(path) }]) => {
-    if (path.endsWith(".sh")) at.changed("a mounted script isn't executable: start it with sh");
-    if (text !== undefined && !secrets.isInFile(text)) return { path, text: withHosts(text, { at }, parts) };
-    return { path, secretName, key: secrets.keyFor(name, file ?? at.place, at, file) };
+  return [...part.files].map(([path, { at, text, file, executable, name = basename(path) }]) => {
+    if (text !== undefined && !secrets.isInFile(text)) return { path, executable, text: withHosts(text, at, parts) };
+    noteOldHosts(text ?? readText(file ?? "") ?? "", at, parts);
+    return { path, executable, secretName, key: secrets.keyFor(name, file ?? at.place, at, file) };
   });
 }
 
 function translate(text: string, place: Place, container: Container): string {
-  return withHosts(withoutSecrets(text, place, container), place, container.parts);
+  return withHosts(withoutSecrets(text, place, container), place.at, container.parts, place.variable ?? roleAfter(place.before));
 }
 
-function withoutSecrets(text: string, { at, variable, before }: Place, { part, secrets, keys }: Container): string {
+function withoutSecrets(text: string, { at, variable, before }: Place, { part, parts, secrets, keys }: Container): string {
   const variableFor = (value: string, name = `${variable ?? part.name}_VALUE`): string => {
+    noteOldHosts(value, at, parts);
     const key = secrets.keyFor(name, value, at);
     const existing = [...keys.keys()].find((each) => keys.get(each) === key);
     const chosen = existing ?? `SECRET_${key}`;
@@ -100,11 +102,4 @@ function withoutSecrets(text: string, { at, variable, before }: Place, { part, s
     return chosen;
   };
   return secrets.hidden(text, at, variableFor, before);
-}
-
-function withHosts(text: string, { at, variable }: Place, parts: Part[]): string {
-  let result = text;
-  for (const other of parts) result = result.replace(hostIn(other, variable), other.name);
-  if (result !== text) at.changed("names a host by its name in the stack");
-  return result;
 }

@@ -4,6 +4,7 @@ import { UserError } from "../../stack-file/errors";
 import { readRawVariables, readVariables } from "./env-file";
 import type { Variables } from "./interpolation";
 import { Item, longForm, type Note, pathOf, readText, type Source, unreadable } from "./item";
+import { limits } from "./limits";
 import { merge } from "./merge";
 import { parseFile } from "./parse";
 
@@ -67,6 +68,10 @@ function activeServices(top: Item, variables: Variables): Service[] {
   const active = (variables.get("COMPOSE_PROFILES", top) ?? "").split(/\s*,\s*/);
   const isActive = ({ text = "" }: Item): boolean => active.includes(text) || active.includes("*");
   const services: Service[] = [];
+  if (top.get("services").entries.length > limits.services) {
+    top.get("services").error(`has more than ${limits.services} entries: divide them among several projects`);
+    return services;
+  }
   for (const [key, item] of top.get("services").entries) {
     const profiles = item.get("profiles").list;
     if (profiles.length === 0 || profiles.some(isActive)) {

@@ -35,6 +35,13 @@ function passwordsInCommand({ item }: Service): string[] {
 /** A shorter value would be found in texts by chance. */
 const shortestSearched = 6;
 
+/** A regular expression has a limited size, so a long value, such as a keystore, is known by its ends and its length. */
+function valuePattern(value: string): string {
+  const end = 200;
+  if (value.length <= 2 * end) return literal(value);
+  return `${literal(value.slice(0, end))}[^]{${value.length - 2 * end}}${literal(value.slice(-end))}`;
+}
+
 /** Matches these values, and whatever stands in a password's position. */
 function patternFor(values: string[], services: Service[]): RegExp {
   // A password such as "postgres" is also a user, a host or a word, and must stay one there.
@@ -47,7 +54,7 @@ function patternFor(values: string[], services: Service[]): RegExp {
   );
   searched.sort((one, other) => other.length - one.length);
   // A value is a whole word, or follows -p or -a without a space.
-  const asWords = searched.map((value) => String.raw`(?<!\w(?<!-[pa]))${literal(value)}(?!\w)`);
+  const asWords = searched.map((value) => String.raw`(?<!\w(?<!-[pa]))${valuePattern(value)}(?!\w)`);
   return new RegExp([...asWords, byPosition].join("|"), "gi");
 }
 

@@ -37,13 +37,14 @@ export function withStores(all: Part[]): { parts: Part[]; database?: object } {
 /** Undefined if the server has an image, a version, a command or files that the platform's PostgreSQL can't have. */
 function plainServerOf({
   item,
+  stage,
   command,
   args,
   files,
   disks,
 }: Part): { version: number; hasVector: boolean } | undefined {
   const image = plainImage.exec(item.get("image").text ?? "");
-  if (image === null || command !== undefined || args !== undefined) return undefined;
+  if (image === null || stage !== undefined || command !== undefined || args !== undefined) return undefined;
   const [, vector, major = postgresDefaults.version] = image;
   const [oldest, newest] = postgresBounds.version;
   if (Number(major) > newest) return undefined;

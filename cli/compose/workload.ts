@@ -1,10 +1,13 @@
 import { amount, mebibytes } from "./amounts";
+import { callsTo } from "./calls";
 import type { Context } from "./context";
+import { disksOf } from "./disks";
 import { type HealthCheck, healthOf } from "./health";
 import { imageOf } from "./image";
 import { nginx, postgres, redis } from "./known-images";
 import type { Part } from "./parts";
 import { programOf } from "./program";
+import { asksForRoot, canBeHardened, userOf } from "./security";
 
 export type Workload = Record<string, unknown> & { name: string; image?: string };
 
@@ -12,14 +15,16 @@ export type Workload = Record<string, unknown> & { name: string; image?: string 
 export function workloadOf(part: Part, context: Context): Workload {
   const { name, item, isJob, known } = part;
   const [port, ...otherPorts] = context.ports.get(part) ?? [];
-  const { disks, scratch } = disksOf(part, context);
+  const isHardened = canBeHardened(part);
+  const storage = disksOf(part, context.shared, isHardened);
+  const disks = [...storage.volumes, ...storage.sharedVolumes].map(({ path }) => path);
   const program = programOf(part, context);
   if (known === postgres) movePostgresData(part, disks, program.configuration);
   const replicas = replicasOf(part, disks);
   if (isJob) item.guessed("is a job that runs before each release, at the same time as other such jobs");
-  const check = isJob ? undefined : healthOf(item.get("healthcheck"), context.secrets);
+  const check = isJob ? undefined : healthOf(item.get("healthcheck"), context);
   const pod = podOf(part, check);
-  const ofKind = isJob ? { runs: "before-update" } : { port: port ?? "none", replicas };
+  const ofKind = isJob ? { runs: "before-update" } : { port: port ?? "none", headless: port === undefined || undefined, replicas };
   const isStore = known?.user !== undefined && known !== nginx;
   return {
     name,
@@ -32,32 +37,11 @@ export function workloadOf(part: Part, context: Context): Workload {
     health: check?.health,
     resources: resourcesOf(part),
     runAsUser: userOf(part),
-    volumes: disks.map((path) => ({ path, gibibytes: 10 })),
-    writablePaths: scratch,
+    podSecurity: isHardened ? undefined : "baseline",
+    ...storage,
     ...program,
     pod,
   };
-}
-
-function disksOf(part: Part, { parts }: Context): { disks: string[]; scratch: string[] } {
-  const { known, isJob, item } = part;
-  const disksOfOthers = parts.filter((other) => other !== part).flatMap((other) => other.disks);
-  for (const { source, at } of part.disks) {
-    const isShared = source !== "" && disksOfOthers.some((other) => other.source === source);
-    if (isShared) at.leftOut("ISN'T SHARED with other services: keep shared files in a bucket");
-    if (isJob) at.leftOut("a job gets an empty folder, and loses it when it ends");
-    else at.guessed("is an empty volume of 10 GiB, without the files of this machine or of the image");
-  }
-  const paths = part.disks.map(({ path }) => path);
-  const isDataMounted = [...paths, ...part.scratch].some((path) => known?.data?.startsWith(path));
-  if (known?.data && !isDataMounted && !part.variables.has("PGDATA") && !isJob) {
-    item.guessed("has a volume of 10 GiB for its data");
-    paths.push(known.data);
-  }
-  const disks = isJob ? [] : paths;
-  const writable = new Set([...part.scratch, ...(known?.writes ?? []), ...paths]);
-  const scratch = [...writable].filter((path) => path !== "/tmp" && !disks.includes(path));
-  return { disks, scratch };
 }
 
 function movePostgresData({ item }: Part, disks: string[], configuration: Record<string, string>): void {
@@ -77,13 +61,21 @@ function replicasOf({ item }: Part, disks: string[]): number {
   return 1;
 }
 
-/** The fields of the container that a stack file has no other key for. */
-function podOf({ name, item }: Part, check: HealthCheck | undefined): object | undefined {
+/** The fields of the pod that a stack file has no other key for. */
+function podOf(part: Part, check: HealthCheck | undefined): object | undefined {
+  const { name, item } = part;
   const workingDir = item.get("working_dir").text;
   const probe = check?.probe;
-  if (probe === undefined && !workingDir) return undefined;
   const container = { name, workingDir, startupProbe: probe, readinessProbe: probe, livenessProbe: probe };
-  return { spec: { containers: [container] } };
+  // A Service leads only to ready pods. A pod's host name leads to itself from the start.
+  const checked = check?.health.command.join(" ").split(/[^\w-]/) ?? [];
+  const needsOwnName = checked.includes(name) || callsTo(part, [part]).length > 0 || item.get("hostname").isSet;
+  const spec = {
+    hostname: needsOwnName ? name : undefined,
+    securityContext: asksForRoot(part) ? { runAsUser: 0 } : undefined,
+    containers: probe === undefined && !workingDir ? undefined : [container],
+  };
+  return Object.values(spec).some((field) => field !== undefined) ? { spec } : undefined;
 }
 
 function awaitedBy(part: Part, { project, parts, ports }: Context): string[] {
@@ -111,21 +103,4 @@ function resourcesOf({ item, known }: Part): { cpu: string; memory: string } {
   if (!limit) item.guessed(`requests ${memory} of memory, and is killed above that: set resources`);
   const cores = amount(given.get("reservations").get("cpus")) || 0.1;
   return { cpu: `${Math.ceil(cores * 1000)}m`, memory };
-}
-
-function userOf({ item, known }: Part): number | undefined {
-  const given = item.get("user");
-  const [user, group = user] = (given.text ?? "").split(":");
-  if (Number(user) > 0) {
-    if (group !== user) given.changed("its group has the user's number");
-    return Number(user);
-  }
-  if (user) given.leftOut("is root or a name: runAsUser takes a number above 0");
-  if (known?.user === undefined) {
-    item.guessed("runs as user 65532 on a read-only image: most need runAsUser and writablePaths (docs/move.md)");
-    return undefined;
-  }
-  item.guessed("runs as the usual user of its image");
-  const isAlpine = item.get("image").text?.includes("alpine");
-  return isAlpine ? (known.alpineUser ?? known.user) : known.user;
 }

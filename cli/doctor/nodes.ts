@@ -74,6 +74,8 @@ function sectionOf(sections: Settings, object: Settings, className: string): str
     const volumes = (settings.volumes ?? []) as ServiceVolume[];
     const index = volumes.findIndex((volume) => claimNameOf(String(settings.name), volume) === nameOf(object));
     if (index >= 0) return `${path}.volumes[${index}]`;
+    const shared = listAt(settings, "sharedVolumes").findIndex(({ claimName }) => claimName === nameOf(object));
+    if (shared >= 0) return `${path}.sharedVolumes[${shared}]`;
   }
   const byKind = { KafkaNodePool: "events.brokers", Dragonfly: "cache.snapshots", Release: "operators.metrics" };
   return urn.includes("omega:index:") ? textOf(at(byKind, String(object.kind))) : undefined;

@@ -23,6 +23,8 @@ export interface MeshNamespaceArgs {
   inMesh?: boolean;
   /** Without a mesh: who may connect to its pods. Default: everybody. */
   networkPolicy?: NamespaceNetworkPolicy;
+  /** Whether it admits pods with `podSecurity: baseline`. Default false. */
+  allowsBaseline?: pulumi.Input<boolean>;
   /** Whether Chaos Mesh may inject faults into its pods. Default no. */
   allowsExperiments?: pulumi.Input<boolean>;
   /** Private registry of the namespace's images. */
@@ -143,13 +145,13 @@ function ingressSpec({
 }
 
 function newNamespace(name: string, args: MeshNamespaceArgs, parent: pulumi.Resource): kubernetes.core.v1.Namespace {
-  const metadata = derived(args.allowsExperiments, (allows) => ({
+  const metadata = derived([args.allowsExperiments, args.allowsBaseline], ([allows, allowsBaseline]) => ({
     name: args.name,
     annotations: allows === true ? { "chaos-mesh.org/inject": "enabled" } : undefined,
     labels: unwrapped(args.labels ?? {}, (labels) => ({
       ...labels,
       ...(args.inMesh === true ? { "istio-injection": "enabled" } : {}),
-      "pod-security.kubernetes.io/enforce": "restricted",
+      "pod-security.kubernetes.io/enforce": allowsBaseline === true ? "baseline" : "restricted",
     })),
   }));
   const { retainOnDelete } = args;

@@ -23,6 +23,8 @@ export interface AgenticServiceArgs extends WorkloadArgs {
   targetPort?: pulumi.Input<number>;
   /** Protocol of the port. tcp is for all that isn't HTTP. Default http1. */
   protocol?: pulumi.Input<Protocol>;
+  /** true: its name leads straight to its pods, at any port, also if it declares none. A mesh admits only declared ports. Default false. */
+  headless?: boolean;
   /** Further annotations of its Service, e.g. for a load balancer. Default none. */
   serviceAnnotations?: DeepInput<Record<string, string>>;
   /** Further ports. */

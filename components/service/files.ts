@@ -19,6 +19,8 @@ export interface ServiceFile {
   secretName?: pulumi.Input<string>;
   /** Key in this Secret. */
   key?: pulumi.Input<string>;
+  /** Whether it may be run, e.g. as a script. Default false. */
+  executable?: pulumi.Input<boolean>;
 }
 
 /** Disk that outlives the pod. */
@@ -62,11 +64,13 @@ export function fileMounts(
   if (files.length === 0) return { volumes: [], volumeMounts: [] };
   const name = "files";
   const sources = files.map(
-    ({ path, text, secretName, key }, index): pulumi.Input<types.input.core.v1.VolumeProjection> => {
+    ({ path, text, secretName, key, executable }, index): pulumi.Input<types.input.core.v1.VolumeProjection> => {
       const inVolume = keyOf(path, index);
+      const mode = derived(executable, (known) => (known === true ? { mode: 0o755 } : {}));
+      const itemsOf = (from: pulumi.Input<string>) => derived(mode, (known) => [{ key: from, path: inVolume, ...known }]);
       if (secretName !== undefined && key !== undefined)
-        return { secret: { name: secretName, items: [{ key, path: inVolume }] } };
-      const items = [{ key: inVolume, path: inVolume }];
+        return { secret: { name: secretName, items: itemsOf(key) } };
+      const items = itemsOf(inVolume);
       return derived(isPending(text) && isSecret(text), (secret): pulumi.Input<types.input.core.v1.VolumeProjection> =>
         secret
           ? derived(ownSecretName, (own) => ({ secret: { name: own, items } }))

@@ -104,14 +104,15 @@ function timeoutSeconds({ rolloutSeconds, minReadySeconds = 0, replicas }: Servi
 /** Two services may wait for each other's name, so it is there before any pod, and nobody waits for pods behind it. */
 export function createAddress(service: ServiceObjects): kubernetes.core.v1.Service | undefined {
   const { name, contract, ports, selector, selecting, metadata, child } = service;
-  if (service.port === noPort) return undefined;
+  const isHeadless = service.headless === true;
+  if (service.port === noPort && !isHeadless) return undefined;
   const annotations = derived([contract, service.serviceAnnotations], ([known, further]) => ({
     ...further,
     ...contractAnnotations(known),
     ...selecting,
     "pulumi.com/skipAwait": "true",
   }));
-  const spec = { selector, ports: derived(ports, servicePorts) };
+  const spec = { selector, clusterIP: isHeadless ? "None" : undefined, ports: service.port === noPort ? undefined : derived(ports, servicePorts) };
   return new kubernetes.core.v1.Service(
     `${name}-service`,
     { metadata: { ...metadata, annotations }, spec },

@@ -10,6 +10,14 @@ import { noPort } from "./ports";
 import { type ContainerResources, resourceRequirements, temporaryFolder } from "./size";
 import type { StoreAccess } from "./stores";
 
+/** A level of https://kubernetes.io/docs/concepts/security/pod-security-standards/ */
+export enum PodSecurity {
+  /** Never root, without capabilities, and with a read-only root file system. */
+  Restricted = "restricted",
+  /** As in Docker: the image's own user, the usual capabilities, and a writable root file system. */
+  Baseline = "baseline",
+}
+
 export interface PodArgs {
   contract: Pick<ServiceContract, "name" | "health">;
   image: pulumi.Input<string>;
@@ -42,6 +50,7 @@ export interface PodArgs {
   ownsVolumes?: boolean;
   /** User and group of its processes. Default: one without any files. */
   userId?: number;
+  podSecurity?: PodSecurity;
   /** Whether there is a single replica: it can't be spread over zones, and has no other one to drain to. */
   isSingle?: boolean;
   /** Nodes on which the pods must run. Default: any. */
@@ -122,6 +131,8 @@ export const taskSpec = (args: PodArgs): types.input.core.v1.PodSpec => ({
   containers: [container(args)],
 });
 
+const isBaseline = ({ podSecurity }: PodArgs): boolean => podSecurity === PodSecurity.Baseline;
+
 function commonSpec(args: PodArgs): Omit<types.input.core.v1.PodSpec, "containers"> {
   const { stores, mounts, userId } = args;
   const group = userId ?? unprivilegedId;
@@ -134,11 +145,11 @@ function commonSpec(args: PodArgs): Omit<types.input.core.v1.PodSpec, "container
     priorityClassName: args.priorityClassName || undefined,
     terminationGracePeriodSeconds: gracePeriodSeconds,
     securityContext: {
-      ...restrictedPod,
+      ...(isBaseline(args) ? { seccompProfile: restrictedPod.seccompProfile } : restrictedPod),
       ...(userId === undefined ? {} : { runAsUser: userId, runAsGroup: userId }),
       // On large disks it would take minutes to change the owner of all files at each start.
       ...(args.ownsVolumes === true ? { fsGroup: group, fsGroupChangePolicy: "OnRootMismatch" } : {}),
-      sysctls: hasLowPort(args) ? [{ name: "net.ipv4.ip_unprivileged_port_start", value: "0" }] : undefined,
+      sysctls: hasLowPort(args) || isBaseline(args) ? [{ name: "net.ipv4.ip_unprivileged_port_start", value: "0" }] : undefined,
     },
     ...placement,
     initContainers: args.initContainers,
@@ -172,7 +183,7 @@ function container(args: PodArgs): types.input.core.v1.Container {
     resources: resourceRequirements(args.resources, args.tmpMebibytes),
     // Kubernetes then tells why a program failed, and not only that it did.
     terminationMessagePolicy: "FallbackToLogsOnError",
-    securityContext: restrictedProgram,
+    securityContext: isBaseline(args) ? undefined : restrictedProgram,
     volumeMounts: [{ name: "tmp", mountPath: "/tmp" }, ...stores.volumeMounts, ...(mounts?.volumeMounts ?? [])],
   };
 }

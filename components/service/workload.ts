@@ -22,7 +22,7 @@ import {
 import type { Generations } from "./generations/generations";
 import { originalSources } from "./generations/sources";
 import type { DedicatedPlacement } from "./isolation";
-import { type PodArgs, userBounds } from "./pod";
+import { type PodArgs, type PodSecurity, userBounds } from "./pod";
 import { patchedResources, type PodPatch, podPatchProblems } from "./pod-patch";
 import { copySecrets, type SecretArgs, secretParts, secretProblems, type SecretValues } from "./secrets";
 import { containerResources, type ResourceArgs, resourceProblems, resourceRequirements, Size, tmpBounds } from "./size";
@@ -70,6 +70,11 @@ export interface WorkloadArgs extends SecretArgs, AwsRoleArgs, EgressArgs, Start
   tmpMebibytes?: pulumi.Input<number>;
   /** Id of the user and the group that the container runs as, never root. Default 65,532, from 1 to 2,147,483,647. */
   runAsUser?: pulumi.Input<number>;
+  /**
+   * baseline: the image runs as in Docker, with its own user, also root, and a writable file system. That needs an exemption from the
+   * policy hardened-containers, and a namespace that allows it. Default restricted.
+   */
+  podSecurity?: pulumi.Input<PodSecurity>;
   /** Databases, caches and brokers that it uses. Its pods may connect to them, and get their variables. Default none. */
   stores?: StoreConnection[];
   /** Namespaces of the called services that are in another one, by name. Default none. */
@@ -147,6 +152,7 @@ export function workloadParts(
     "writablePaths",
     "tmpMebibytes",
     "runAsUser",
+    "podSecurity",
     "placement",
     "hasAwsRole",
     "clusterCidrs",
@@ -158,7 +164,7 @@ export function workloadParts(
   const initContainers = (known: Plain<typeof settings>) => {
     const own = resourceRequirements(resourcesOf(known), known.tmpMebibytes);
     return waitContainers(
-      args,
+      { ...args, podSecurity: known.podSecurity },
       unwrapped(args.pod, (patch) => patchedResources(own, metadata.name, patch)),
     );
   };
@@ -184,6 +190,7 @@ export function workloadParts(
     ),
     ownsVolumes: volumes.length > 0,
     userId: known.runAsUser,
+    podSecurity: known.podSecurity,
     placement: known.placement,
     annotations: {
       ...withEgress({ ...args, clusterCidrs: known.clusterCidrs }, storeAnnotations(stores, known.hasAwsRole)),

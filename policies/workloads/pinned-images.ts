@@ -1,5 +1,6 @@
 import { definePolicy, type Finding } from "../pack/policy";
 import { aws } from "../resources/aws";
+import { hasFloatingTag } from "../resources/image-tags";
 import { ofKind } from "../resources/kubernetes";
 import { containersOf, podOf } from "../resources/pods";
 import { checkRequirements, isLike } from "../resources/requirements";
@@ -30,7 +31,7 @@ export const pinnedImages = definePolicy<ImageConfig>({
         // The platform has added this container since 0.3.0, also to pods whose own images all have digests.
         const isAdded =
           at(container, "name") === "wait-for-connections" && !problemOfImage(at(container, "image"), false);
-        const since = isAdded ? "0.3.0" : undefined;
+        const since = isAdded ? "0.3.0" : sinceOf(at(container, "image"), requireDigest);
         return problem
           ? [{ resource, path: `${path}.image`, reason: problem, fix: versionFix(`${path}.image`), since }]
           : [];
@@ -40,7 +41,8 @@ export const pinnedImages = definePolicy<ImageConfig>({
         .flatMap((container): Finding[] => {
           const problem = problemOfImage(at(container, "image"), requireDigest);
           const fix = versionFix("each image of containerDefinitions");
-          return problem ? [{ resource, path: "containerDefinitions", reason: `an image ${problem}`, fix }] : [];
+          const since = sinceOf(at(container, "image"), requireDigest);
+          return problem ? [{ resource, path: "containerDefinitions", reason: `an image ${problem}`, fix, since }] : [];
         }),
       ...checkRequirements(resource, {
         [aws.ecrRepository]: [["imageTagMutability", isImmutable, "so a version can be overwritten"]],
@@ -56,6 +58,12 @@ const isImmutable = isLike(
 
 const versionFix = (path: string): string => `use a version as the tag in ${path}, or better a digest (@sha256:…)`;
 
+/** Older packs knew only `latest` as a tag that moves. */
+function sinceOf(image: Value, requireDigest: boolean): "0.4.0" | undefined {
+  const isNew = typeof image === "string" && hasFloatingTag(image) && !image.endsWith(":latest");
+  return isNew && !requireDigest ? "0.4.0" : undefined;
+}
+
 /** `registry:5000/team/name:tag@sha256:…`: a tag comes after the last slash, otherwise the colon is for a port. */
 function problemOfImage(image: Value, requireDigest: boolean): string | undefined {
   if (image === unknown) return undefined;
@@ -64,5 +72,5 @@ function problemOfImage(image: Value, requireDigest: boolean): string | undefine
   if (requireDigest) return `is ${image}, which has no digest`;
   const tag = /:([^:/]+)$/.exec(image.replace(/@.*/, ""))?.[1];
   if (tag === undefined) return `is ${image}, which has no version, so each pod may run another one`;
-  return tag === "latest" ? `is ${image}, so each pod may run another version` : undefined;
+  return tag === "latest" || hasFloatingTag(image) ? `is ${image}, so each pod may run another version` : undefined;
 }

@@ -22,7 +22,9 @@ export function placementInPool(workload: Workload, config: PlatformConfig): Age
   if (pool === undefined) return undefined;
   if (pool.capacity !== NodeCapacity.Spot) return poolPlacement(pool, NodeCapacity.OnDemand);
   const isInProduction = isProduction(config) || config.relatedStacks.joined?.platform.needsDigests === true;
-  const { volumes = [], allOnSpot = !isInProduction && !isJob(workload) && volumes.length === 0 } = workload;
+  const { volumes = [], sharedVolumes = [] } = workload;
+  const hasDisk = volumes.length + sharedVolumes.length > 0;
+  const { allOnSpot = !isInProduction && !isJob(workload) && !hasDisk } = workload;
   if (allOnSpot) return poolPlacement(pool, NodeCapacity.Spot);
   return poolPlacement(pool, workload.replicas.min < 2 ? NodeCapacity.OnDemand : undefined);
 }

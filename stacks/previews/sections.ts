@@ -15,11 +15,12 @@ export function besideParent(sections: Settings, parent: PreviewParent, stack: s
       : route;
   const workload = (entry: unknown): unknown => {
     if (!isRecord(entry)) return entry;
-    const { routes, volumes, configuration = {} } = entry;
+    const { routes, volumes, sharedVolumes, configuration = {} } = entry;
     return {
       ...entry,
       ...(Array.isArray(routes) ? { routes: routes.map(atPreview) } : {}),
       ...(Array.isArray(volumes) ? { volumes: volumes.map(disposable) } : {}),
+      ...(Array.isArray(sharedVolumes) ? { sharedVolumes: sharedVolumes.map(disposable) } : {}),
       ...(host !== undefined && isRecord(configuration)
         ? { configuration: { PREVIEW_HOST: host, ...configuration } }
         : {}),

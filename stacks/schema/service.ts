@@ -16,7 +16,7 @@ import {
   wakingDefaults,
 } from "../../components/service/autoscaling";
 import { healthBounds, healthDefaults } from "../../components/service/contract";
-import { unprivilegedId, userBounds } from "../../components/service/pod";
+import { PodSecurity, unprivilegedId, userBounds } from "../../components/service/pod";
 import { defaultPort, noPort } from "../../components/service/ports";
 import { releaseBounds, releaseDefaults, stepBounds } from "../../components/service/release";
 import { defaultTmpMebibytes, tmpBounds } from "../../components/service/size";
@@ -183,12 +183,27 @@ export const workloadKeys = {
         text: z.string().exactOptional(),
         secretName: objectName.exactOptional(),
         key: keyInSecret.exactOptional(),
+        executable: z.boolean().exactOptional().meta({ default: false }),
       }),
     )
     .exactOptional(),
+  sharedVolumes: z
+    .array(
+      argumentsOf("ServiceVolume", {
+        claimName: dnsLabel.describe("Name of the disk. All that name it get the same files"),
+        path: path.describe("Path in the container"),
+        gibibytes: whole(volumeBounds).describe("Size in GiB. The largest one that is given for the disk counts"),
+        storageClassName: storageClassName,
+        subPath: z.string().min(1).exactOptional().describe("Folder of the disk that is mounted. Default: all of it"),
+        readOnly: z.boolean().exactOptional().meta({ default: false }).describe("Whether the container may only read it"),
+      }),
+    )
+    .exactOptional()
+    .describe("Disks that several services and jobs use. All that have any run on one node, with one replica each"),
   writablePaths: z.array(path).exactOptional(),
   tmpMebibytes: whole(tmpBounds).exactOptional().meta({ default: defaultTmpMebibytes }),
   runAsUser: whole(userBounds).exactOptional().meta({ default: unprivilegedId }),
+  podSecurity: z.enum(PodSecurity).exactOptional().meta({ default: PodSecurity.Restricted }),
   awsPolicies: z
     .array(z.string().regex(/^arn:[\w-]+:iam::(aws|\d{12}):policy\/\S+$/, "must be the ARN of an IAM policy"))
     .min(1)
@@ -274,6 +289,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
       }),
     )
     .exactOptional(),
+  headless: z.boolean().exactOptional().meta({ default: false }),
   ports: z
     .array(
       argumentsOf("FurtherPort", {

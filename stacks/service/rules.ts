@@ -1,3 +1,4 @@
+import { PodSecurity } from "../../components/service/pod";
 import { portProblems } from "../../components/service/ports";
 import { releaseProblems } from "../../components/service/release";
 import { singleProblems } from "../../components/service/argument-problems";
@@ -6,12 +7,13 @@ import { claimNameOf } from "../../components/service/files";
 import { workloadProblems } from "../../components/service/workload";
 import { placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import { namespaceOf } from "../configuration/isolation";
+import { isDedicated, namespaceOf } from "../configuration/isolation";
 import { isJob, isServing } from "../configuration/job-sections";
 import { ClusterSource, type PlatformSections, type Workload } from "../schema";
 import { secretStoreErrors } from "../secrets/external-secrets";
 import { dependsOnErrors } from "./depends-on";
 import { scaleToZeroErrors } from "./scale-to-zero";
+import { sharedVolumeErrors } from "./shared-volumes";
 
 /** Problems of the services' settings, and calls to services that accept none. */
 export function workloadErrors(sections: PlatformSections, isProduction: boolean): ConfigurationError[] {
@@ -26,7 +28,11 @@ export function workloadErrors(sections: PlatformSections, isProduction: boolean
       ...scaleToZeroErrors(service, sections),
       ...dependsOnErrors(service, sections),
       ...tierPoolProblems(service),
+      ...sharedVolumeErrors(service, sections),
     ];
+    if (service.podSecurity === PodSecurity.Baseline && (sections.platform !== undefined || isDedicated(service))) {
+      errors.push({ path: "podSecurity", reason: "must be restricted in the namespace of a team or a dedicated service" });
+    }
     if (awsPolicies !== undefined && cluster.source !== ClusterSource.Eks) {
       errors.push({ path: "awsPolicies", reason: "need a cluster on AWS: set cluster.source to eks" });
     }

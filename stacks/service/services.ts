@@ -26,6 +26,7 @@ import { hasMesh, isAutoscaled } from "../configuration/operator-needs";
 import { protectsData } from "../protection";
 import type { Workload } from "../schema";
 import { buildTenantFiles, settingsOf } from "./settings";
+import { buildSharedVolumes } from "./shared-volumes";
 import { stackFileError } from "../configuration/configuration-error";
 import { keepExternalSecrets } from "../secrets/external-secrets";
 import { copiedSecretArgs } from "../secrets/service-secrets";
@@ -42,7 +43,7 @@ export function buildServices(
   cloud: RegionCloud | undefined,
   options: pulumi.ComponentResourceOptions,
 ): Record<string, AgenticService> {
-  const context = { namespaces, stores, cloud };
+  const context = { namespaces, stores, cloud, sharedClaims: buildSharedVolumes(config, namespaces.shared, options) };
   const errors = storeVariableErrors(config, stores);
   if (errors.length > 0) throw stackFileError(config.stack, errors);
   const warnings = serviceWarnings(config, stores);

@@ -140,7 +140,7 @@ function volumeWarnings(service: Workload, earlier: readonly Workload[]): Config
     if (other === undefined || claimName !== undefined) return [];
     const reason =
       `is a disk of its own, and doesn't have the files of "${other.name}" at ${path}: ` +
-      "keep shared files in a bucket, or set claimName if two disks are right";
+      "use sharedVolumes, keep shared files in a bucket, or set claimName if two disks are right";
     return [{ path: `volumes[${index}]`, reason }];
   });
 }

@@ -14,11 +14,13 @@ import { secretArgs } from "../secrets/external-secrets";
 import { secretValuesOf } from "../secrets/secret-variables";
 import { serviceSecretsOf } from "../secrets/service-secrets";
 import { awaitedBy } from "./depends-on";
+import { podWithSharedVolumes, sharesVolumes } from "./shared-volumes";
 
 export interface ServiceContext {
   namespaces: RegionNamespaces;
   stores: LinkedStores;
   cloud: RegionCloud | undefined;
+  sharedClaims: pulumi.Resource[];
 }
 
 /**
@@ -28,7 +30,7 @@ export interface ServiceContext {
 export function workloadArgs(
   service: Workload,
   config: PlatformConfig,
-  { namespaces, stores, cloud }: ServiceContext,
+  { namespaces, stores, cloud, sharedClaims }: ServiceContext,
 ): WorkloadArgs & Pick<AgenticServiceArgs, "isolation"> & { before: pulumi.Resource[] } {
   const { namespaceName, imagePullSecretName } = namespaces.of(service.name);
   const { name, awsPolicies = [] } = service;
@@ -49,6 +51,7 @@ export function workloadArgs(
     restartTriggers: serviceSecretsOf(service, config),
     ...placementArgs(service, calledServices(service), config, cloud),
     imagePullSecretName,
-    before: [...stores.requiredBy(service), ...(role === undefined ? [] : [role])],
+    pod: podWithSharedVolumes(service),
+    before: [...stores.requiredBy(service), ...(role === undefined ? [] : [role]), ...(sharesVolumes(service) ? sharedClaims : [])],
   };
 }

@@ -50,6 +50,7 @@ test("an application becomes services, a job and the platform's database", () =>
     ...{ name: "web", build: { context: ".", target: "app", args: { MODE: "lean" } }, port: 3000, replicas: 1 },
     ...{ database: {}, dependsOn: ["database", "job-queue"], runAsUser: 1000 },
     health: { command: ["/bin/sh", "-c", "curl -f localhost:3000/up"], intervalSeconds: 10, startupSeconds: 330 },
+    podSecurity: "baseline",
     resources: { cpu: "250m", memory: "1536Mi" },
     volumes: [{ path: "/app/uploads", gibibytes: 10 }],
     configuration: { QUEUE_URL: "redis://:$(SECRET_QUEUE_PASSWORD)@job-queue:6379/0" },
@@ -67,15 +68,15 @@ test("an application becomes services, a job and the platform's database", () =>
   });
   expect(placesOf("isn't translated")).toEqual([
     "compose.yaml:16 web.deploy.resources.limits.cpus",
-    "compose.yaml:17 web.cap_add",
   ]);
+  expect(placesOf("asks for rights")).toEqual(["compose.yaml:17 web.cap_add"]);
   for (const words of ["isn't published", "only single TCP"])
     expect(placesOf(words)).toEqual(["compose.yaml:4 web.ports"]);
   for (const words of ["looks like code", "of its node"])
     expect(placesOf(words)).toEqual(["compose.yaml:15 web.volumes"]);
 });
 
-test("its project plans without a mesh, and only its images without a version are exempt, for 30 days", async () => {
+test("its project plans without a mesh, and its unknown and unpinned images are exempt, for 30 days", async () => {
   const folder = folderWith(files);
   const made = projectFrom("service", { name: "notes", platform: "file:platform.tgz", node: 24 }).files;
   const output = addCompose(made, [join(folder, "compose.yaml")], folder, new Date("2999-01-01"));
@@ -89,7 +90,7 @@ test("its project plans without a mesh, and only its images without a version ar
   expect(warnings).not.toMatch(/(services|jobs)\[/);
   expect(warnings).toContain("serviceSecrets.app: has no value for SECRET_KEY, QUEUE_PASSWORD");
   const policies = JSON.parse(String(made.get("omega-policies.json")));
-  expect(evaluate(resources).map(({ policy }) => policy)).toEqual(["pinned-images", "pinned-images"]);
+  expect(new Set(evaluate(resources).map(({ policy }) => policy))).toEqual(new Set(["pinned-images", "hardened-containers"]));
   expect(evaluate(resources, policies)).toEqual([]);
   expect(policies["pinned-images"].exemptions).toMatchObject([{ expires: "2999-01-31" }, { expires: "2999-01-31" }]);
 });
@@ -157,7 +158,7 @@ test("ports and hosts come from callers", () => {
     args: ["serve", "--search", "search:7700"],
     configuration: { MAIL_HOST: "mail-1", MAIL_USER: "Mail_1", DOCS: "https://api.example.com" },
   });
-  expect(placesOf("NOBODY CAN CALL IT")).toEqual(["compose.yaml:2 web"]);
+  expect(placesOf("no port is known")).toEqual(["compose.yaml:2 web"]);
 });
 
 test("aliases and links are hosts, unless they are domains or ambiguous", () => {
@@ -190,13 +191,6 @@ test.each(["{ disable: true }", "{ test: [NONE] }", "{ test: !reset '' }", "!res
     expect([named("web").port, named("worker").port, named("worker").health]).toEqual([8000, "none", undefined]);
   },
 );
-
-test("a volume of two services is listed", () => {
-  const service = (name: string) => `  ${name}: { image: ${name}:1, volumes: [media:/media], scale: 2 }\n`;
-  const { named, placesOf } = translated(`services:\n${service("web")}${service("worker")}`);
-  expect(named("web").replicas).toBe(1);
-  expect(placesOf("ISN'T SHARED")).toEqual(["compose.yaml:2 web.volumes", "compose.yaml:3 worker.volumes"]);
-});
 
 describe("secrets", () => {
   const outside = join(folderWith({ id: "hunter2" }), "id");

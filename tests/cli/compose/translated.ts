@@ -26,7 +26,7 @@ export function translated(files: string | Texts, from = ["compose.yaml"], shell
   const local = (text: string) => text.replaceAll(`${relative(process.cwd(), folder)}/`, "");
   try {
     const paths = from.map((file) => join(folder, file));
-    const { stackFile, report, unpinned } = fromCompose(paths, "config:\n  omega:services: []\n", folder, shell);
+    const { stackFile, report, exemptions } = fromCompose(paths, "config:\n  omega:services: []\n", folder, shell);
     const { config } = parseYaml("stack", stackFile).value as { config: Record<string, Workload[]> };
     const all = [...(config["omega:services"] ?? []), ...(config["omega:jobs"] ?? [])];
     const named = (name: string): Workload => all.find((each) => each.name === name) ?? { name: "missing" };
@@ -36,7 +36,7 @@ export function translated(files: string | Texts, from = ["compose.yaml"], shell
       const found = remarks.filter((each) => each.split("\n")[0]?.includes(words));
       return found.flatMap((each) => each.match(/(?<=^ {4}).*/gm) ?? []);
     };
-    return { stackFile, config, report: local(report), unpinned, named, placesOf };
+    return { stackFile, config, report: local(report), exemptions, named, placesOf };
   } catch (error) {
     if (error instanceof Error) error.message = local(error.message);
     throw error;

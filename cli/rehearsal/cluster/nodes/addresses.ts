@@ -18,7 +18,7 @@ interface Service {
     clusterIP: string;
     selector?: object;
     loadBalancerSourceRanges?: string[];
-    ports: { port: number; protocol: string }[];
+    ports?: { port: number; protocol: string }[];
   };
   status: { loadBalancer?: { ingress?: { ip?: string }[] } };
 }
@@ -57,7 +57,7 @@ export async function addresses(
   );
   const balanced = services.filter(({ spec }) => spec.type === "LoadBalancer");
   const targets = (balanced.length > 0 || hasMesh ? balanced : services).flatMap(({ metadata, spec, status }) => {
-    const port = spec.ports.find(({ protocol }) => protocol === "TCP")?.port;
+    const port = spec.ports?.find(({ protocol }) => protocol === "TCP")?.port;
     const address = status.loadBalancer?.ingress?.[0]?.ip ?? spec.clusterIP;
     const name = `${prefixOf(stack)}${metadata.namespace}-${metadata.name}`;
     // kubectl forwards to a pod.
