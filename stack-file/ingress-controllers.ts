@@ -47,7 +47,10 @@ export function loadBalancerProblems({ ingress, networkPolicy }: Settings): Prob
   const lacks = (name: string): boolean => recordOf(annotations)[albPrefix + name] === undefined;
   const path = "ingress.annotations";
   if (lacks("scheme")) {
-    problems.push({ path, reason: `an ALB is internal by default: set ${albPrefix}scheme to internet-facing or internal` });
+    problems.push({
+      path,
+      reason: `an ALB is internal by default: set ${albPrefix}scheme to internet-facing or internal`,
+    });
   }
   if (lacks("certificate-arn") && lacks("listen-ports")) {
     problems.push({ path, reason: `an ALB has no HTTPS by default: set ${albPrefix}certificate-arn, or listen-ports` });

@@ -19,7 +19,11 @@ interface Place {
 }
 
 /** Creates the Ingress or the HTTPRoutes, and admits the proxy where `networkPolicy` would keep it out. */
-export function buildIngress(sections: Sections, namespace: pulumi.Output<string>, options: pulumi.CustomResourceOptions): void {
+export function buildIngress(
+  sections: Sections,
+  namespace: pulumi.Output<string>,
+  options: pulumi.CustomResourceOptions,
+): void {
   const { ingress, services, networkPolicy } = sections;
   const routes = routesOf(services);
   if (ingress === undefined || routes.length === 0) return;
@@ -79,7 +83,8 @@ function controllerAnnotations(sections: Sections): Annotations {
 /** What the controller needs at a service's Service. */
 export function backendAnnotations(service: string, sections: Sections): Annotations | undefined {
   const { ingress, services } = sections;
-  const isBehindGke = ingress?.className !== undefined && controllerOf(ingress) === "gke" && isRouted(service, services);
+  const isBehindGke =
+    ingress?.className !== undefined && controllerOf(ingress) === "gke" && isRouted(service, services);
   return isBehindGke && targetsPods(sections) ? { "cloud.google.com/neg": '{"ingress":true}' } : undefined;
 }
 
@@ -89,7 +94,8 @@ const untilAccepted = { "pulumi.com/waitFor": `jsonpath={.status.parents[*].cond
 function createHttpRoute(ingress: Section, route: GatewayRoute, { namespace, options }: Place): void {
   // Timeouts are optional in the Gateway API, and GKE rejects a route that has them.
   const hasTimeouts = controllerOf(ingress) !== "gke";
-  const streams: Annotations = isStream(route) || !hasTimeouts ? { "omega-policies/streams": "the Gateway ends them" } : {};
+  const streams: Annotations =
+    isStream(route) || !hasTimeouts ? { "omega-policies/streams": "the Gateway ends them" } : {};
   // Rules have names only since version 1.4 of the Gateway API.
   const rules = httpRouteRules({ ...route, timeoutMilliseconds: routeBounds.timeoutMilliseconds[1] }).map(
     ({ name: _name, timeouts, ...rule }) => ({ ...rule, timeouts: hasTimeouts ? timeouts : undefined }),

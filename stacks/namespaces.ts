@@ -66,7 +66,10 @@ export function buildNamespaces(
   const registry = config.imageRegistry === undefined ? {} : { imageRegistry: config.imageRegistry };
   const keepsVolumes = (namespace: string): boolean =>
     protectsData(config) &&
-    config.services.some(({ name, volumes = [], sharedVolumes = [] }) => volumes.length + sharedVolumes.length > 0 && namespaceOf(name, config) === namespace);
+    config.services.some(
+      ({ name, volumes = [], sharedVolumes = [] }) =>
+        volumes.length + sharedVolumes.length > 0 && namespaceOf(name, config) === namespace,
+    );
   const owner = prefixedName(config.namespacePrefix, pulumi.getStack());
   const shared = new MeshNamespace(
     config.namespace,

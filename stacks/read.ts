@@ -11,7 +11,7 @@ import { Scope } from "./schema";
 import { sharedBackups } from "./database/backup-folders";
 import { poolWarnings } from "./database/database";
 import { backupHourWarnings } from "./foundation/backup-hour";
-import { backupWarnings } from "./database/postgres";
+import { backupWarnings, preloadWarnings } from "./database/postgres";
 import { vitessWarnings } from "./database/vitess";
 import { dialectWarnings } from "./database/dialects";
 import { withoutDisabledEdge } from "./edge/disabled";
@@ -113,6 +113,7 @@ export function readConfiguration(
     ...poolWarnings(sections),
     ...backupHourWarnings(sections),
     ...backupWarnings(sections),
+    ...preloadWarnings(sections),
     ...(backups?.warnings ?? []),
     ...vitessWarnings(sections, previous),
     ...bucketWarnings(sections, previous),

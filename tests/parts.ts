@@ -224,13 +224,15 @@ export const longParts: Record<string, LongPart> = {
     isSerial: true,
   },
   ingress: {
-    covers: "`init --from` or `omega:ingress`. A Compose file answers through Traefik, with a certificate by ACME and a preview beside it",
+    covers:
+      "`init --from` or `omega:ingress`. A Compose file answers through Traefik, with a certificate by ACME and a preview beside it",
     files: ["long/ingress"],
     nodeTools: [...toolsOfNodes, "traefik", "pebble", "cert-manager-acme", ownProvider],
     isSerial: true,
   },
   compose: {
-    covers: "`init --from`, `podSecurity`, `headless` or `sharedVolumes`. Images with the usual habits start without an edit",
+    covers:
+      "`init --from`, `podSecurity`, `headless` or `sharedVolumes`. Images with the usual habits start without an edit",
     files: ["long/compose"],
     nodeTools: [...toolsOfNodes, ...builder],
     isSerial: true,

@@ -48,7 +48,8 @@ export function disksOf(part: Part, shared: Map<Volume, SharedVolume>, isHardene
   for (const disk of part.disks) {
     if (shared.has(disk)) disk.at.changed("is shared, so its services run on one node");
     if (isJob && !shared.has(disk)) disk.at.leftOut("a job gets an empty folder, and loses it when it ends");
-    else disk.at.guessed(`is an empty volume of ${gibibytes} GiB, without the data of this machine or the image's files`);
+    else
+      disk.at.guessed(`is an empty volume of ${gibibytes} GiB, without the data of this machine or the image's files`);
   }
   const paths = part.disks.filter((disk) => !shared.has(disk)).map(({ path }) => path);
   const mounted = part.disks.map(({ path }) => path);

@@ -75,5 +75,8 @@ const longestWord = 500;
 
 function expanded(word: string, variables: ReadonlyMap<string, string>): string {
   const valueOf = (_: string, name: string, fallback = ""): string => variables.get(name) || fallback;
-  return word.slice(0, longestWord).replace(/\$\{?(\w+)(?::-([^}]*))?\}?/g, valueOf).slice(0, longestWord);
+  return word
+    .slice(0, longestWord)
+    .replace(/\$\{?(\w+)(?::-([^}]*))?\}?/g, valueOf)
+    .slice(0, longestWord);
 }

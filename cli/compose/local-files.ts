@@ -28,7 +28,8 @@ export function smallFolder(folder: string): string[] | undefined {
       length += smallText(join(folder, entry))?.length ?? Infinity;
       files.push(entry);
     }
-    if (entries.length - 1 + (names?.length ?? 0) > limits.mountedFiles || length >= limits.mountedBytes) return undefined;
+    if (entries.length - 1 + (names?.length ?? 0) > limits.mountedFiles || length >= limits.mountedBytes)
+      return undefined;
     entries.push(...(names ?? []).map((name) => (entry === "" ? name : `${entry}/${name}`)));
   }
   return files;
@@ -38,7 +39,9 @@ const ofTools = /^\.(git.*|keep|DS_Store)$/;
 
 function namesIn(folder: string): string[] | undefined {
   try {
-    return readdirSync(folder).filter((name) => !ofTools.test(name)).sort();
+    return readdirSync(folder)
+      .filter((name) => !ofTools.test(name))
+      .sort();
   } catch {
     return undefined;
   }

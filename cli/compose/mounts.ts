@@ -73,7 +73,8 @@ export function mountsOf(service: Item, project: Project, written: string[]): Mo
 
   function addFolder(path: string, folder: string, at: Item): void {
     const files = isOwn(folder) ? smallFolder(folder) : undefined;
-    if (files === undefined) at.stops("has files that are many, large, no text or outside the project: put them into the image");
+    if (files === undefined)
+      at.stops("has files that are many, large, no text or outside the project: put them into the image");
     for (const file of files ?? []) {
       at.changed("its files are copied into the stack, and are read-only");
       addFile(posix.join(path, file), join(folder, file), at);
@@ -131,7 +132,11 @@ function useOf({ path, source, isReadOnly, at }: Volume, service: Item): "file" 
 function volumesOf(service: Item, { services }: Project): Volume[] {
   const taken = service.get("volumes_from").list.flatMap((entry) => {
     const [name, mode] = (entry.text ?? "").split(":");
-    const volumes = services.find(({ key }) => key === name)?.item.get("volumes").list.map(volumeOf) ?? [];
+    const volumes =
+      services
+        .find(({ key }) => key === name)
+        ?.item.get("volumes")
+        .list.map(volumeOf) ?? [];
     if (volumes.length === 0) entry.stops("names no service with volumes: give both the key sharedVolumes");
     return volumes.map((volume) => ({ ...volume, isReadOnly: volume.isReadOnly || mode === "ro" }));
   });

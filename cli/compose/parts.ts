@@ -43,7 +43,8 @@ export function partsOf(project: Project): Part[] {
     const name = freeName(key, taken);
     taken.add(name);
     const hosts = allHosts.filter((host) => host.key === key).map(({ alias }) => alias);
-    if (hosts.some((host) => host !== name)) item.changed("only its name in the stack is a host: check images and code for others");
+    if (hosts.some((host) => host !== name))
+      item.changed("only its name in the stack is a host: check images and code for others");
     const build = findBuild(item, project.services);
     const stage = build && builtStage(build);
     return {

@@ -88,10 +88,19 @@ function filesOf({ part, parts, secrets }: Container): MountedFile[] {
 }
 
 function translate(text: string, place: Place, container: Container): string {
-  return withHosts(withoutSecrets(text, place, container), place.at, container.parts, place.variable ?? roleAfter(place.before));
+  return withHosts(
+    withoutSecrets(text, place, container),
+    place.at,
+    container.parts,
+    place.variable ?? roleAfter(place.before),
+  );
 }
 
-function withoutSecrets(text: string, { at, variable, before }: Place, { part, parts, secrets, keys }: Container): string {
+function withoutSecrets(
+  text: string,
+  { at, variable, before }: Place,
+  { part, parts, secrets, keys }: Container,
+): string {
   const variableFor = (value: string, name = `${variable ?? part.name}_VALUE`): string => {
     noteOldHosts(value, at, parts);
     const key = secrets.keyFor(name, value, at);

@@ -47,7 +47,9 @@ function withoutValues(error: unknown): UserError {
   const { name = "Error", message = "", stack = "" }: Partial<Error> = Object(error);
   const start = stack.indexOf(message);
   const frames = start < 0 ? "" : stack.slice(start + message.length);
-  return new UserError(`Nothing was changed: the import crashed (${name}). The message is left out, because it may have a secret.${frames}`);
+  return new UserError(
+    `Nothing was changed: the import crashed (${name}). The message is left out, because it may have a secret.${frames}`,
+  );
 }
 
 function translate(files: string[], template: string, folder: string, shell: NodeJS.ProcessEnv): Translation {

@@ -24,7 +24,9 @@ export function workloadOf(part: Part, context: Context): Workload {
   if (isJob) item.guessed("is a job that runs before each release, at the same time as other such jobs");
   const check = isJob ? undefined : healthOf(item.get("healthcheck"), context);
   const pod = podOf(part, check);
-  const ofKind = isJob ? { runs: "before-update" } : { port: port ?? "none", headless: port === undefined || undefined, replicas };
+  const ofKind = isJob
+    ? { runs: "before-update" }
+    : { port: port ?? "none", headless: port === undefined || undefined, replicas };
   const isStore = known?.user !== undefined && known !== nginx;
   return {
     name,

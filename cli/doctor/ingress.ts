@@ -3,7 +3,20 @@ import { lineOf } from "../../stack-file/errors";
 import { controllerOf, controllerWithId, isInCloud, loadBalancerProblems } from "../../stack-file/ingress-controllers";
 import { itemsOf, recordOf, type Settings } from "../../stack-file/values";
 import { matchesSelector } from "../shared/selectors";
-import { at, distinct, error, listAt, nameOf, namespaceOf, ofKind, paths, type Read, type Rule, textAt, titleOf } from "./case";
+import {
+  at,
+  distinct,
+  error,
+  listAt,
+  nameOf,
+  namespaceOf,
+  ofKind,
+  paths,
+  type Read,
+  type Rule,
+  textAt,
+  titleOf,
+} from "./case";
 
 const ingressClass: Rule = ({ sections, version }, read) => {
   const { className, namespace, annotations } = recordOf(sections.ingress);

@@ -5,7 +5,12 @@ export const notesFile = "compose-notes.txt";
 
 /** Replaces the template's application by that of Compose files. Returns what the user must read. */
 export function addCompose(files: Files, from: string[], folder: string, now: Date): string {
-  const { stackFile, exemptions, report } = fromCompose(from, String(files.get("Pulumi.dev.yaml")), folder, process.env);
+  const { stackFile, exemptions, report } = fromCompose(
+    from,
+    String(files.get("Pulumi.dev.yaml")),
+    folder,
+    process.env,
+  );
   for (const path of files.keys()) if (path.startsWith("app/")) files.delete(path);
   files.set("Pulumi.dev.yaml", Buffer.from(stackFile)).set(notesFile, Buffer.from(report));
 

@@ -132,8 +132,9 @@ export class EdgeZone extends pulumi.ComponentResource {
     const rules = {
       http_request_cache_settings: derived(hosts, (known) => cacheRules(known, versioned, hasCustomCacheKeys)),
       http_ratelimit: derived([hosts, requestsPerTenSeconds], (known) => rateLimitRules(...known)),
-      http_request_firewall_custom: derived([hosts, args.machinePaths, args.allowedWorkerZones, args.extraMethods], (known) =>
-        firewallRules(...known),
+      http_request_firewall_custom: derived(
+        [hosts, args.machinePaths, args.allowedWorkerZones, args.extraMethods],
+        (known) => firewallRules(...known),
       ),
       http_request_firewall_managed: derived([hosts, args.owasp], ([known, owasp]) =>
         managedRules(known, owasp?.paranoiaLevel ?? zoneDefaults.paranoiaLevel, owasp?.exemptPaths ?? []),

@@ -69,7 +69,10 @@ export function gatewayProblems(args: GatewayArgs, wasOpen = isOpen(args.sources
 }
 
 /** A service that decodes `/a/b%2Fc` would answer for a route `/a/b`, whose rules the request has passed by. */
-function rawPathProblems(paths: string[], { routes, guests = [] }: Pick<GatewayArgs, "routes" | "guests">): ArgumentProblem[] {
+function rawPathProblems(
+  paths: string[],
+  { routes, guests = [] }: Pick<GatewayArgs, "routes" | "guests">,
+): ArgumentProblem[] {
   const all = [...routes, ...guests.flatMap((guest) => guest.routes)];
   return paths.flatMap((raw, index) => {
     const path = `rawPaths[${index}]`;

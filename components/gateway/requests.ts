@@ -130,7 +130,11 @@ export const healthPath = "/healthz";
  * @param trustsEdge whether all callers are an edge that may name the tenant of a host
  * @param isBehindProxy whether callers are proxies, not the visitors themselves
  */
-export function requestPatches(trustsEdge: boolean, isBehindProxy: boolean, rawPaths: readonly string[] = []): EnvoyPatch[] {
+export function requestPatches(
+  trustsEdge: boolean,
+  isBehindProxy: boolean,
+  rawPaths: readonly string[] = [],
+): EnvoyPatch[] {
   const isOfPlatform = { remove_on_match: { key_matcher: { prefix: platformPrefix, ignore_case: true } } };
   return [
     ...pathPatches(rawPaths),

@@ -67,9 +67,9 @@ export function fileMounts(
     ({ path, text, secretName, key, executable }, index): pulumi.Input<types.input.core.v1.VolumeProjection> => {
       const inVolume = keyOf(path, index);
       const mode = derived(executable, (known) => (known === true ? { mode: 0o755 } : {}));
-      const itemsOf = (from: pulumi.Input<string>) => derived(mode, (known) => [{ key: from, path: inVolume, ...known }]);
-      if (secretName !== undefined && key !== undefined)
-        return { secret: { name: secretName, items: itemsOf(key) } };
+      const itemsOf = (from: pulumi.Input<string>) =>
+        derived(mode, (known) => [{ key: from, path: inVolume, ...known }]);
+      if (secretName !== undefined && key !== undefined) return { secret: { name: secretName, items: itemsOf(key) } };
       const items = itemsOf(inVolume);
       return derived(isPending(text) && isSecret(text), (secret): pulumi.Input<types.input.core.v1.VolumeProjection> =>
         secret

@@ -24,6 +24,8 @@ export interface DedicatedPlacement {
   tolerations: types.input.core.v1.Toleration[];
   /** A label that has two values on these nodes. Half of the replicas run on each. Default: none. */
   halvedBy?: string;
+  /** Fewest zones that the replicas run in, for nodes that start only when a pod waits for one. Default: those that have nodes. */
+  minZones?: number;
 }
 
 export function dedicatedPlacement(service: string): DedicatedPlacement {

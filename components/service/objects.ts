@@ -112,7 +112,11 @@ export function createAddress(service: ServiceObjects): kubernetes.core.v1.Servi
     ...selecting,
     "pulumi.com/skipAwait": "true",
   }));
-  const spec = { selector, clusterIP: isHeadless ? "None" : undefined, ports: service.port === noPort ? undefined : derived(ports, servicePorts) };
+  const spec = {
+    selector,
+    clusterIP: isHeadless ? "None" : undefined,
+    ports: service.port === noPort ? undefined : derived(ports, servicePorts),
+  };
   return new kubernetes.core.v1.Service(
     `${name}-service`,
     { metadata: { ...metadata, annotations }, spec },

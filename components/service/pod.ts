@@ -113,7 +113,7 @@ export function podSpec(args: PodArgs): types.input.core.v1.PodSpec {
   return {
     ...commonSpec(args),
     topologySpreadConstraints:
-      args.isSingle === true ? undefined : zoneSpread(args.labels, versionLabels, args.placement?.halvedBy),
+      args.isSingle === true ? undefined : zoneSpread(args.labels, versionLabels, args.placement),
     containers: [
       {
         ...container(args),
@@ -136,7 +136,7 @@ const isBaseline = ({ podSecurity }: PodArgs): boolean => podSecurity === PodSec
 function commonSpec(args: PodArgs): Omit<types.input.core.v1.PodSpec, "containers"> {
   const { stores, mounts, userId } = args;
   const group = userId ?? unprivilegedId;
-  const { halvedBy: _, ...placement } = args.placement ?? {};
+  const { halvedBy: _, minZones: _zones, ...placement } = args.placement ?? {};
   return {
     serviceAccountName: args.serviceAccountName,
     automountServiceAccountToken: false,
@@ -149,7 +149,10 @@ function commonSpec(args: PodArgs): Omit<types.input.core.v1.PodSpec, "container
       ...(userId === undefined ? {} : { runAsUser: userId, runAsGroup: userId }),
       // On large disks it would take minutes to change the owner of all files at each start.
       ...(args.ownsVolumes === true ? { fsGroup: group, fsGroupChangePolicy: "OnRootMismatch" } : {}),
-      sysctls: hasLowPort(args) || isBaseline(args) ? [{ name: "net.ipv4.ip_unprivileged_port_start", value: "0" }] : undefined,
+      sysctls:
+        hasLowPort(args) || isBaseline(args)
+          ? [{ name: "net.ipv4.ip_unprivileged_port_start", value: "0" }]
+          : undefined,
     },
     ...placement,
     initContainers: args.initContainers,
@@ -208,12 +211,11 @@ const versionLabels = ["pod-template-hash", "rollouts-pod-template-hash"];
  * Spreads replicas evenly over zones and, if possible, over nodes.
  *
  * @param matchLabelKeys labels by which versions are spread each for itself
- * @param halvedBy a further label of nodes, which has two values
  */
 export function zoneSpread(
   matchLabels: Record<string, string>,
   matchLabelKeys: string[] = ["pod-template-hash"],
-  halvedBy?: string,
+  { halvedBy, minZones }: Partial<DedicatedPlacement> = {},
 ): types.input.core.v1.TopologySpreadConstraint[] {
   const spread = (topologyKey: string, whenUnsatisfiable: string) => ({
     ...{ topologyKey, whenUnsatisfiable, maxSkew: 1, labelSelector: { matchLabels }, matchLabelKeys },
@@ -221,7 +223,7 @@ export function zoneSpread(
     nodeTaintsPolicy: "Honor",
   });
   return [
-    spread("topology.kubernetes.io/zone", "DoNotSchedule"),
+    { ...spread("topology.kubernetes.io/zone", "DoNotSchedule"), minDomains: minZones },
     spread("kubernetes.io/hostname", "ScheduleAnyway"),
     // Without minDomains all pods would go to the nodes that happen to exist.
     ...(halvedBy === undefined ? [] : [{ ...spread(halvedBy, "DoNotSchedule"), minDomains: 2 }]),

@@ -52,6 +52,20 @@ export function backupWarnings(sections: PlatformSections): string[] {
     : [];
 }
 
+const needPreloading = ["pgaudit", "pg_cron", "pglogical"];
+
+/** It is no error, because a program may have changed the instance's parameter group. */
+export function preloadWarnings({ database, cluster }: PlatformSections): string[] {
+  if (database?.engine !== DatabaseEngine.Postgres || cluster.source !== ClusterSource.Eks) return [];
+  const reason =
+    "fails on RDS until it is in shared_preload_libraries of the parameter group, and the instance has rebooted";
+  return database.keyspaces.flatMap(({ extensions = [] }, index) =>
+    extensions
+      .filter((name) => needPreloading.includes(name))
+      .map((name) => `database.keyspaces[${index}].extensions: ${name} ${reason}. The platform does neither`),
+  );
+}
+
 export const postgresInStack: StackEngine = {
   argsOf: ({ postgres }, sections, region) => ({
     postgres: {

@@ -20,13 +20,20 @@ const poolOf = ({ nodePool }: Workload, { cluster }: Pick<PlatformSections, "clu
 export function placementInPool(workload: Workload, config: PlatformConfig): AgenticServiceArgs["placement"] {
   const pool = poolOf(workload, config);
   if (pool === undefined) return undefined;
-  if (pool.capacity !== NodeCapacity.Spot) return poolPlacement(pool, NodeCapacity.OnDemand);
   const isInProduction = isProduction(config) || config.relatedStacks.joined?.platform.needsDigests === true;
+  // A pool on EKS starts empty, and all replicas would fit on its first node. Another cluster's pool may have only one zone.
+  const minZones = isInProduction && config.cluster.source === ClusterSource.Eks ? 2 : undefined;
+  return { ...poolPlacement(pool, capacityOf(workload, pool, isInProduction)), minZones };
+}
+
+/** Undefined: half of each. */
+function capacityOf(workload: Workload, pool: NodePool, isInProduction: boolean): NodeCapacity | undefined {
+  if (pool.capacity !== NodeCapacity.Spot) return NodeCapacity.OnDemand;
   const { volumes = [], sharedVolumes = [] } = workload;
   const hasDisk = volumes.length + sharedVolumes.length > 0;
   const { allOnSpot = !isInProduction && !isJob(workload) && !hasDisk } = workload;
-  if (allOnSpot) return poolPlacement(pool, NodeCapacity.Spot);
-  return poolPlacement(pool, workload.replicas.min < 2 ? NodeCapacity.OnDemand : undefined);
+  if (allOnSpot) return NodeCapacity.Spot;
+  return workload.replicas.min < 2 ? NodeCapacity.OnDemand : undefined;
 }
 
 /** Rules of the pools, also together with the services and their images. */

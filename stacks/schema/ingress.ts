@@ -16,12 +16,16 @@ export const ingressSchema = z
     controller: z
       .enum(controllerNames)
       .exactOptional()
-      .describe("The controller behind the class or the Gateway, which gets only what it supports. Default: by className, if that is its usual one"),
+      .describe(
+        "The controller behind the class or the Gateway, which gets only what it supports. Default: by className, if that is its usual one",
+      ),
     namespace: dnsLabel.describe("Namespace of the proxy's pods. NetworkPolicies admit it to the services with routes"),
     hosts: z.array(z.string()).min(1).describe("Host names of the routes"),
     certificateSecret: wholeSecret
       .exactOptional()
-      .describe("className: TLS Secret in the stack's namespace. Default: routes-tls with an issuer of cert-manager in annotations, otherwise the controller's own certificate"),
+      .describe(
+        "className: TLS Secret in the stack's namespace. Default: routes-tls with an issuer of cert-manager in annotations, otherwise the controller's own certificate",
+      ),
     annotations: z
       .record(z.string(), z.string())
       .exactOptional()

@@ -195,7 +195,11 @@ export const workloadKeys = {
         gibibytes: whole(volumeBounds).describe("Size in GiB. The largest one that is given for the disk counts"),
         storageClassName: storageClassName,
         subPath: z.string().min(1).exactOptional().describe("Folder of the disk that is mounted. Default: all of it"),
-        readOnly: z.boolean().exactOptional().meta({ default: false }).describe("Whether the container may only read it"),
+        readOnly: z
+          .boolean()
+          .exactOptional()
+          .meta({ default: false })
+          .describe("Whether the container may only read it"),
       }),
     )
     .exactOptional()

@@ -31,7 +31,10 @@ export function workloadErrors(sections: PlatformSections, isProduction: boolean
       ...sharedVolumeErrors(service, sections),
     ];
     if (service.podSecurity === PodSecurity.Baseline && (sections.platform !== undefined || isDedicated(service))) {
-      errors.push({ path: "podSecurity", reason: "must be restricted in the namespace of a team or a dedicated service" });
+      errors.push({
+        path: "podSecurity",
+        reason: "must be restricted in the namespace of a team or a dedicated service",
+      });
     }
     if (awsPolicies !== undefined && cluster.source !== ClusterSource.Eks) {
       errors.push({ path: "awsPolicies", reason: "need a cluster on AWS: set cluster.source to eks" });

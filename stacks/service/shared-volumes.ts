@@ -19,7 +19,11 @@ const sharing = { "omega-volumes/shared": "true" };
 export const sharesVolumes = ({ sharedVolumes = [] }: Workload): boolean => sharedVolumes.length > 0;
 
 /** The claims belong to no workload, because a job may need one before any service exists. */
-export function buildSharedVolumes(sections: PlatformSections, parent: ServicesNamespace, options: pulumi.CustomResourceOptions): pulumi.Resource[] {
+export function buildSharedVolumes(
+  sections: PlatformSections,
+  parent: ServicesNamespace,
+  options: pulumi.CustomResourceOptions,
+): pulumi.Resource[] {
   const all = sections.services.flatMap(({ sharedVolumes = [] }) => sharedVolumes);
   const protection = { protectData: protectsData(sections) };
   return [...new Set(all.map(({ claimName }) => claimName))].map((name) => {
@@ -61,12 +65,15 @@ export function podWithSharedVolumes({ name, pod, sharedVolumes = [] }: Workload
 export function sharedVolumeErrors(workload: Workload, { services }: PlatformSections): ConfigurationError[] {
   if (!sharesVolumes(workload)) return [];
   const reasons: string[] = [];
-  if (workload.replicas.max > 1) reasons.push("keep all pods on one node: set replicas: 1, or keep the files in a bucket");
+  if (workload.replicas.max > 1)
+    reasons.push("keep all pods on one node: set replicas: 1, or keep the files in a bucket");
   if (isDedicated(workload)) reasons.push("can't be used with isolation dedicated: use volumes");
-  if (workload.nodePool !== services.find(sharesVolumes)?.nodePool) reasons.push("need the same nodePool for all that have any");
+  if (workload.nodePool !== services.find(sharesVolumes)?.nodePool)
+    reasons.push("need the same nodePool for all that have any");
   const unshared = services.flatMap(({ name, volumes = [] }) => volumes.map((volume) => claimNameOf(name, volume)));
   for (const { claimName } of workload.sharedVolumes ?? []) {
-    if (unshared.includes(claimName)) reasons.push(`name ${claimName}, which is in a service's volumes: set another claimName`);
+    if (unshared.includes(claimName))
+      reasons.push(`name ${claimName}, which is in a service's volumes: set another claimName`);
   }
   return reasons.map((reason) => ({ path: "sharedVolumes", reason }));
 }

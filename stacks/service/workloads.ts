@@ -52,6 +52,10 @@ export function workloadArgs(
     ...placementArgs(service, calledServices(service), config, cloud),
     imagePullSecretName,
     pod: podWithSharedVolumes(service),
-    before: [...stores.requiredBy(service), ...(role === undefined ? [] : [role]), ...(sharesVolumes(service) ? sharedClaims : [])],
+    before: [
+      ...stores.requiredBy(service),
+      ...(role === undefined ? [] : [role]),
+      ...(sharesVolumes(service) ? sharedClaims : []),
+    ],
   };
 }

@@ -114,7 +114,9 @@ test.each([
   ["nginx", "ImplementationSpecific"],
   ["traefik", "Prefix"],
 ])("%s gets a path with a dot as %s", async (className, pathType) => {
-  const { objects } = await stack({ ...routed({ path: "/.well-known" }), ingress: { ...place, className } }).plan("dev");
+  const { objects } = await stack({ ...routed({ path: "/.well-known" }), ingress: { ...place, className } }).plan(
+    "dev",
+  );
   expect(objects("Ingress")).toHaveProperty("0.spec.rules.0.http.paths.0.pathType", pathType);
 });
 
@@ -138,7 +140,9 @@ test("an ALB targets the pods, and asks for what only the user knows", async () 
   const alb = { ...place, className: "alb" };
   const asked = /allowedCidrs.*scheme.*certificate-arn/s;
   const { objects, warnings } = await stack({ ingress: alb }).plan("dev");
-  expect(objects("Ingress")).toMatchObject([{ metadata: { annotations: { "alb.ingress.kubernetes.io/target-type": "ip" } } }]);
+  expect(objects("Ingress")).toMatchObject([
+    { metadata: { annotations: { "alb.ingress.kubernetes.io/target-type": "ip" } } },
+  ]);
   expect(warnings).toMatch(asked);
   await expect(stack({ ingress: { ...alb, controller: "alb" } }).plan("dev")).rejects.toThrow("allowedCidrs");
 });

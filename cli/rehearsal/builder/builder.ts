@@ -14,6 +14,9 @@ export const sourceLabel = "org.opencontainers.image.source";
 /** Lines of a builder's output that an error repeats. */
 const linesInError = 30;
 
+const otherProcessor =
+  "An image for another processor needs an emulator: install qemu-user-static, or build on such a machine.";
+
 /** The same operations for Docker, Podman and buildah. An id is that of an image in the builder's store, without `sha256:`. */
 export class Builder {
   /** @param onLine gets what the builder prints while it builds and pushes */
@@ -108,7 +111,8 @@ export class Builder {
   private async run(failure: string, argv: string[]): Promise<string[]> {
     const { code, lines } = await this.spawn(argv, this.onLine);
     if (code === 0) return lines;
-    throw new UserError([`${failure}:`, ...lines.slice(-linesInError)].join("\n  "));
+    const hints = lines.some((line) => /exec format error/i.test(line)) ? [otherProcessor] : [];
+    throw new UserError([`${failure}:`, ...lines.slice(-linesInError), ...hints].join("\n  "));
   }
 
   private spawn(argv: string[], onLine: (line: string) => void): Promise<{ code: number | null; lines: string[] }> {

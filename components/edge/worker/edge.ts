@@ -106,7 +106,9 @@ export class Edge {
       const denial = module && moduleRefusal(module, caller, this.settings.authentication !== undefined);
       if (denial !== undefined) return denial;
       const exchange = { request, read, caller, route, module, telemetry, invocation };
-      const answer = isShared(exchange) ? withTracking(varied(await this.answerShared(exchange), route), read, this.settings.hosts) : await this.pass(exchange);
+      const answer = isShared(exchange)
+        ? withTracking(varied(await this.answerShared(exchange), route), read, this.settings.hosts)
+        : await this.pass(exchange);
       // The region is asked first, because it may have routes that the edge doesn't know.
       if (route === undefined && isUnrouted(answer)) {
         return await withMissingPage(bucket, request, read.path, files, answer);

@@ -32,7 +32,10 @@ const leftByBrowsers = /[[\]|^]/g;
 
 /** The gateway's proxy decodes dots and merges slashes too. */
 const normalPath = (path: string): string =>
-  path.replace(leftByBrowsers, encodeURIComponent).replace(/%2e/gi, ".").replace(/\/{2,}/g, "/");
+  path
+    .replace(leftByBrowsers, encodeURIComponent)
+    .replace(/%2e/gi, ".")
+    .replace(/\/{2,}/g, "/");
 
 /** The same rule as the gateway's: see `withoutSession` there. */
 const newSession = /^([^;]*);jsessionid=[^;/]*$/i;
@@ -74,7 +77,11 @@ export function readRequest(
   const length = request.headers.get("content-length");
   const bodyBytes = bodyBytesOf(path) ?? limits.bodyBytes;
   if (length !== null && Number(length) > bodyBytes) {
-    return problem(413, "body-too-large", `At most ${bodyBytes} bytes: see the route's maxBodyBytes, and edge.bodyBytes.`);
+    return problem(
+      413,
+      "body-too-large",
+      `At most ${bodyBytes} bytes: see the route's maxBodyBytes, and edge.bodyBytes.`,
+    );
   }
   const host = authority.toLowerCase().replace(/:\d+$/, "");
   return { method, host, path, query };
@@ -105,11 +112,17 @@ export function withTracking(answer: Response, { host, query }: EdgeRequest, hos
   const location = answer.headers.get("location");
   if (location === null || !URL.canParse(location, `https://${host}`)) return answer;
   const target = new URL(location, `https://${host}`);
-  const fields = query.slice(1).split("&").filter((field) => tracking.test(nameOf(field)));
+  const fields = query
+    .slice(1)
+    .split("&")
+    .filter((field) => tracking.test(nameOf(field)));
   const isOwn = target.host === host || hosts.includes(target.host);
   if (fields.length === 0 || !isOwn || target.search !== normalQuery(query.slice(1))) return answer;
   const added = `${target.search === "" ? "?" : "&"}${fields.join("&")}`;
-  answer.headers.set("location", location.replace(/\??(?=#|$)/, () => added));
+  answer.headers.set(
+    "location",
+    location.replace(/\??(?=#|$)/, () => added),
+  );
   return answer;
 }
 

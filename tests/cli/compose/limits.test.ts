@@ -4,7 +4,8 @@ import { type Texts, translated } from "./translated";
 
 const web = (keys: object) => JSON.stringify({ services: { web: { image: "web:1", ...keys } } });
 const withValue = (VALUE: string) => web({ environment: { VALUE } });
-const times = (count: number, line: (index: number) => string) => Array.from({ length: count }, (_, index) => line(index)).join("\n");
+const times = (count: number, line: (index: number) => string) =>
+  Array.from({ length: count }, (_, index) => line(index)).join("\n");
 const doubling = `A0=x\n${times(40, (index) => `A${index + 1}=$A${index}$A${index}`)}`;
 const repeated = `x-a: &a ${"a".repeat(100_000)}\nservices:\n  web:\n    image: web:1\n    labels:\n${times(50, (index) => `      a${index}: *a`)}`;
 
@@ -14,7 +15,11 @@ test.each<[string, string | Texts, string]>([
   ["variables that double", { "compose.yaml": web({}), ".env": doubling }, ".env:19 A18 has more than 128 KiB"],
   ["nested variables", withValue("${A:-".repeat(9000) + "}".repeat(9000)), "VALUE has more than 32 variables"],
   ["a repeated alias", repeated, "compose.yaml:47 web.labels.a41 would make a stack file of over 4 MiB"],
-  ["201 services", `services:\n${times(201, (index) => `  a${index}: { image: a }`)}`, "compose.yaml:1 services has more than 200"],
+  [
+    "201 services",
+    `services:\n${times(201, (index) => `  a${index}: { image: a }`)}`,
+    "compose.yaml:1 services has more than 200",
+  ],
   ["a no-break space", "services:\n  web:\n    image:\u00A0a\n    user: b", "compose.yaml:3 has a no-break space"],
 ])("%s is refused", (_, files, message) => expect(() => translated(files)).toThrow(message));
 
@@ -24,7 +29,9 @@ test("20,000 dollar signs are read", () => {
 
 test("a secret of 40 kB is hidden, also inside another value", () => {
   const store = "hunter2+/".repeat(4500);
-  const { named, stackFile, report } = translated(web({ environment: { STORE_KEY: store, OPTIONS: `store ${store} end` } }));
+  const { named, stackFile, report } = translated(
+    web({ environment: { STORE_KEY: store, OPTIONS: `store ${store} end` } }),
+  );
   expect(stackFile + report).not.toContain("hunter2");
   expect(named("web").configuration).toEqual({ OPTIONS: "store $(SECRET_OPTIONS_VALUE) end" });
 });

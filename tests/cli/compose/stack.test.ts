@@ -66,9 +66,7 @@ test("an application becomes services, a job and the platform's database", () =>
     ...{ port: 6379, protocol: "tcp", runAsUser: 999, volumes: [{ path: "/data" }] },
     args: ["redis-server", "--requirepass", "$(SECRET_QUEUE_PASSWORD)"],
   });
-  expect(placesOf("isn't translated")).toEqual([
-    "compose.yaml:16 web.deploy.resources.limits.cpus",
-  ]);
+  expect(placesOf("isn't translated")).toEqual(["compose.yaml:16 web.deploy.resources.limits.cpus"]);
   expect(placesOf("asks for rights")).toEqual(["compose.yaml:17 web.cap_add"]);
   for (const words of ["isn't published", "only single TCP"])
     expect(placesOf(words)).toEqual(["compose.yaml:4 web.ports"]);
@@ -90,7 +88,9 @@ test("its project plans without a mesh, and its unknown and unpinned images are 
   expect(warnings).not.toMatch(/(services|jobs)\[/);
   expect(warnings).toContain("serviceSecrets.app: has no value for SECRET_KEY, QUEUE_PASSWORD");
   const policies = JSON.parse(String(made.get("omega-policies.json")));
-  expect(new Set(evaluate(resources).map(({ policy }) => policy))).toEqual(new Set(["pinned-images", "hardened-containers"]));
+  expect(new Set(evaluate(resources).map(({ policy }) => policy))).toEqual(
+    new Set(["pinned-images", "hardened-containers"]),
+  );
   expect(evaluate(resources, policies)).toEqual([]);
   expect(policies["pinned-images"].exemptions).toMatchObject([{ expires: "2999-01-31" }, { expires: "2999-01-31" }]);
 });

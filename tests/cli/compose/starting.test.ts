@@ -4,7 +4,8 @@ import { type Texts, translated } from "./translated";
 
 jest.setTimeout(60_000);
 
-const imported = (services: object, files: Texts = {}) => translated({ "compose.yaml": JSON.stringify({ services }), ...files });
+const imported = (services: object, files: Texts = {}) =>
+  translated({ "compose.yaml": JSON.stringify({ services }), ...files });
 
 test.each([
   [{ image: "postgres:17" }, undefined],
@@ -78,7 +79,10 @@ test("hosts change in health checks and build arguments, and secrets that keep o
     volumes: ["./routes.yml:/routes.yml"],
     environment: { SENTRY_DSN: "http://hunter2@auth_api:5000" },
   };
-  const { named, placesOf } = imported({ auth_api: api, web }, { Dockerfile: "", "routes.yml": "password: x\nto: auth_api:5000" });
+  const { named, placesOf } = imported(
+    { auth_api: api, web },
+    { Dockerfile: "", "routes.yml": "password: x\nto: auth_api:5000" },
+  );
   expect(named("auth-api")).toMatchObject({
     health: { command: ["check", "-h", "auth-api", "http://auth-api:5000"] },
     pod: { spec: { hostname: "auth-api" } },
@@ -95,12 +99,16 @@ describe("a shared folder", () => {
   });
 
   test("is one protected claim for services and jobs", async () => {
-    expect(named("proxy").sharedVolumes).toMatchObject([{ claimName: "shared-media", subPath: "public", readOnly: true }]);
+    expect(named("proxy").sharedVolumes).toMatchObject([
+      { claimName: "shared-media", subPath: "public", readOnly: true },
+    ]);
     const { objects, resources } = await project({ dev: stackFile }).plan("dev");
     expect(objects("PersistentVolumeClaim")).toMatchObject([{ metadata: { name: "shared-media" } }]);
     const pods = [...objects("Deployment"), ...objects("Job")].map((each) => JSON.stringify(each));
     expect(pods.filter((pod) => pod.includes('"shared-media"') && pod.includes("podAffinity"))).toHaveLength(3);
-    expect(resources.find(({ name }) => name === "shared-media-shared-volume")).toMatchObject({ opts: { protect: true } });
+    expect(resources.find(({ name }) => name === "shared-media-shared-volume")).toMatchObject({
+      opts: { protect: true },
+    });
   });
 
   test("allows only one replica", async () => {

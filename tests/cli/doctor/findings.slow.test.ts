@@ -287,7 +287,8 @@ describe("an ingress", () => {
   });
 
   test("is written for the controller behind its class", async () => {
-    const behind = (name: string, controller: string) => examined(stack({ className: name }), classOf(name, controller));
+    const behind = (name: string, controller: string) =>
+      examined(stack({ className: name }), classOf(name, controller));
     expect(await behind("public", "k8s.io/ingress-nginx")).toMatchObject([{ set: { "ingress.controller": "nginx" } }]);
     expect(await behind("public", "example.com/own")).toEqual(one("unknown", "example.com/own"));
     expect(await behind("alb", "ingress.k8s.aws/alb")).toEqual([
@@ -299,7 +300,9 @@ describe("an ingress", () => {
   });
 
   test("needs its issuer, and a host that no other namespace serves", async () => {
-    const given = await planned(stack({ className: "traefik", annotations: { "cert-manager.io/cluster-issuer": "acme" } }));
+    const given = await planned(
+      stack({ className: "traefik", annotations: { "cert-manager.io/cluster-issuer": "acme" } }),
+    );
     const spec = { rules: [{ host: "shop.example.com", http: { paths: [{ path: "/" }] } }] };
     const beside = (namespace: string, issuer: string) =>
       findings(given, {
@@ -323,7 +326,10 @@ describe("an ingress", () => {
     }));
     return {
       ...api("gateway.networking.k8s.io/v1", "HTTPRoute"),
-      [paths.gateways]: list({ ...named("public", { namespace: "proxies" }), spec: { gatewayClassName: "global", listeners } }),
+      [paths.gateways]: list({
+        ...named("public", { namespace: "proxies" }),
+        spec: { gatewayClassName: "global", listeners },
+      }),
     };
   };
   const attached = stack({ gateway: { name: "public", sectionName: "https" } });

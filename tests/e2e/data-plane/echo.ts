@@ -19,7 +19,10 @@ const page = Buffer.from("Grüße ".repeat(200));
 const answers: Record<string, [status: number, headers: object, body?: Buffer]> = {
   page: [200, { "content-type": "text/html", etag: '"1"', "server-timing": "db;dur=1", "x-powered-by": "PHP" }, page],
   zipped: [200, { "content-type": "text/plain", "content-encoding": "gzip" }, gzipSync(page)],
-  login: [303, { location: "../home?a=%20b", "set-cookie": ["a=1; HttpOnly", "b=2; Expires=Fri, 01 Jan 2100 00:00:00 GMT"] }],
+  login: [
+    303,
+    { location: "../home?a=%20b", "set-cookie": ["a=1; HttpOnly", "b=2; Expires=Fri, 01 Jan 2100 00:00:00 GMT"] },
+  ],
   away: [302, { location: "https://login.example.org/?next=%2F" }],
   part: [206, { "content-range": `bytes 0-9/${page.length}` }, page.subarray(0, 10)],
   unchanged: [304, { etag: '"1"' }],
@@ -39,7 +42,20 @@ export const echoServer = (seen: Message[]): Server =>
     });
   });
 
-const segments = ["a", "A.txt", ".well-known", "a%20b", "%C3%A4", "%c3%a4", "50%25-off", "a+b", "@me", "a:b,c=d", "(1)", "%3F"];
+const segments = [
+  "a",
+  "A.txt",
+  ".well-known",
+  "a%20b",
+  "%C3%A4",
+  "%c3%a4",
+  "50%25-off",
+  "a+b",
+  "@me",
+  "a:b,c=d",
+  "(1)",
+  "%3F",
+];
 const fields = ["b=2", "a=1", "a=0", "q=a+b%26c", "list[]=1", "flag", "next=%2F..%2F", "utm_source=mail", "s=1;2"];
 
 /** @param credentials values of `Authorization` */

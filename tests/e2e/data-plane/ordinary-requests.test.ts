@@ -57,7 +57,7 @@ beforeAll(async () => {
     { name: "open", path: "/open", isPublic: true, backends },
     { name: "closed", path: "/open/closed", backends },
   ];
-  const { address } = await fixture.gateway("gateway", { hosts: [host, "localhost"], routes, authentication, rawPaths });
+  const { address } = await fixture.gateway("gateway", { hosts: [host], routes, authentication, rawPaths });
   ports.gateway = await listen(tunnelTo(address));
   await edge.start({
     settings: {
@@ -94,7 +94,12 @@ const rows = readFileSync(join(projectRoot, "docs/requests.md"), "utf8")
   .map((line) => line.split("|").map((cell) => cell.trim()));
 
 /** The headers that differ, and that the manual doesn't name for this way. */
-function undocumented(part: string, way: Way, before: IncomingHttpHeaders = {}, after: IncomingHttpHeaders = {}): string[] {
+function undocumented(
+  part: string,
+  way: Way,
+  before: IncomingHttpHeaders = {},
+  after: IncomingHttpHeaders = {},
+): string[] {
   const fitting = rows.filter(([, kind, , where]) => kind?.includes(part) && (way === "edge" || where !== "edge"));
   const names = fitting.flatMap(([, , what = ""]) => what.match(/(?<=`)[\w*-]+(?=`)/g) ?? []);
   const documented = new RegExp(`^(${names.join("|").replaceAll("*", ".*")})$`);
@@ -109,7 +114,9 @@ describe.each<Way>(["gateway", "edge"])("through the %s", (way) => {
   test("300 generated requests and their answers differ only as the manual says", async () => {
     const generated = ordinaryRequests(["/open", "/open/raw/a%2Fb;v=1", "/open/cached"], foreign);
     // The cache takes only reads without credentials.
-    const uncached = generated.filter(({ target, headers }) => !target.includes("cached") || "authorization" in headers);
+    const uncached = generated.filter(
+      ({ target, headers }) => !target.includes("cached") || "authorization" in headers,
+    );
     const differences: string[] = [];
     for (const message of fc.sample(uncached, { seed: 68, numRuns: 300 })) {
       const direct = await exchange("direct", message);

@@ -160,12 +160,15 @@ test.each<[string, () => Promise<string>]>([
 });
 
 describe("on a public path", () => {
-  const hook = (authorization: string) => edge.fetch("https://acme.tenants.test/hooks/1", { headers: { authorization } });
+  const hook = (authorization: string) =>
+    edge.fetch("https://acme.tenants.test/hooks/1", { headers: { authorization } });
 
   test("foreign credentials pass, without a tenant", async () => {
     const all = ["Basic eDp5", "Bearer key", `Bearer ${await token({ tenant: "acme", issuer: "https://other.test" })}`];
     for (const credentials of all) await hook(credentials);
-    const seen = edge.region("eu-west").seen.map(({ headers }) => [headers.authorization, headers["x-omega-edge-tenant"]]);
+    const seen = edge
+      .region("eu-west")
+      .seen.map(({ headers }) => [headers.authorization, headers["x-omega-edge-tenant"]]);
     expect(seen).toEqual(all.map((credentials) => [credentials, undefined]));
   });
 

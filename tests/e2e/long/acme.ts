@@ -36,7 +36,13 @@ export async function acmeObjects(project: ProjectCopy, proxy: { ip: string; hos
   await project.kubectl("wait", "--for=condition=Established", "crd", "--all");
   await project.kubectl("create", "namespace", namespace);
   await project.kubectl("-n", namespace, "create", "serviceaccount", "acme");
-  await project.kubectl("create", "clusterrolebinding", "acme", "--clusterrole=cluster-admin", `--serviceaccount=${namespace}:acme`);
+  await project.kubectl(
+    "create",
+    "clusterrolebinding",
+    "acme",
+    "--clusterrole=cluster-admin",
+    `--serviceaccount=${namespace}:acme`,
+  );
   const containers = [
     { name: "pebble", image: pebbleImage },
     { name: "manager", image: managerImage, args: [`--solver-image=${managerImage}`] },

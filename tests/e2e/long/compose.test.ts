@@ -50,6 +50,8 @@ function onNodes(): void {
 
   test("the notes warned of nothing, and no container has restarted", async () => {
     expect(project.read("compose-notes.txt")).not.toContain("Will probably stop");
-    expect(await project.kubectl("-n", "notes-dev", "get", "pods", "-o", "jsonpath={..restartCount}")).toMatch(/^0( 0)+$/);
+    expect(await project.kubectl("-n", "notes-dev", "get", "pods", "-o", "jsonpath={..restartCount}")).toMatch(
+      /^0( 0)+$/,
+    );
   });
 }

@@ -120,7 +120,13 @@ function onNodes(): void {
     const object = (apiVersion: string, kind: string, spec: object) => ({ apiVersion, kind, metadata, spec });
     await apply(
       object("v1", "Pod", { serviceAccountName: "traefik", containers: [{ name: "traefik", image, args }] }),
-      object("v1", "Service", { selector: metadata.labels, ports: [{ name: "https", port: 8443 }, { name: "http", port: 80, targetPort: 8000 }] }),
+      object("v1", "Service", {
+        selector: metadata.labels,
+        ports: [
+          { name: "https", port: 8443 },
+          { name: "http", port: 80, targetPort: 8000 },
+        ],
+      }),
       object("networking.k8s.io/v1", "IngressClass", { controller: "traefik.io/ingress-controller" }),
       object("gateway.networking.k8s.io/v1", "GatewayClass", { controllerName: "traefik.io/gateway-controller" }),
       object("gateway.networking.k8s.io/v1", "Gateway", { gatewayClassName: "traefik", listeners: [listener] }),

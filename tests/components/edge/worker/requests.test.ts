@@ -42,10 +42,15 @@ test.each([
   "/ä",
 ])("%s can be read in more than one way, and is refused", (target) => expect(raw(target)).toBe(400));
 
-test.each(["/", "/products/1", "/files/50%25-off.pdf", "/products/a%20b", "/products/%C3%A4", "/a.b/..c/d...", "/a-b_c~d!$&'()*+,=:@"])(
-  "%s is taken as it is",
-  (target) => expect(raw(target)).toBe(200),
-);
+test.each([
+  "/",
+  "/products/1",
+  "/files/50%25-off.pdf",
+  "/products/a%20b",
+  "/products/%C3%A4",
+  "/a.b/..c/d...",
+  "/a-b_c~d!$&'()*+,=:@",
+])("%s is taken as it is", (target) => expect(raw(target)).toBe(200));
 
 test("what browsers leave unescaped in a path is read in its escaped form", () => {
   const request = { method: "GET", url: at("/a[b]|^?c[]=1"), headers: new Headers() } as Request;

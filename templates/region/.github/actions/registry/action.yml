@@ -5,6 +5,13 @@ description: Signs in to the registry, and names it for omega-platform build
 runs:
   using: composite
   steps:
+    - name: Emulate arm64, if a stack builds for it
+      shell: bash
+      run: |
+        if grep --quiet --no-messages arm64 Pulumi.*.yaml && [ "$(uname -m)" = x86_64 ]; then
+          sudo apt-get update
+          sudo apt-get install --yes qemu-user-static
+        fi
     - name: Sign in to the registry
       shell: bash
       env:
