@@ -46,20 +46,20 @@ const googleRanges = ["35.191.0.0/16", "130.211.0.0/22"];
 function admitProxy(ingress: Section, services: Sections["services"], { namespace, options }: Place): void {
   const ranges = controllerOf(ingress) === "gke" ? googleRanges : [];
   const from = [inNamespace(ingress.namespace), ...ranges.map((cidr) => ({ ipBlock: { cidr } }))];
-  const admit = (name: string, matchLabels: Record<string, string>, port: number): void => {
+  const admit = (name: string, matchLabels: Record<string, string>, port: number, annotations?: Annotations): void => {
     const spec = {
       podSelector: { matchLabels },
       policyTypes: ["Ingress"],
       ingress: [{ from, ports: [{ port, protocol: "TCP" }] }],
     };
-    const metadata = { name: `${name}.from-ingress`, namespace };
+    const metadata = { name: `${name}.from-ingress`, namespace, annotations };
     new kubernetes.networking.v1.NetworkPolicy(`ingress-to-${name}`, { metadata, spec }, options);
   };
   for (const { name, port, targetPort = port } of services) {
     if (isRouted(name, services)) admit(name, { "app.kubernetes.io/name": name }, targetPort);
   }
-  // cert-manager answers an HTTP-01 challenge with a pod beside the Secret.
-  if (certificateSecretOf(ingress) !== undefined) admit("acme.solver", solverLabels, solverPort);
+  const external = { "omega-policies/external": "cert-manager starts these pods for its HTTP-01 challenges" };
+  if (certificateSecretOf(ingress) !== undefined) admit("acme.solver", solverLabels, solverPort, external);
 }
 
 const issuerAnnotations = ["cert-manager.io/cluster-issuer", "cert-manager.io/issuer"];

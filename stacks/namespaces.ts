@@ -7,7 +7,7 @@ import {
   Isolation,
   isolationLabel,
   MeshNamespace,
-  PodSecurity,
+  PodSecurityLevel,
 } from "../components";
 import { previewLabel } from "../components/gateway/previews";
 import { stackLabel } from "../components/kubernetes/names";
@@ -84,7 +84,7 @@ export function buildNamespaces(
       },
       inMesh: hasMesh(config),
       networkPolicy: config.networkPolicy,
-      allowsBaseline: config.services.some(({ podSecurity }) => podSecurity === PodSecurity.Baseline),
+      allowsBaseline: config.services.some(({ podSecurity }) => podSecurity === PodSecurityLevel.Baseline),
       allowsExperiments: config.chaos?.enabled === true,
       ...registry,
     },

@@ -42,7 +42,7 @@ export { ContractRegistry, type ContractRegistryArgs, type RegisteredService } f
 export type { ServiceExceptions } from "./exceptions";
 export type { ServiceFile, ServiceVolume } from "./files";
 export { dedicatedPlacement, type DedicatedPlacement, Isolation, isolationLabel } from "./isolation";
-export { PodSecurity } from "./pod";
+export { PodSecurityLevel } from "./pod";
 export { Egress, type EgressArgs } from "./egress";
 export type { PodPatch } from "./pod-patch";
 export type { FurtherPort } from "./ports";

@@ -11,7 +11,7 @@ import { type ContainerResources, resourceRequirements, temporaryFolder } from "
 import type { StoreAccess } from "./stores";
 
 /** A level of https://kubernetes.io/docs/concepts/security/pod-security-standards/ */
-export enum PodSecurity {
+export enum PodSecurityLevel {
   /** Never root, without capabilities, and with a read-only root file system. */
   Restricted = "restricted",
   /** As in Docker: the image's own user, the usual capabilities, and a writable root file system. */
@@ -50,7 +50,7 @@ export interface PodArgs {
   ownsVolumes?: boolean;
   /** User and group of its processes. Default: one without any files. */
   userId?: number;
-  podSecurity?: PodSecurity;
+  podSecurity?: PodSecurityLevel;
   /** Whether there is a single replica: it can't be spread over zones, and has no other one to drain to. */
   isSingle?: boolean;
   /** Nodes on which the pods must run. Default: any. */
@@ -131,7 +131,7 @@ export const taskSpec = (args: PodArgs): types.input.core.v1.PodSpec => ({
   containers: [container(args)],
 });
 
-const isBaseline = ({ podSecurity }: PodArgs): boolean => podSecurity === PodSecurity.Baseline;
+const isBaseline = ({ podSecurity }: PodArgs): boolean => podSecurity === PodSecurityLevel.Baseline;
 
 function commonSpec(args: PodArgs): Omit<types.input.core.v1.PodSpec, "containers"> {
   const { stores, mounts, userId } = args;

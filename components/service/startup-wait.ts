@@ -4,7 +4,7 @@ import type { ArgumentProblem } from "../shared/arguments";
 import { images } from "../shared/images";
 import { text } from "../shared/inputs";
 import type { StoreConnection } from "../shared/store-connection";
-import { PodSecurity, restricted, unprivilegedId } from "./pod";
+import { PodSecurityLevel, restricted, unprivilegedId } from "./pod";
 
 // Some CNIs, such as that of k3s, admit a new pod to a NetworkPolicy only after some seconds. A restart doesn't help a job, because
 // each retry is a new pod. So an init container waits until the pod's stores accept connections.
@@ -51,7 +51,7 @@ const isAddress = (entry: string): boolean => /^[a-z0-9.-]+:\d{1,5}$/i.test(entr
  * @param resources of the program's container. With the same ones the pod needs no more quota, and keeps its QoS class
  */
 export function waitContainers(
-  { dependsOn, stores = [], inMesh = true, podSecurity }: Waiting & { podSecurity?: PodSecurity },
+  { dependsOn, stores = [], inMesh = true, podSecurity }: Waiting & { podSecurity?: PodSecurityLevel },
   resources: pulumi.Input<types.input.core.v1.ResourceRequirements>,
 ): types.input.core.v1.Container[] | undefined {
   const awaited = stores.filter(({ name, clientImage }) => dependsOn?.includes(name) ?? clientImage !== undefined);
@@ -61,7 +61,7 @@ export function waitContainers(
   ];
   if (addresses.length === 0) return undefined;
   // Such a pod may have no user for its containers.
-  const ownUser = podSecurity === PodSecurity.Baseline ? unprivilegedId : undefined;
+  const ownUser = podSecurity === PodSecurityLevel.Baseline ? unprivilegedId : undefined;
   return [
     {
       name: waitContainerName,

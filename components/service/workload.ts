@@ -22,7 +22,7 @@ import {
 import type { Generations } from "./generations/generations";
 import { originalSources } from "./generations/sources";
 import type { DedicatedPlacement } from "./isolation";
-import { type PodArgs, type PodSecurity, userBounds } from "./pod";
+import { type PodArgs, type PodSecurityLevel, userBounds } from "./pod";
 import { patchedResources, type PodPatch, podPatchProblems } from "./pod-patch";
 import { copySecrets, type SecretArgs, secretParts, secretProblems, type SecretValues } from "./secrets";
 import { containerResources, type ResourceArgs, resourceProblems, resourceRequirements, Size, tmpBounds } from "./size";
@@ -74,7 +74,7 @@ export interface WorkloadArgs extends SecretArgs, AwsRoleArgs, EgressArgs, Start
    * baseline: the image runs as in Docker, with its own user, also root, and a writable file system. That needs an exemption from the
    * policy hardened-containers, and a namespace that allows it. Default restricted.
    */
-  podSecurity?: pulumi.Input<PodSecurity>;
+  podSecurity?: pulumi.Input<PodSecurityLevel>;
   /** Databases, caches and brokers that it uses. Its pods may connect to them, and get their variables. Default none. */
   stores?: StoreConnection[];
   /** Namespaces of the called services that are in another one, by name. Default none. */

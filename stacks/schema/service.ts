@@ -16,7 +16,7 @@ import {
   wakingDefaults,
 } from "../../components/service/autoscaling";
 import { healthBounds, healthDefaults } from "../../components/service/contract";
-import { PodSecurity, unprivilegedId, userBounds } from "../../components/service/pod";
+import { PodSecurityLevel, unprivilegedId, userBounds } from "../../components/service/pod";
 import { defaultPort, noPort } from "../../components/service/ports";
 import { releaseBounds, releaseDefaults, stepBounds } from "../../components/service/release";
 import { defaultTmpMebibytes, tmpBounds } from "../../components/service/size";
@@ -207,7 +207,7 @@ export const workloadKeys = {
   writablePaths: z.array(path).exactOptional(),
   tmpMebibytes: whole(tmpBounds).exactOptional().meta({ default: defaultTmpMebibytes }),
   runAsUser: whole(userBounds).exactOptional().meta({ default: unprivilegedId }),
-  podSecurity: z.enum(PodSecurity).exactOptional().meta({ default: PodSecurity.Restricted }),
+  podSecurity: z.enum(PodSecurityLevel).exactOptional().meta({ default: PodSecurityLevel.Restricted }),
   awsPolicies: z
     .array(z.string().regex(/^arn:[\w-]+:iam::(aws|\d{12}):policy\/\S+$/, "must be the ARN of an IAM policy"))
     .min(1)

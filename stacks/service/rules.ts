@@ -1,4 +1,4 @@
-import { PodSecurity } from "../../components/service/pod";
+import { PodSecurityLevel } from "../../components/service/pod";
 import { portProblems } from "../../components/service/ports";
 import { releaseProblems } from "../../components/service/release";
 import { singleProblems } from "../../components/service/argument-problems";
@@ -30,7 +30,7 @@ export function workloadErrors(sections: PlatformSections, isProduction: boolean
       ...tierPoolProblems(service),
       ...sharedVolumeErrors(service, sections),
     ];
-    if (service.podSecurity === PodSecurity.Baseline && (sections.platform !== undefined || isDedicated(service))) {
+    if (service.podSecurity === PodSecurityLevel.Baseline && (sections.platform !== undefined || isDedicated(service))) {
       errors.push({
         path: "podSecurity",
         reason: "must be restricted in the namespace of a team or a dedicated service",

@@ -43,7 +43,7 @@ export function buildServices(
   cloud: RegionCloud | undefined,
   options: pulumi.ComponentResourceOptions,
 ): Record<string, AgenticService> {
-  const context = { namespaces, stores, cloud, sharedClaims: buildSharedVolumes(config, namespaces.shared, options) };
+  const context = { namespaces, stores, cloud, sharedClaims: buildSharedVolumes(config, namespaces.shared) };
   const errors = storeVariableErrors(config, stores);
   if (errors.length > 0) throw stackFileError(config.stack, errors);
   const warnings = serviceWarnings(config, stores);

@@ -20,9 +20,8 @@ export const sharesVolumes = ({ sharedVolumes = [] }: Workload): boolean => shar
 
 /** The claims belong to no workload, because a job may need one before any service exists. */
 export function buildSharedVolumes(
-  sections: PlatformSections,
+  sections: Pick<PlatformSections, "services" | "scope" | "allowDataDeletion">,
   parent: ServicesNamespace,
-  options: pulumi.CustomResourceOptions,
 ): pulumi.Resource[] {
   const all = sections.services.flatMap(({ sharedVolumes = [] }) => sharedVolumes);
   const protection = { protectData: protectsData(sections) };
@@ -34,7 +33,7 @@ export function buildSharedVolumes(
       resources: { requests: { storage: `${Math.max(...uses.map(({ gibibytes }) => gibibytes))}Gi` } },
       storageClassName: uses.find((use) => use.storageClassName !== undefined)?.storageClassName,
     };
-    const kept = { parent, dependsOn: options.dependsOn, ...dataOptions(protection) };
+    const kept = { parent, ...dataOptions(protection) };
     return new kubernetes.core.v1.PersistentVolumeClaim(`${name}-shared-volume`, { metadata, spec }, kept);
   });
 }

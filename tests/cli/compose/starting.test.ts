@@ -93,7 +93,7 @@ test("hosts change in health checks and build arguments, and secrets that keep o
 
 describe("a shared folder", () => {
   const { named, stackFile } = imported({
-    web: { image: "web:1", volumes: ["./media:/media"], scale: 2 },
+    web: { image: "web:1", volumes: ["./media:/media", "/cache"], scale: 2 },
     proxy: { image: "nginx:1", volumes: ["./media/public:/srv:ro"] },
     seed: { image: "seed:1", volumes_from: ["web"] },
   });
@@ -103,11 +103,11 @@ describe("a shared folder", () => {
       { claimName: "shared-media", subPath: "public", readOnly: true },
     ]);
     const { objects, resources } = await project({ dev: stackFile }).plan("dev");
-    expect(objects("PersistentVolumeClaim")).toMatchObject([{ metadata: { name: "shared-media" } }]);
+    expect(objects("PersistentVolumeClaim")).toMatchObject([{ metadata: { name: "shared-media" } }, { metadata: { name: "shared-services-web-volumes-cache" } }]);
     const pods = [...objects("Deployment"), ...objects("Job")].map((each) => JSON.stringify(each));
     expect(pods.filter((pod) => pod.includes('"shared-media"') && pod.includes("podAffinity"))).toHaveLength(3);
     expect(resources.find(({ name }) => name === "shared-media-shared-volume")).toMatchObject({
-      opts: { protect: true },
+      isProtected: true,
     });
   });
 

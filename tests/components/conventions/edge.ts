@@ -28,6 +28,7 @@ export const edgeSamples = [
       },
       ...{ originHosts: [mark("origin.shop.example")], machineHosts: ["flags.shop.example"], machinePaths: ["/hooks"] },
       ...{
+        extraMethods: ["PROPFIND"],
         allowedWorkerZones: ["example.com"],
         owasp: { paranoiaLevel: 2 },
         requestsPerTenSeconds: 100,
@@ -120,6 +121,9 @@ export const edgeSamples = [
         apiSeconds: 60,
         bodyBytes: 4096,
         hitLogSampling: 10,
+        extraMethods: ["PROPFIND"],
+        rawPaths: ["/projects"],
+        maxHeaderKibibytes: 32,
       },
       routes: [{ path: "/uploads", cached: false, readsNearest: false, queuesWrites: false }],
       authentication: {

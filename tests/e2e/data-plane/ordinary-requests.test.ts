@@ -38,13 +38,19 @@ async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** Adds TLS and changes no byte, because workerd doesn't know the test's CA. */
+const edgeHost = "home.origin.example.com";
+
+const withEdgeHost = (chunk: Buffer): Buffer =>
+  Buffer.from(chunk.toString("latin1").replace(/^Host: 127.*/im, `Host: ${edgeHost}`), "latin1");
+
+/** Adds TLS and the region's name, because workerd knows neither the test's CA nor that name. */
 const tunnelTo = (address: string): Server =>
   createServer((socket) => {
     const secure = connect({ host: address, port: 8443, servername: host, ca: fixture.authorityCertificate });
-    socket.on("error", () => secure.destroy());
+    for (const event of ["error", "close"]) socket.on(event, () => secure.destroy());
     secure.on("error", () => socket.destroy());
-    socket.setNoDelay().pipe(secure.setNoDelay()).pipe(socket);
+    socket.on("data", (chunk: Buffer) => secure.write(withEdgeHost(chunk)));
+    secure.setNoDelay().pipe(socket.setNoDelay());
   });
 
 beforeAll(async () => {
@@ -57,12 +63,12 @@ beforeAll(async () => {
     { name: "open", path: "/open", isPublic: true, backends },
     { name: "closed", path: "/open/closed", backends },
   ];
-  const { address } = await fixture.gateway("gateway", { hosts: [host], routes, authentication, rawPaths });
+  const { address } = await fixture.gateway("gateway", { hosts: [host, edgeHost], edgeHost, routes, authentication, rawPaths });
   ports.gateway = await listen(tunnelTo(address));
   await edge.start({
     settings: {
       hosts: [host],
-      regions: [{ name: "home", origin: `http://localhost:${ports.gateway}`, latitude: 0, longitude: 0 }],
+      regions: [{ name: "home", origin: `http://127.0.0.1:${ports.gateway}`, latitude: 0, longitude: 0 }],
       routes: [{ path: "/open/cached", cached: true, readsNearest: true, queuesWrites: false }],
       authentication: { ...authentication, publicPaths: ["/open"] },
       limits: { urlBytes: 8192, headerBytes: 16_384, bodyBytes: 1_048_576, rawPaths, extraMethods: ["PROPFIND"] },

@@ -2,6 +2,7 @@ import type { PlannedResource } from "../../../cli/plan/plan";
 import { productionOf } from "../../../policies/pack/production";
 import { withSmallDefaults } from "../../../stacks/configuration/small-stack";
 import { operatorReasons } from "../../../stacks/configuration/operator-needs";
+import { preloadWarnings } from "../../../stacks/database/postgres";
 import { isProduction } from "../../../stacks/protection";
 import { platformSchema, Scope } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";
@@ -121,3 +122,8 @@ test.each(["prod", "prod2", "production", "eu-prod", "live", "prd-1", "dev", "pr
     );
   },
 );
+
+test("on RDS an extension that must be preloaded gets a warning", () => {
+  const database = { engine: "postgres", keyspaces: [{ name: "app", extensions: ["vector", "pgaudit"] }] };
+  expect(preloadWarnings(platformSchema.parse({ ...onEks, database }))).toEqual([expect.stringContaining("pgaudit fails on RDS")]);
+});

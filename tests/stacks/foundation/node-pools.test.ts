@@ -141,3 +141,12 @@ test.each([
 ])("%j is refused", async (sections, error) => {
   await expect(plannedWithPools(sections)).rejects.toThrow(error);
 });
+
+test.each([
+  ["prod", 2],
+  ["dev", undefined],
+])("in %s the replicas of a pool need %s zones", async (environment, zones) => {
+  const { resources } = await plannedWithPools({ environment, services: [service("web", { nodePool: "arm" })] });
+  const { props } = resources.find(({ name }) => name === "web-deployment") ?? {};
+  expect(valueAtPath(props, "spec.template.spec.topologySpreadConstraints[0].minDomains")).toBe(zones);
+});
