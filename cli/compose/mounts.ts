@@ -1,5 +1,5 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
-import { join, posix } from "node:path";
+import { join, posix, relative } from "node:path";
 import { type Item, longForm, pathOf } from "./item";
 import { isScript, isWithin, smallFolder, smallText } from "./local-files";
 import type { Project } from "./project";
@@ -22,6 +22,8 @@ export interface Volume {
 }
 
 const ofMachine = /^\/(dev|proc|sys|run|var\/run|lib|var\/lib\/docker|etc\/(localtime|timezone))(\/|$)|^\/$|\.sock$/;
+/** A file may hold nothing but a password, which only its name or its folder shows. */
+const secretPath = /\.env\b|secret|passw|pgpass|credential|token|keys?\b/i;
 const forData = /data|upload|storage|media|backup|^\/var\/lib\//;
 const normal = (path = ""): string => posix.normalize(path).replace(/(.)\/$/, "$1");
 
@@ -40,7 +42,7 @@ export function mountsOf(service: Item, project: Project, written: string[]): Mo
       at.stops("is missing, large or no text: see the key files");
       return;
     }
-    const isSecret = !isOwn(file) || /(\.env|\.key|passwd)$/.test(file);
+    const isSecret = !isOwn(file) || secretPath.test(`${relative(project.folder, file)} ${path}`);
     mounts.files.set(path, { at, file, text: isSecret ? undefined : text, executable: isScript(file) || undefined });
   }
 

@@ -23,6 +23,9 @@ export function workloadOf(part: Part, context: Context): Workload {
   const replicas = replicasOf(part, disks);
   if (isJob) item.guessed("is a job that runs before each release, at the same time as other such jobs");
   const check = isJob ? undefined : healthOf(item.get("healthcheck"), context);
+  if (check === undefined && otherPorts.length > 0) {
+    item.guessed("is ready only if its first port accepts connections: change port if nothing listens there");
+  }
   const pod = podOf(part, check);
   const ofKind = isJob
     ? { runs: "before-update" }
@@ -68,14 +71,17 @@ function podOf(part: Part, check: HealthCheck | undefined): object | undefined {
   const { name, item } = part;
   const workingDir = item.get("working_dir").text;
   const probe = check?.probe;
-  const container = { name, workingDir, startupProbe: probe, readinessProbe: probe, livenessProbe: probe };
+  const sharedMemory = Math.ceil(amount(item.get("shm_size"), mebibytes) ?? 0);
+  const volumeMounts = sharedMemory > 0 ? [{ name: "shm", mountPath: "/dev/shm" }] : undefined;
+  const container = { name, workingDir, volumeMounts, startupProbe: probe, readinessProbe: probe, livenessProbe: probe };
   // A Service leads only to ready pods. A pod's host name leads to itself from the start.
   const checked = check?.health.command.join(" ").split(/[^\w-]/) ?? [];
   const needsOwnName = checked.includes(name) || callsTo(part, [part]).length > 0 || item.get("hostname").isSet;
   const spec = {
     hostname: needsOwnName ? name : undefined,
     securityContext: asksForRoot(part) ? { runAsUser: 0 } : undefined,
-    containers: probe === undefined && !workingDir ? undefined : [container],
+    volumes: volumeMounts && [{ name: "shm", emptyDir: { medium: "Memory", sizeLimit: `${sharedMemory}Mi` } }],
+    containers: probe || workingDir || volumeMounts ? [container] : undefined,
   };
   return Object.values(spec).some((field) => field !== undefined) ? { spec } : undefined;
 }

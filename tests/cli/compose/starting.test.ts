@@ -116,3 +116,10 @@ describe("a shared folder", () => {
     await expect(plan("dev")).rejects.toThrow("sharedVolumes: keep all pods on one node");
   });
 });
+
+test.each(["secrets/db", "db_password.txt", ".env.production", "api_key"])("%s in a mounted folder isn't copied", (name) => {
+  const web = { image: "web:1", volumes: ["./settings:/etc/app"] };
+  const { stackFile, report } = imported({ web }, { [`settings/${name}`]: "hunter2" });
+  expect(stackFile).not.toContain("hunter2");
+  expect(report).toContain(`< settings/${name}`);
+});

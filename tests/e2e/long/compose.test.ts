@@ -22,7 +22,7 @@ function onNodes(): void {
     await project.prepare();
     const context = project.root;
     cpSync(join(__dirname, "habits"), context, { recursive: true });
-    cpSync((await provideTools(["busybox"])).busybox, join(context, "busybox"));
+    cpSync(join((await provideTools(["busybox"])).busybox, "bin/busybox"), join(context, "busybox"));
     const variables = Object.entries(project.variables).filter(([name]) => /^(OMEGA_BUILD|CONTAINERS_)/.test(name));
     const builder = await builderOf(Object.fromEntries(variables) as Record<string, string>);
     const base = { name: "base", reference: "base", context, dockerfile: join(context, "Dockerfile"), args: {} };

@@ -34,6 +34,7 @@ services:
   worker:
     <<: *small
     user: "1000"
+    shm_size: 16mb
     command: sh -c "until tr a-z A-Z < /in/photo > /in/thumbnail; do sleep 1; done; sleep 3600"
     volumes: [uploads:/in]
 volumes: { repositories: {}, uploads: {} }
