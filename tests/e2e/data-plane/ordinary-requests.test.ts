@@ -155,7 +155,7 @@ describe.each<Way>(["gateway", "edge"])("through the %s", (way) => {
     "/open/raw%2Fa",
     "/open/raw/..%2Fclosed",
     "/open/raw/a%2f%2e%2e%2f%2e%2e%2fclosed",
-    "/open/raw/..;/closed",
+    "/open/raw/..%3B/closed",
     "/open/raw/..%5Cclosed",
     "/open/raw/../closed%2Fa",
     "/open/raw/%252e%252e/closed",
