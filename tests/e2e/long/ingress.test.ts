@@ -195,18 +195,27 @@ function onNodes(): void {
 
   test("with Pulumi's own provider, an update fails while the Gateway doesn't accept a route", async () => {
     await realProvider(file("provider"));
-    const variables = `${await project.exports("notes")}\nexport PATH=${file("provider")}:$PATH`;
-    const attachTo = (sectionName: string) => {
+    const host = "routed.example.com";
+    const routes = [{ path: "/", isPublic: true }];
+    const web = { name: "web", image: "ghcr.io/stefanprodan/podinfo:6.7.1", port: 9898, replicas: 1, routes };
+    const attachTo = async (sectionName: string) => {
       const annotations = { "pulumi.com/timeoutSeconds": "30" };
-      setIngress({ ...section, gateway: { name: "traefik", sectionName }, annotations });
-      const line = `${variables}\npulumi up --stack notes --yes --skip-preview`;
-      return run("bash", ["-c", line], { cwd: project.root, env: project.environment() });
+      const ingress = { namespace: "traefik", hosts: [host], gateway: { name: "traefik", sectionName }, annotations };
+      writeFileSync(file("Pulumi.routed.yaml"), stringify({ config: { "omega:ingress": ingress, "omega:services": [web] } }));
+      const variables = await succeeded(project.omega("env", { stack: "routed", environment: { OMEGA_NODES: "real" } }));
+      const lines = [
+        ...variables.split("\n").filter((line) => line.startsWith("export ")),
+        `export PATH=${file("provider")}:$PATH PULUMI_NODEJS_TRANSPILE_ONLY=true`,
+        "pulumi up --stack routed --yes --skip-preview",
+      ];
+      return run("bash", ["-c", lines.join("\n")], { cwd: project.root, env: project.environment() });
     };
+    await succeeded(attachTo("https"));
+    await answers(host, 200);
+    // The route still has the status of the first update.
     const refused = await attachTo("missing");
     expect(refused.output).toMatch(/ingress-route-web.*failed/);
     expect(refused.code).not.toBe(0);
-    await succeeded(attachTo("https"));
-    await answers("notes.example.com", 200);
   });
 
   test("only its NetworkPolicy admits Traefik", async () => {
