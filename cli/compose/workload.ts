@@ -73,7 +73,14 @@ function podOf(part: Part, check: HealthCheck | undefined): object | undefined {
   const probe = check?.probe;
   const sharedMemory = Math.ceil(amount(item.get("shm_size"), mebibytes) ?? 0);
   const volumeMounts = sharedMemory > 0 ? [{ name: "shm", mountPath: "/dev/shm" }] : undefined;
-  const container = { name, workingDir, volumeMounts, startupProbe: probe, readinessProbe: probe, livenessProbe: probe };
+  const container = {
+    name,
+    workingDir,
+    volumeMounts,
+    startupProbe: probe,
+    readinessProbe: probe,
+    livenessProbe: probe,
+  };
   // A Service leads only to ready pods. A pod's host name leads to itself from the start.
   const checked = check?.health.command.join(" ").split(/[^\w-]/) ?? [];
   const needsOwnName = checked.includes(name) || callsTo(part, [part]).length > 0 || item.get("hostname").isSet;

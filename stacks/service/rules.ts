@@ -30,7 +30,10 @@ export function workloadErrors(sections: PlatformSections, isProduction: boolean
       ...tierPoolProblems(service),
       ...sharedVolumeErrors(service, sections),
     ];
-    if (service.podSecurity === PodSecurityLevel.Baseline && (sections.platform !== undefined || isDedicated(service))) {
+    if (
+      service.podSecurity === PodSecurityLevel.Baseline &&
+      (sections.platform !== undefined || isDedicated(service))
+    ) {
       errors.push({
         path: "podSecurity",
         reason: "must be restricted in the namespace of a team or a dedicated service",

@@ -121,7 +121,9 @@ test.each([
 });
 
 test("GKE's Ingress has its class as an annotation, no TLS without a Secret, and reaches the pods", async () => {
-  const { objects, resources } = await stack({ ingress: { ...place, className: "gce", annotations: { "networking.gke.io/managed-certificates": "shop" } } }).plan("dev");
+  const { objects, resources } = await stack({
+    ingress: { ...place, className: "gce", annotations: { "networking.gke.io/managed-certificates": "shop" } },
+  }).plan("dev");
   expect(objects("Ingress")).toMatchObject([{ metadata: { annotations: { "kubernetes.io/ingress.class": "gce" } } }]);
   expect(objects("Ingress")).not.toHaveProperty("0.spec.tls");
   expect(JSON.stringify(objects("Service")).match(/cloud.google.com\/neg/g)).toHaveLength(2);

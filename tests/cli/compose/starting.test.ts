@@ -103,7 +103,10 @@ describe("a shared folder", () => {
       { claimName: "shared-media", subPath: "public", readOnly: true },
     ]);
     const { objects, resources } = await project({ dev: stackFile }).plan("dev");
-    expect(objects("PersistentVolumeClaim")).toMatchObject([{ metadata: { name: "shared-media" } }, { metadata: { name: "shared-services-web-volumes-cache" } }]);
+    expect(objects("PersistentVolumeClaim")).toMatchObject([
+      { metadata: { name: "shared-media" } },
+      { metadata: { name: "shared-services-web-volumes-cache" } },
+    ]);
     const pods = [...objects("Deployment"), ...objects("Job")].map((each) => JSON.stringify(each));
     expect(pods.filter((pod) => pod.includes('"shared-media"') && pod.includes("podAffinity"))).toHaveLength(3);
     expect(resources.find(({ name }) => name === "shared-media-shared-volume")).toMatchObject({
@@ -117,9 +120,12 @@ describe("a shared folder", () => {
   });
 });
 
-test.each(["secrets/db", "db_password.txt", ".env.production", "api_key"])("%s in a mounted folder isn't copied", (name) => {
-  const web = { image: "web:1", volumes: ["./settings:/etc/app"] };
-  const { stackFile, report } = imported({ web }, { [`settings/${name}`]: "hunter2" });
-  expect(stackFile).not.toContain("hunter2");
-  expect(report).toContain(`< settings/${name}`);
-});
+test.each(["secrets/db", "db_password.txt", ".env.production", "api_key"])(
+  "%s in a mounted folder isn't copied",
+  (name) => {
+    const web = { image: "web:1", volumes: ["./settings:/etc/app"] };
+    const { stackFile, report } = imported({ web }, { [`settings/${name}`]: "hunter2" });
+    expect(stackFile).not.toContain("hunter2");
+    expect(report).toContain(`< settings/${name}`);
+  },
+);

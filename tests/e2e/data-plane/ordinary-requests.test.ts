@@ -63,7 +63,13 @@ beforeAll(async () => {
     { name: "open", path: "/open", isPublic: true, backends },
     { name: "closed", path: "/open/closed", backends },
   ];
-  const { address } = await fixture.gateway("gateway", { hosts: [host, edgeHost], edgeHost, routes, authentication, rawPaths });
+  const { address } = await fixture.gateway("gateway", {
+    hosts: [host, edgeHost],
+    edgeHost,
+    routes,
+    authentication,
+    rawPaths,
+  });
   ports.gateway = await listen(tunnelTo(address));
   await edge.start({
     settings: {

@@ -201,8 +201,13 @@ function onNodes(): void {
     const attachTo = async (sectionName: string) => {
       const annotations = { "pulumi.com/timeoutSeconds": "30" };
       const ingress = { namespace: "traefik", hosts: [host], gateway: { name: "traefik", sectionName }, annotations };
-      writeFileSync(file("Pulumi.routed.yaml"), stringify({ config: { "omega:ingress": ingress, "omega:services": [web] } }));
-      const variables = await succeeded(project.omega("env", { stack: "routed", environment: { OMEGA_NODES: "real" } }));
+      writeFileSync(
+        file("Pulumi.routed.yaml"),
+        stringify({ config: { "omega:ingress": ingress, "omega:services": [web] } }),
+      );
+      const variables = await succeeded(
+        project.omega("env", { stack: "routed", environment: { OMEGA_NODES: "real" } }),
+      );
       const lines = [
         ...variables.split("\n").filter((line) => line.startsWith("export ")),
         `export PATH=${file("provider")}:$PATH PULUMI_NODEJS_TRANSPILE_ONLY=true`,

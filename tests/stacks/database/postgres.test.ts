@@ -125,5 +125,7 @@ test.each(["prod", "prod2", "production", "eu-prod", "live", "prd-1", "dev", "pr
 
 test("on RDS an extension that must be preloaded gets a warning", () => {
   const database = { engine: "postgres", keyspaces: [{ name: "app", extensions: ["vector", "pgaudit"] }] };
-  expect(preloadWarnings(platformSchema.parse({ ...onEks, database }))).toEqual([expect.stringContaining("pgaudit fails on RDS")]);
+  expect(preloadWarnings(platformSchema.parse({ ...onEks, database }))).toEqual([
+    expect.stringContaining("pgaudit fails on RDS"),
+  ]);
 });
