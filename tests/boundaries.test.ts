@@ -13,7 +13,7 @@ const allowed: Record<string, string[]> = {
   "cli/plan": ["cli/plan", "cli/shared", "stack-file", "components"],
   "cli/rehearsal": ["cli/rehearsal", "cli/plan", "cli/shared", "stack-file", "components/kubernetes"],
   "cli/assess": ["cli/assess", "cli/plan", "cli/shared", "stack-file", "components/kubernetes", "policies/resources"],
-  "cli/compose": ["cli/compose", "cli/plan", "cli/shared", "stack-file", "components"],
+  "cli/compose": ["cli/compose", "cli/plan", "cli/shared", "stack-file", "components", "policies/resources"],
   cli: ["cli", "stack-file", "components", "policies/resources"],
   runtime: ["runtime"],
 };

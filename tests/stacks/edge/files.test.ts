@@ -117,9 +117,9 @@ test("a folder that would empty the site or publish too much is refused, but not
   expect(readStaticFiles({ scope: "region", edge: site.section() }, projectRoot).errors).toEqual([]);
   site.build({ "größe 1?.txt": "" });
   expect(reasons({ fallback: "index.html" })).toEqual([expect.stringMatching(/^edge.files.fallback: must be a file/)]);
-  symlinkSync(__filename, join(site.build({ "100%.txt": "" }).folder, "link"));
+  symlinkSync(__filename, join(site.build({ "a;b.txt": "" }).folder, "link"));
   expect(reasons()).toEqual([
-    `edge.files.folder: "100%.txt" can't be requested at the edge: rename it`,
+    `edge.files.folder: "a;b.txt" can't be requested at the edge: rename it`,
     'edge.files.folder: "link" must be a file inside the folder: copy it there',
   ]);
   symlinkSync("loop", join(site.folder, "loop"));
