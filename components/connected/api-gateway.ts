@@ -43,6 +43,8 @@ export interface ApiGatewayArgs
   hosts: string[];
   /** Paths, and the services that answer them. Other requests are refused. */
   routes: ServiceRoute[];
+  /** Paths below which %2F and semicolons reach the service. No route may begin below one. Default none. */
+  rawPaths?: string[];
   /** Which tokens are valid. Required unless all routes are public. */
   authentication?: TokenAuthentication;
   /**
@@ -122,7 +124,14 @@ export class ApiGateway extends pulumi.ComponentResource {
     });
     relations.operators.add("gatewayApi").add("certManager").add("metricsServer");
     const { requestsPerMinute } = rateLimits ?? {};
-    relations.gateway = { namespace, routes: routesOf(args), hosts, authentication, requestsPerMinute };
+    relations.gateway = {
+      namespace,
+      routes: routesOf(args),
+      hosts,
+      authentication,
+      rawPaths: args.rawPaths,
+      requestsPerMinute,
+    };
     this.address = output(({ gateway }) => gateway).address;
     this.namespace = output((created) => created.namespace);
     this.gateway = output(({ gateway }) => gateway);

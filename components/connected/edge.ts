@@ -27,6 +27,7 @@ const ofWorker = [
   "assetsPath",
   "deadlineMilliseconds",
   "bodyBytes",
+  "extraMethods",
   "cpuMilliseconds",
   "modules",
   "moduleDirectory",
@@ -125,7 +126,7 @@ export class Edge extends pulumi.ComponentResource {
 function behaviourOf(args: EdgeArgs): EdgeBehaviour {
   const { zone, location, modules = [], uncachedPaths = [], cacheKeyHeaders = {} } = args;
   const relations = relationsOf(args.gateway);
-  const { hosts = [], authentication } = relations.gateway ?? {};
+  const { hosts = [], authentication, rawPaths } = relations.gateway ?? {};
   const tiers = relations.cache?.tiers;
   const own = picked(args, ...ofWorker);
   const services = relations.services.map((service) => ({ ...service, routes: relations.routesTo(service.name) }));
@@ -137,8 +138,10 @@ function behaviourOf(args: EdgeArgs): EdgeBehaviour {
     regions: [{ ...location, name: relations.namespace }],
     routes: withCachePaths([...routes.values(), ...modules.map(moduleRoute)], { uncachedPaths, cacheKeyHeaders }),
     tiers,
+    rawPaths,
     apiSeconds: Math.min(behaviourDefaults.apiSeconds, tiers?.edgeSeconds ?? defaultTiers.edgeSeconds),
-    authentication: authentication && tokensOf(authentication, [...services.flatMap((each) => each.routes), ...modules]),
+    authentication:
+      authentication && tokensOf(authentication, [...services.flatMap((each) => each.routes), ...modules]),
   };
 }
 
@@ -155,7 +158,7 @@ function wiringOf(name: string, args: EdgeArgs): EdgeWiring {
     environment: args.namePrefix ?? `${region}-${pulumi.getStack()}`.toLowerCase().replace(/[^a-z0-9]+/g, "-"),
     regions: behaviour.regions.map((each) => ({ ...each, address: args.gateway.address })),
     worker: { ...behaviour, zone, canary, logs },
-    zoneRules: picked(args, ...ofZone),
+    zoneRules: { ...picked(args, ...ofZone), extraMethods: args.extraMethods?.slice() },
     tenants: {
       tenants: tenants.map((tenant) => ({ ...tenant, dataRegion: region, isolation: TenantIsolation.SharedDatabase })),
       regions: [region],

@@ -39,6 +39,7 @@ export interface DeclaredGateway extends Pick<RateLimiterArgs, "requestsPerMinut
   hosts: string[];
   routes: GatewayRoute[];
   authentication?: TokenAuthentication;
+  rawPaths?: string[];
 }
 
 /** What a service gets from a database, a cache or an event stream. */

@@ -95,19 +95,18 @@ export function wireAssets(
   return new AssetStore(`${prefix}assets`, args, options);
 }
 
-/** The edge checks fewer claims than the gateway, which checks the token again. */
-export function tokensOf({
-  issuer,
-  audiences,
-  jwksUri,
-  jwks,
-  tenantClaim = claimDefaults.tenantClaim,
-}: TokenAuthentication): TokenSettings {
-  return {
-    issuer,
-    audiences,
-    tenantClaim,
-    jwksUri,
-    jwks,
-  };
+/**
+ * The edge checks fewer claims than the gateway, which checks the token again.
+ *
+ * @param routes with the modules. One that is protected, below a public one, refuses foreign credentials itself
+ */
+export function tokensOf(
+  authentication: TokenAuthentication,
+  routes: readonly { path: string; isPublic?: boolean }[],
+): TokenSettings {
+  const { issuer, audiences, jwksUri, jwks, tenantClaim = claimDefaults.tenantClaim, forwardsToken } = authentication;
+  // Services that get tokens may rely on their being verified.
+  const open = forwardsToken === true ? [] : routes.filter(({ isPublic }) => isPublic);
+  const publicPaths = [...new Set(open.map(({ path }) => path))].sort();
+  return { issuer, audiences, tenantClaim, jwksUri, jwks, publicPaths };
 }

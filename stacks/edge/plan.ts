@@ -86,7 +86,10 @@ export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBeha
   const { flagsHost, flagTokens, breaker, drained } = edge;
   const { regionMilliseconds, deadlineMilliseconds, assetsPath, apiSeconds, bodyBytes, hitLogSampling } = edge;
   const { authentication, hosts = [], rawPaths, limits } = sections.gateway ?? {};
-  const routed = [...sections.services.flatMap(({ routes }) => routes), ...sections.teams.flatMap(({ routes }) => routes)];
+  const routed = [
+    ...sections.services.flatMap(({ routes }) => routes),
+    ...sections.teams.flatMap(({ routes }) => routes),
+  ];
   return {
     zone: edge.zone,
     hosts,
