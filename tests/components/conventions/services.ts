@@ -107,7 +107,7 @@ export const serviceSamples = [
       ...otherWorkload,
       contract: { name: "other" },
       port: 0,
-      headless: true,
+      headless: new Because("it decides whether a worker has a Service"),
       replicas: { min: 0, max: 0 },
       isAutoscaled: false,
       volumes: undefined,
