@@ -37,9 +37,10 @@ export function workloadArgs(
   const configuration = { ...service.configuration, ...sagaEnvironment(config, name) };
   const connections = stores.connectionsOf(service);
   const role = cloud && podRole(name, namespaceName, connections, cloud, awsPolicies);
+  const mounted = { ...service, pod: podWithSharedVolumes(service) };
   return {
-    ...service,
-    ...secretArgs(service, config),
+    ...mounted,
+    ...secretArgs(mounted, config),
     namespace: namespaceName,
     stores: connections,
     dependsOn: awaitedBy(service, connections, config),
@@ -51,7 +52,6 @@ export function workloadArgs(
     restartTriggers: serviceSecretsOf(service, config),
     ...placementArgs(service, calledServices(service), config, cloud),
     imagePullSecretName,
-    pod: podWithSharedVolumes(service),
     before: [
       ...stores.requiredBy(service),
       ...(role === undefined ? [] : [role]),
