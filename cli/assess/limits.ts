@@ -85,7 +85,7 @@ function podRooms(resource: Resource, situation: Situation): Room[] {
 
 /** On Vitess every tablet of a shard has its data, including those that never become primary. */
 function copiesOfData({ resource, copies }: Part): number {
-  const pools = listAt(resource.props, "spec.keyspaces.0.partitionings.0.equal.shardTemplate.tabletPools");
+  const pools = listAt(resource.props, "spec.keyspaces[0].partitionings[0].equal.shardTemplate.tabletPools");
   return pools.length === 0 ? copies : sum(pools.map((pool) => numberAt(pool, "replicas") ?? 0));
 }
 

@@ -23,7 +23,8 @@ export const loadBalancers: Rule = (given, read) =>
     const isInCloud = !classOf(own) && nodes.some((node) => /^(gce|azure):/.test(textAt(node, "spec.providerID")));
     if (isInCloud || alike.some((each) => addressesOf(each).length > 0)) return [];
     const advice = classOf(own) ? "Check gateway.loadBalancer.className" : `Install e.g. MetalLB, ${instead}`;
-    return [{ level: alike[0] ? "error" : "unknown", reason: `${start}, and no such Service has one yet. ${advice}` }];
+    const level = alike.length > 0 ? "error" : "unknown";
+    return [{ level, reason: `${start}, and no such Service has one yet. ${advice}` }];
   });
 
 function contains(cidr: unknown, address: string): boolean {
@@ -31,6 +32,14 @@ function contains(cidr: unknown, address: string): boolean {
   const list = new BlockList();
   if (bits !== undefined) list.addSubnet(network, Number(bits), isIPv6(network) ? "ipv6" : "ipv4");
   return list.check(address, isIPv6(address) ? "ipv6" : "ipv4");
+}
+
+function allowsEgress(policy: Settings, address: string, port: unknown): boolean {
+  return listAt(policy, "spec.egress").some(({ ports, to }) => {
+    const allowsPort = ports === undefined || mapsIn(ports).some((each) => each.port === port);
+    const allowsAddress = !to || mapsIn(to).some(({ cidr }) => contains(cidr, address));
+    return allowsPort && allowsAddress;
+  });
 }
 
 /** Pods of these stores call the API server. NetworkPolicies see its own address and port, not those of its Service. */
@@ -42,13 +51,11 @@ export const apiServer: Rule = (given, read) => {
     const addresses = listAt(read(paths.apiServer), "endpoints").map((each) => textAt(each, "addresses[0]"));
     const port = at(read(paths.apiServer), "ports[0].port");
     if (port === undefined) return [{ level: "unknown", reason: "the cluster doesn't tell its API server's address" }];
-    const rules = listAt(policy, "spec.egress");
-    const open = rules.filter(({ ports }) => ports === undefined || mapsIn(ports).some((each) => each.port === port));
-    const isOpen = (ip: string) => open.some(({ to }) => !to || mapsIn(to).some(({ cidr }) => contains(cidr, ip)));
-    if (policy === undefined || addresses.every(isOpen)) return [];
+    if (policy === undefined || addresses.every((address) => allowsEgress(policy, address, port))) return [];
     const to = addresses.map((each) => ({ ipBlock: { cidr: `${each}/${isIPv6(each) ? 128 : 32}` } }));
     const patch = [{ op: "add", path: "/spec/egress/-", value: { to, ports: [{ port, protocol: "TCP" }] } }];
-    const set = { [`patches[${index++}]`]: { kind: "NetworkPolicy", name: "default-deny", namespace, patch } };
+    const set = { [`patches[${index}]`]: { kind: "NetworkPolicy", name: "default-deny", namespace, patch } };
+    index += 1;
     return error(`${namespace} may not reach the API server at ${addresses.join(", ")}, port ${String(port)}`, set);
   });
 };

@@ -1,5 +1,5 @@
 import { UserError } from "../shared/errors";
-import { valueAtPath } from "../shared/property-path";
+import { listAt, textAt, valueAtPath } from "../shared/property-path";
 import { quantity } from "../../components/kubernetes/quantity";
 import { type Live, type LiveObject, ofKind, type PersistentVolumeClaim } from "../../components/kubernetes/live";
 import type { Kubectl } from "./kubectl";
@@ -100,8 +100,6 @@ function diskOf(claims: readonly Live<PersistentVolumeClaim>[], size: unknown): 
   return { text: small.length === 0 ? smallest : `${smallest}, ${String(size)} wanted`, notes };
 }
 
-const listAt = (value: unknown, path: string): unknown[] => [valueAtPath(value, path) ?? []].flat();
-const textAt = (value: unknown, path: string): string => String(valueAtPath(value, path));
 const ago = (time: string | undefined, now: number): string => (time ? `${age(time, now)} ago` : "none yet");
 
 const ofOperator: Record<ClusterEngine, (object: object, kubectl: Kubectl, now: number) => Promise<Wanted>> = {

@@ -1,12 +1,7 @@
-import { valueAtPath } from "../shared/property-path";
+import { textAt } from "../shared/property-path";
 import { isObject } from "../shared/properties";
 import type { PlannedResource } from "./plan";
 import { kindOf } from "../shared/urn";
-
-function textAt(value: unknown, path: string): string | undefined {
-  const found = valueAtPath(value, path);
-  return typeof found === "string" ? found : undefined;
-}
 
 /** Fields with the name of a Secret: in pods, certificate issuers, receivers of alerts, Kafka's mirrors, and PostgreSQL's backups. */
 const referenceFields = [

@@ -9,6 +9,8 @@ function join(path: string, key: string | number): string {
 }
 
 export function segments(path: string): (string | number)[] {
+  // Most paths have only dots, and splitting is far quicker.
+  if (!/[[\]]/.test(path)) return path.split(".").filter((key) => key !== "");
   return Array.from(path.matchAll(/\[(\d+)\]|\[("(?:[^"\\]|\\.)*")\]|([^.[\]]+)/g), ([, index, quoted, name]) =>
     index !== undefined ? Number(index) : quoted !== undefined ? String(JSON.parse(quoted)) : String(name),
   );
@@ -19,8 +21,34 @@ function child(value: unknown, key: string | number): unknown {
   return isObject(value) ? value[key] : undefined;
 }
 
-export function valueAtPath(value: unknown, path: string): unknown {
-  return segments(path).reduce(child, value);
+export const valueAt = (value: unknown, ...keys: (string | number)[]): unknown => keys.reduce(child, value);
+
+export const valueAtPath = (value: unknown, path: string): unknown => valueAt(value, ...segments(path));
+
+/** Undefined also for an empty text. */
+export function textAt(value: unknown, path: string): string | undefined {
+  const found = valueAtPath(value, path);
+  return typeof found === "string" && found !== "" ? found : undefined;
+}
+
+/** The number may be written as text. */
+export function numberAt(value: unknown, path: string): number | undefined {
+  const found = valueAtPath(value, path);
+  const number = typeof found === "string" && found.trim() !== "" ? Number(found) : found;
+  return typeof number === "number" && Number.isFinite(number) ? number : undefined;
+}
+
+export function listAt(value: unknown, path: string): unknown[] {
+  const found = valueAtPath(value, path);
+  return Array.isArray(found) ? found : [];
+}
+
+export const textsAt = (value: unknown, path: string): string[] =>
+  listAt(value, path).filter((item) => typeof item === "string");
+
+export function recordAt(value: unknown, path: string): Record<string, unknown> {
+  const found = valueAtPath(value, path);
+  return isObject(found) ? found : {};
 }
 
 const matches = (pattern: string | number | undefined, key: string | number | undefined): boolean =>

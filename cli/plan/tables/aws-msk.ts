@@ -1,5 +1,5 @@
 import type { Properties } from "../../shared/properties";
-import { valueAtPath } from "../../shared/property-path";
+import { listAt, valueAtPath } from "../../shared/property-path";
 import { arn, digest, isDowngrade, missing, regional, regionOf, tagsAll } from "./aws-facts";
 import { atLeast, between, jsonObject, matches, oneOf } from "./checks";
 import { type Described, type Facts, type ExistingResources, replaces, type ResourceType, updates } from "./table";
@@ -9,11 +9,6 @@ const replicator = "aws:msk/replicator:Replicator";
 const subnet = "aws:ec2/subnet:Subnet";
 
 const clusterArn = matches(/^arn:[\w-]+:kafka:[\w-]+:\d{12}:cluster\/[^/]+\/[\w-]+$/, "the ARN of an MSK cluster");
-
-const listAt = (inputs: Properties, path: string): unknown[] => {
-  const value = valueAtPath(inputs, path);
-  return Array.isArray(value) ? value : [];
-};
 
 /** As brokers are called, without their ports: https://docs.aws.amazon.com/msk/latest/developerguide/msk-get-bootstrap-brokers.html */
 const brokerHosts = (arnOfCluster: string, region: string, count: number): string[] => {

@@ -1,12 +1,9 @@
 import { isObject, UNKNOWN, type Properties } from "../../../shared/properties";
+import { valueAt } from "../../../shared/property-path";
 
 /** Reading Kubernetes objects, which come as plain JSON of any kind. */
 
-export { isObject };
-
-export function valueAt(value: unknown, ...path: string[]): unknown {
-  return path.reduce<unknown>((parent, key) => (isObject(parent) ? parent[key] : undefined), value);
-}
+export { isObject, valueAt };
 
 export function stringAt(value: unknown, ...path: string[]): string {
   const found = valueAt(value, ...path);
