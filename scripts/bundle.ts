@@ -2,6 +2,7 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
+import { bundlePrograms, enginesWithPrograms, packedPrograms } from "../components/database/program-bundle";
 import { bundleWorker, packedWorker } from "../components/edge/worker/bundle";
 import { dependencies } from "../package.json";
 import { packageRoot } from "../cli/shared/paths";
@@ -17,6 +18,7 @@ const { metafile } = buildSync({
   external: ["@pulumi/*", ...Object.keys(dependencies)],
 });
 writeFileSync(packedWorker, bundleWorker());
+for (const engine of enginesWithPrograms) writeFileSync(packedPrograms(engine), bundlePrograms(engine));
 // The manual names this path in the package.
 cpSync(join(packageRoot, "cli/assess/prices.json"), join(packageRoot, "assess/prices.json"));
 

@@ -301,7 +301,7 @@ export const ciParts: Record<string, Part> = {
     files: [...longest, ...between, ...sharing].filter((file) => !elsewhere.has(file)),
     tools: [
       ...[...kafka, ...vitess, ...mesh],
-      ...(["redis-server", "postgres", "chromium", "wirefilter", "actionlint"] as const),
+      ...(["redis-server", "postgres", "chromium", "wirefilter", "actionlint", "shellcheck"] as const),
     ],
   },
   week,

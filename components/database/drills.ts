@@ -1,3 +1,4 @@
+import { shellScript } from "../shared/script-files";
 import { longestCronJob, shortened } from "../kubernetes/names";
 import { ignoringDisruptions } from "../shared/jobs";
 import { type Alert, ticket } from "./alerts";
@@ -37,28 +38,9 @@ export const oneAfterAnother = (restores: number) => ({
   activeDeadlineSeconds: (restores + 1) * restoreSeconds,
 });
 
-const toleratedPercent = 1;
-
-/**
- * Rows that may be missing from a small table, where a percentage would allow too few: those written since the backup. A restore
- * brings back whole files, so it never loses a few rows of one small table. An empty table is a finding of its own.
- */
-const toleratedRows = 100;
-
-/**
- * Shell functions of a drill. `lacks_rows <restored> <there>`: whether a table lacks more than 1 % of its rows and more than 100.
- * `nothing_came_back`, after all tables: whether there were rows, but none was restored.
- */
-export const rowsScript = `all_restored=0
-all_there=0
-lacks_rows() {
-  all_restored="$((all_restored + $1))"
-  all_there="$((all_there + $2))"
-  missing="$(($2 - $1))"
-  [ "$missing" -gt ${toleratedRows} ] && [ "$((missing * 100))" -gt "$(($2 * ${toleratedPercent}))" ]
-}
-nothing_came_back() { [ "$all_there" -gt 0 ] && [ "$all_restored" = 0 ]; }
-`;
+/** @param path of an engine's script, which defines the functions `work` and `finish` */
+export const drillScriptOf = (path: string): string =>
+  ["database/drill-rows.sh", path, "database/run-drill.sh"].map(shellScript).join("");
 
 type DrillAlertArgs = Pick<EngineArgs, "keyspaces" | "namespace" | "drillDays">;
 

@@ -41,6 +41,9 @@ export interface DatabaseJob {
 
 const contentFolder = "/content";
 
+export const envOf = (variables: Record<string, pulumi.Input<string>>): types.input.core.v1.EnvVar[] =>
+  Object.entries(variables).map(([name, value]) => ({ name, value }));
+
 /** Labels by which the NetworkPolicy selects the jobs. */
 export const jobLabels = (name: string) => ({
   "app.kubernetes.io/name": shortened(name, 63),
@@ -69,6 +72,22 @@ export function allowJobEgress(
   );
 }
 
+const defaultResources: ContainerResources = { cpu: "100m", memory: "256Mi" };
+
+/** For `sidecars`: it runs to its end before the job's own container, with which it shares the folder in `HOME`. */
+export const initContainer = (
+  step: Pick<DatabaseJob, "name" | "image" | "script" | "env" | "volumeMounts">,
+): Container => ({
+  name: step.name,
+  image: step.image,
+  command: ["/bin/sh", "-ceu", step.script],
+  env: [{ name: "HOME", value: "/tmp" }, ...step.env],
+  resources: resourceRequirements(defaultResources),
+  securityContext: restricted,
+  terminationMessagePolicy: "FallbackToLogsOnError",
+  volumeMounts: [{ name: "tmp", mountPath: "/tmp" }, ...(step.volumeMounts ?? [])],
+});
+
 export function jobPod(job: DatabaseJob): types.input.core.v1.PodTemplateSpec {
   const { userId, trigger } = job;
   const annotations = { ...undisturbed, ...(trigger === undefined ? {} : { [triggerAnnotation]: trigger }) };
@@ -91,7 +110,7 @@ export function jobPod(job: DatabaseJob): types.input.core.v1.PodTemplateSpec {
           image: job.image,
           command: ["/bin/sh", "-ceu", job.script],
           env: [{ name: "HOME", value: "/tmp" }, { name: "CONTENT", value: contentFolder }, ...job.env],
-          resources: resourceRequirements(job.resources ?? { cpu: "100m", memory: "256Mi" }),
+          resources: resourceRequirements(job.resources ?? defaultResources),
           securityContext: restricted,
           terminationMessagePolicy: job.terminationMessagePolicy,
           volumeMounts: [
@@ -153,20 +172,3 @@ export function runJob(
     ),
   );
 }
-
-/**
- * A script that runs `work` and then `finish`, even if the pod is stopped. A shell handles a signal only when its command has
- * ended, which may be too late. So the command runs in the background, and the shell waits for it.
- */
-export const withFinish = (finish: string, work: string): string => `work() {
-${work}}
-finish() {
-  code="$?"
-  kill "$worker" 2> /dev/null || true
-${finish}}
-work "$@" &
-worker="$!"
-trap finish EXIT
-trap 'exit 143' TERM
-wait "$worker"
-`;

@@ -1,5 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import { shellFunction, shellScript } from "../shared/script-files";
 import type { MigrationStep } from "./content/steps";
 import { type DatabaseJob, runJob } from "./jobs";
 
@@ -52,15 +53,4 @@ export function stepFiles(steps: readonly MigrationStep[]): Record<string, strin
  *
  * @param run body of a shell function that runs the SQL of file `$1` in database `$2`, and prints the result
  */
-export const applySteps = (run: string): string => `run() {
-${run}
-}
-for statement in "$CONTENT"/*.sql; do
-  step="\${statement%.sql}"
-  database="$ADMIN_DATABASE"
-  if [ -f "$step.database" ]; then database="$(cat "$step.database")"; fi
-  if [ -f "$step.unless" ] && [ -n "$(run "$step.unless" "$database")" ]; then continue; fi
-  echo "$(basename "$statement") in $database"
-  run "$statement" "$database"
-done
-`;
+export const applySteps = (run: string): string => shellFunction("run", run) + shellScript("database/apply-steps.sh");

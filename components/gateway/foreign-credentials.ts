@@ -5,47 +5,16 @@
 
 import { beforeRouter, connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
+import { sourceText } from "../shared/script-files";
 import type { TokenAuthentication } from "./authentication";
 import { addHeaders, connectionManager, hasStatus, refusalHeaders } from "./requests";
 
-/** No caller can send it, because it has the platform's prefix. */
+/** The Lua script sets it. No caller can send it, because it has the platform's prefix. */
 const hiddenHeader = "x-omega-credentials";
 
 /** `Tokens.isForeign` is the same rule at the edge. Envoy's Lua has decoders neither for base64 nor for JSON. */
-const hidingScript = (issuer: string): string => String.raw`local issuer = ${JSON.stringify(issuer)}
-local alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
-local digits = {}
-for index = 1, #alphabet do digits[alphabet:byte(index)] = index - 1 end
-
-local function decoded(text)
-  local parts = {}
-  for start = 1, #text, 4 do
-    local group = 0
-    for index = start, start + 3 do group = group * 64 + (digits[text:byte(index)] or 0) end
-    parts[#parts + 1] = string.char(math.floor(group / 65536), math.floor(group / 256) % 256, group % 256)
-  end
-  return table.concat(parts)
-end
-
-local function names_issuer(credentials)
-  for payload in credentials:gmatch("%.([^.]+)%f[.]") do
-    for written in decoded(payload):gmatch('"iss"%s*:%s*"([^"]*)"') do
-      -- With other escapes than that of a slash, Istio compares the names.
-      local name = written:gsub("\\/", "/")
-      if name == issuer or name:find("\\") then return true end
-    end
-  end
-  return false
-end
-
-function envoy_on_request(request)
-  local headers = request:headers()
-  local credentials = headers:get("authorization")
-  if credentials and credentials:find("Bearer ", 1, true) and not names_issuer(credentials) then
-    headers:replace("${hiddenHeader}", credentials)
-    headers:remove("authorization")
-  end
-end`;
+const hidingScript = (issuer: string): string =>
+  `local issuer = ${JSON.stringify(issuer)}\n${sourceText("gateway/foreign-credentials.lua").trimEnd()}`;
 
 const httpType = "type.googleapis.com/envoy.extensions.filters.http";
 

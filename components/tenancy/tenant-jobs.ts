@@ -1,4 +1,5 @@
 import type { types } from "@pulumi/kubernetes";
+import { shellFunction, shellScript } from "../shared/script-files";
 import type { DatabaseAdministration } from "../database/administration";
 import type { ExportStep } from "../database/content/tenant-steps";
 import type { DatabaseJob } from "../database/jobs";
@@ -55,29 +56,10 @@ done
 `;
 
 /** Writes the rows to a folder. Checksums come last, so an export without them is incomplete. */
-export const readScript = (run: string): string => `run() {
-${run}
-}
-for statement in "$CONTENT"/*.sql; do
-  step="\${statement%.sql}"
-  file="$(cat "$step.file").csv"
-  run "$statement" "$(cat "$step.database")" > "$EXPORT/$file"
-  echo "$file: $(wc -c < "$EXPORT/$file") bytes"
-done
-cd "$EXPORT"
-sha256sum -- *.csv > SHA256SUMS
-`;
+export const readScript = (run: string): string => shellFunction("run", run) + shellScript("tenancy/read-rows.sh");
 
 /** Sends the folder, with its checksums last, and fails unless the store then has the same number of objects. */
-export const sendScript = `cd "$EXPORT"
-target="s3://$BUCKET/$PREFIX"
-aws s3 cp . "$target" --recursive --exclude SHA256SUMS --only-show-errors
-aws s3 cp SHA256SUMS "\${target}SHA256SUMS" --only-show-errors
-expected="$(ls | wc -l)"
-found="$(aws s3 ls "$target" | wc -l)"
-if [ "$found" -lt "$expected" ]; then echo "$target has $found of $expected objects" >&2; exit 1; fi
-echo "$expected objects are in $target"
-`;
+export const sendScript = (): string => shellScript("tenancy/send-export.sh");
 
 export interface ExportJobArgs {
   administration: DatabaseAdministration;
@@ -102,7 +84,7 @@ export function exportJob({
   const { run, env, volumes, volumeMounts } = administration;
   return {
     image,
-    script: sendScript,
+    script: sendScript(),
     env: [
       { name: "EXPORT", value: folder },
       { name: "BUCKET", value: to.bucket },

@@ -81,6 +81,12 @@ export const catalog = {
   },
   "containerd-2": { version: "2", sources: [containerd2], files: true, diskMegabytes: 120 },
   actionlint: fromModule("1.7.7", "github.com/rhysd/actionlint", "cmd/actionlint", 6),
+  shellcheck: {
+    version: "0.10.0",
+    sources: [condaProgram("shellcheck", ["bin/shellcheck"])],
+    program: "bin/shellcheck",
+    diskMegabytes: 30,
+  },
   "pulumi-language-yaml": fromModule("1.25.0", "github.com/pulumi/pulumi-yaml", "cmd/pulumi-language-yaml", 32),
   istioctl: fromModule(istioVersion, "istio.io/istio", "istioctl/cmd/istioctl", 106),
   "cert-manager-chart": charts(certManagerVersion, "github.com/cert-manager/cert-manager", "deploy/charts"),

@@ -1,4 +1,4 @@
-import { readFileSync, symlinkSync } from "node:fs";
+import { chmodSync, readFileSync, symlinkSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type Connection, type ConnectionOptions, createConnection } from "mysql2/promise";
 import { freePort, isListening } from "../../cli/rehearsal/shared/ports";
@@ -89,7 +89,8 @@ export class Vitess {
     // Only the programs that these jobs may call.
     const folder = this.place.folder(`path-${grpc}`);
     symlinkSync(this.control, join(folder, "vtctldclient"));
-    for (const path of [...Object.values(shell), "/usr/bin/base64", "/usr/bin/curl", "/usr/bin/date"])
+    const ofReleasedScripts = ["/usr/bin/base64", "/usr/bin/curl"];
+    for (const path of [...Object.values(shell), ...ofReleasedScripts, "/usr/bin/cp", process.execPath])
       symlinkSync(path, join(folder, basename(path)));
     return { CONTROL: this.controlServer.address, TOPOLOGY: this.topologyAddress, PATH: folder };
   }
@@ -138,13 +139,15 @@ export class Vitess {
 
   /** Runs the stack's migration job; gives what it printed. @throws if it fails */
   async migrate(): Promise<string> {
-    const { script, files } = this.declared.migration;
+    const { script, variables, files } = this.declared.migration;
     for (const [name, text] of Object.entries(files)) this.place.file(`content/${name}`, text);
-    // The script calls it by its name in the image, without the address of the topology.
-    const program = `vtctldclient() { "${this.control}" ${this.topology.join(" ")} "$@"; }\n`;
-    const { code, output } = await run("/bin/sh", ["-ceu", program + script], {
-      env: { PATH: process.env.PATH, CONTROL: "internal", CONTENT: join(this.place.root, "content") },
-    });
+    // No vtctld runs, so the client needs the address of the topology.
+    const client = `#!/bin/sh\nexec "${this.control}" ${this.topology.join(" ")} "$@"\n`;
+    chmodSync(this.place.file("content/vtctldclient", client), 0o755);
+    const folder = join(this.place.root, "content");
+    const mounts = { CONTENT: folder, PROGRAMS: folder, TOOLS: folder };
+    const env = { ...variables, ...mounts, PATH: process.env.PATH, CONTROL: "internal" };
+    const { code, output } = await run("/bin/sh", ["-ceu", script], { env });
     if (code !== 0) throw new Error(`the migration ended with ${code}: ${output}`);
     return output;
   }

@@ -1,21 +1,17 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { images } from "../../shared/images";
 import { derived } from "../../shared/inputs";
-import { sourceFolder } from "../../shared/sources";
-import { runJob } from "../jobs";
+import { apiAccount, apiMount, apiVariables, apiVolume } from "../api-access";
+import { envOf, runJob } from "../jobs";
+import { bundlePrograms, programFile } from "../program-bundle";
 import { apiServerEgress } from "./network";
+import type { Step } from "./programs/steps";
 
-/** Functions of job.js. */
-const steps = ["prepare", "ready", "backup", "extensions"] as const;
+const steps: Step[] = ["prepare", "ready", "backup", "extensions"];
 
 /** A copy of the data takes as long as it takes. The program itself fails within minutes if nothing moves. */
 const deadlineSeconds = 24 * 3600;
-
-const mount = { name: "api", mountPath: "/api", readOnly: true };
-const sources = [{ serviceAccountToken: { path: "token" } }, { configMap: { name: "kube-root-ca.crt" } }];
 
 interface StepRun {
   /** The step's argument. */
@@ -52,43 +48,35 @@ export class UpdateJobs {
       // A dry run needs the right to patch.
       { apiGroups: [""], resources: ["persistentvolumeclaims"], verbs: ["list", "patch"] },
     ];
-    const binding = {
-      metadata,
-      roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name },
-      subjects: [{ kind: "ServiceAccount", name, namespace }],
-    };
     const values = steps.map((step) => `${cluster}-${step}`);
     const podSelector = { matchExpressions: [{ key: "app.kubernetes.io/name", operator: "In", values }] };
     const network = { metadata, spec: { podSelector, policyTypes: ["Egress"], egress: apiServerEgress() } };
-    const data = { "job.cjs": readFileSync(join(sourceFolder, "database/cloudnative-pg/job.js"), "utf8") };
-    const role = new kubernetes.rbac.v1.Role(name, { metadata, rules }, options);
+    const data = { [programFile]: bundlePrograms("cloudnative-pg") };
     this.needed = [
-      new kubernetes.core.v1.ServiceAccount(name, { metadata, automountServiceAccountToken: false }, options),
-      new kubernetes.rbac.v1.RoleBinding(name, binding, { ...options, dependsOn: [role] }),
+      ...apiAccount(name, namespace, rules, options),
       new kubernetes.networking.v1.NetworkPolicy(`${name}-network`, network, options),
       new kubernetes.core.v1.ConfigMap(name, { metadata, data }, options),
     ];
   }
 
-  run(step: (typeof steps)[number], { settings = {}, content, trigger, dependsOn = [] }: StepRun): pulumi.Resource {
+  run(step: Step, { settings = {}, content, trigger, dependsOn = [] }: StepRun): pulumi.Resource {
     const { name, cluster, namespace } = this;
     const variables = {
       STEP: step,
       SETTINGS: derived(settings, (known) => JSON.stringify(known)),
       CLUSTER: cluster,
       NAMESPACE: namespace,
-      TOKEN_FILE: `${mount.mountPath}/token`,
-      NODE_EXTRA_CA_CERTS: `${mount.mountPath}/ca.crt`,
+      ...apiVariables,
     };
     const job = {
       image: images.node,
-      script: 'exec node "$CONTENT/job.cjs"',
-      env: Object.entries(variables).map(([variable, value]) => ({ name: variable, value })),
+      script: `exec node "$CONTENT/${programFile}"`,
+      env: envOf(variables),
       configMapName: name,
       serviceAccountName: name,
       resources: { cpu: "10m", memory: "128Mi" },
-      volumes: [{ name: mount.name, projected: { sources } }],
-      volumeMounts: [mount],
+      volumes: [apiVolume],
+      volumeMounts: [apiMount],
       trigger,
     };
     return runJob(

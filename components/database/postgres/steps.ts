@@ -1,3 +1,4 @@
+import { sqlStatement } from "../../shared/script-files";
 import {
   type ContentArgs,
   type DatabaseUser,
@@ -109,35 +110,15 @@ function withdrawal(args: ContentArgs, isOwner: (user: DatabaseUser) => boolean)
       .flatMap((part) => (part.name === user.keyspace ? databasesOf(part, part.tenants) : []))
       .map((database) => `${user.name} ${database}`),
   );
-  return {
-    statement: `DO $$
-DECLARE
-  login text;
-  owner text;
-  db text;
-BEGIN
-  FOR login IN SELECT pg_get_userbyid(member) FROM pg_auth_members
-    WHERE roleid = '${services}'::regrole AND pg_get_userbyid(member) <> current_user
-  LOOP
-    IF login <> ALL (${list(users.map((user) => user.name))}) THEN
-      EXECUTE format('ALTER ROLE %I NOLOGIN PASSWORD NULL', login);
-    END IF;
-    FOR owner IN SELECT pg_get_userbyid(roleid) FROM pg_auth_members
-      WHERE pg_get_userbyid(member) = login AND starts_with(pg_get_userbyid(roleid), '${ownerOf("")}')
-    LOOP
-      IF login || ' ' || owner <> ALL (${list(kept)}) THEN
-        EXECUTE format('REVOKE %I FROM %I', owner, login);
-      END IF;
-    END LOOP;
-    FOR db IN SELECT datname FROM pg_database, aclexplode(datacl) WHERE pg_get_userbyid(grantee) = login
-    LOOP
-      IF login || ' ' || db <> ALL (${list([...new Set(reached)])}) THEN
-        EXECUTE format('REVOKE ALL ON DATABASE %I FROM %I', db, login);
-      END IF;
-    END LOOP;
-  END LOOP;
-END $$`,
+  const values: Record<string, string> = {
+    services: `'${services}'`,
+    logins: list(users.map((user) => user.name)),
+    owner_prefix: `'${ownerOf("")}'`,
+    kept_owners: list(kept),
+    kept_databases: list([...new Set(reached)]),
   };
+  const template = sqlStatement("database/postgres/withdraw-logins.sql");
+  return { statement: template.replace(/(?<!:):(\w+)/g, (placeholder, key: string) => values[key] ?? placeholder) };
 }
 
 /** Applies the steps. A new server may refuse the administrator for a while, so it tries for five minutes first. */

@@ -3,6 +3,7 @@ import type { KeyspaceContent } from "../tables";
 import { vitessContent } from "./content";
 import { databasesOf, TenantIsolation } from "../tenancy";
 import { sharedTableRules } from "./query-rules";
+import { migrationsCaller } from "./programs/names";
 
 interface TableAccess {
   table_groups: {
@@ -28,9 +29,6 @@ export function userNames(user: DatabaseUser, keyspace: KeyspaceContent, tenants
   if (keyspace.tenantIsolation !== TenantIsolation.DatabasePerTenant) return [user.name];
   return tenants.map((tenant) => `${user.name}.${tenant}`);
 }
-
-/** Caller name of the migrations. No service can have it. */
-export const migrationsCaller = "_migrations";
 
 /** Only migrations change tables, and they don't come through the gateways. */
 export function accessRules(

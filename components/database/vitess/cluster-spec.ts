@@ -11,6 +11,7 @@ import { accessFiles, accessFolder, type DatabaseAccessRules } from "./access";
 import { memoryOptions, storeResources, vitessSize } from "./sizes";
 import { cellName, type Durability, replicasPerShard, spreadOverZones } from "./topology";
 import type { SecretSource, TabletPool, VitessCell, VitessClusterArgs, VitessKeyspace } from "./vitess-cluster";
+import { revisionTag } from "./programs/names";
 import { unusualPort } from "../backups";
 
 /** A keyspace, with the name that it has in Vitess. */
@@ -126,7 +127,8 @@ export function vitessClusterSpec(args: ClusterSpecArgs): FieldInputs<VitessClus
 /** Replaces the operator's own preference, which names zones by a deprecated label. A volume keeps a member in its first zone. */
 function etcdAffinity({ etcdLabels, etcdAcrossZones }: ClusterSpecArgs): types.input.core.v1.Affinity {
   const apart = (topologyKey: string) => ({ labelSelector: { matchLabels: etcdLabels }, topologyKey });
-  const [zones, nodes] = [apart("topology.kubernetes.io/zone"), apart("kubernetes.io/hostname")];
+  const zones = apart("topology.kubernetes.io/zone");
+  const nodes = apart("kubernetes.io/hostname");
   return {
     podAntiAffinity: etcdAcrossZones
       ? { requiredDuringSchedulingIgnoredDuringExecution: [zones] }
@@ -138,9 +140,6 @@ function etcdAffinity({ etcdLabels, etcdAcrossZones }: ClusterSpecArgs): types.i
         },
   };
 }
-
-/** A tablet writes this tag into the topology when it starts. */
-export const revisionTag = "omega_revision";
 
 /** Digest of the settings that an update waits for. */
 export const tabletRevision = ({

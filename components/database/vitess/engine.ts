@@ -8,9 +8,7 @@ import { Bulkhead } from "../../mesh/bulkheads";
 import { TcpBoundary } from "../../mesh/tcp-boundary";
 import { PodMonitor, PrometheusRule } from "../../observability/prometheus-operator";
 import { ReadPreference } from "../capabilities";
-import { vitessContent } from "./content";
 import { Dialect } from "../dialect";
-import { DatabaseMigration } from "../migration";
 import { endingSteps, movingSteps } from "../shards";
 import { databasesOf, TenantIsolation } from "../tenancy";
 import { accessFiles, accessRules } from "./access";
@@ -19,20 +17,19 @@ import { backupPruning } from "./bucket";
 import { shardsOf, tabletsOf, type VitessKeyspacePlan, vitessClusterSpec } from "./cluster-spec";
 import type { VitessEngineArgs } from "./engine-args";
 import { initDatabaseScript } from "./init-database";
-import { vitessFiles, vitessMigrationScript } from "./migration-script";
+import { migrationJob } from "./migration";
 import {
   backupStorageName,
   backupStorageRules,
   componentLabels,
-  controlAddress,
   disruptionBudgets,
   gatewayHost,
   gatewayPolicySpec,
   monitorSpec,
   operatorPolicySpec,
   serviceSpecs,
-  vitessUserId,
 } from "./objects";
+import { ProgramJobs } from "./program-jobs";
 import { reshardJobs } from "./resharding";
 import { restoreDrills } from "./restore-drill";
 import { rolloutJob } from "./rollout";
@@ -70,20 +67,22 @@ export class VitessEngine implements DatabaseEngineAccess {
     private readonly args: WithInputs<VitessEngineArgs>,
     private readonly options: pulumi.CustomResourceOptions,
   ) {
+    const programs = new ProgramJobs(name, args, options);
+    const after = (...others: pulumi.Resource[]) => ({ ...options, dependsOn: [programs.configMap, ...others] });
     // Shards leave the cluster only after a Job has seen that they serve nothing.
-    const ending = reshardJobs(name, args, endingSteps, options);
+    const ending = reshardJobs(name, args, endingSteps, programs, after());
     this.cluster = this.createCluster(ending);
     this.createEntrances();
-    const rollout = rolloutJob(name, args, { ...options, dependsOn: [this.cluster] });
-    volumesJob(name, args, { ...options, dependsOn: [this.cluster] });
-    const migration = this.createMigration({ ...options, dependsOn: [this.cluster, rollout] });
-    const moving = reshardJobs(name, args, movingSteps, { ...options, dependsOn: [this.cluster, migration] });
+    const rollout = rolloutJob(name, args, programs, after(this.cluster));
+    volumesJob(name, args, programs, after(this.cluster));
+    const migration = migrationJob(name, args, programs, after(this.cluster, rollout));
+    const moving = reshardJobs(name, args, movingSteps, programs, after(this.cluster, migration));
     this.reshardJobs = [...ending, ...moving];
     // Alerts and drills follow the traffic.
     const afterMove = { ...options, dependsOn: [this.cluster, ...moving] };
     this.createWatch(afterMove);
     restoreDrills(name, args, afterMove);
-    backupPruning(name, args, options);
+    backupPruning(name, args, programs, after());
     // A gateway serves writers and readers at the same host. The name of the database decides which one a connection is.
     this.writer = {
       host: derived(args.namespace, gatewayHost),
@@ -276,24 +275,6 @@ export class VitessEngine implements DatabaseEngineAccess {
           args.clients.map(({ service }) => service),
           args.clientNamespaces,
         ),
-      },
-      options,
-    );
-  }
-
-  private createMigration(options: pulumi.CustomResourceOptions): DatabaseMigration {
-    const { keyspaces, tenants, namespace, image } = this.args;
-    return new DatabaseMigration(
-      `${this.name}-migration`,
-      {
-        namespace,
-        files: vitessFiles(vitessContent(keyspaces, tenants)),
-        job: {
-          image,
-          userId: vitessUserId,
-          script: vitessMigrationScript,
-          env: [{ name: "CONTROL", value: derived(namespace, controlAddress) }],
-        },
       },
       options,
     );

@@ -6,6 +6,7 @@ import { databasesOf } from "../tenancy";
 import type { EngineArgs } from "../engine";
 import { safeName, shardsOf } from "./cluster-spec";
 import { replicasPerShard } from "./topology";
+import { controlPort, controlService } from "./programs/names";
 
 /** User id in Vitess' images and in the operator's pods. */
 export const vitessUserId = 999;
@@ -19,9 +20,7 @@ export const componentLabels = (cluster: string, component: Component): Record<s
 });
 
 const gatewayService = "database";
-export const controlService = "database-control";
 const topologyService = "database-topology";
-export const controlPort = 15_999;
 
 const host = (service: string, namespace: string) => `${service}.${namespace}.svc.cluster.local`;
 export const gatewayHost = (namespace: string): string => host(gatewayService, namespace);
@@ -123,7 +122,9 @@ export const backupStorageRules: types.input.rbac.v1.PolicyRule[] = [
   {
     apiGroups: ["planetscale.com"],
     resources: ["vitessshards", "vitessbackups", "vitessbackupstorages"].flatMap((kind) => [
-      ...[kind, `${kind}/status`, `${kind}/finalizers`],
+      kind,
+      `${kind}/status`,
+      `${kind}/finalizers`,
     ]),
     verbs: ["get", "list", "watch", "create", "update", "patch", "delete"],
   },

@@ -1,14 +1,15 @@
 import type * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { derived } from "../../shared/inputs";
+import { restoreSeconds } from "../drills";
 import type { WithInputs } from "../engine";
 import { runJob } from "../jobs";
 import { ReshardStep, shardRanges } from "../shards";
 import { databasesOf } from "../tenancy";
 import { backupListing } from "./bucket";
 import type { VitessEngineArgs } from "./engine-args";
-import { controlAddress, topologyAddress, topologyRoot, vitessUserId } from "./objects";
-import { reshardScript } from "./reshard-script";
+import { topologyAddress, topologyRoot } from "./objects";
+import type { ProgramJobs } from "./program-jobs";
 
 /** Vitess goes on copying after that, and the next update waits again. */
 const deadlineSeconds = 24 * 3600;
@@ -19,8 +20,9 @@ const deadlineSeconds = 24 * 3600;
  */
 export function reshardJobs(
   cluster: string,
-  { keyspaces, tenants, namespace, image, backups }: WithInputs<VitessEngineArgs>,
+  { keyspaces, tenants, namespace, backups }: WithInputs<VitessEngineArgs>,
   steps: readonly ReshardStep[],
+  programs: ProgramJobs,
   options: pulumi.CustomResourceOptions,
 ): kubernetes.batch.v1.Job[] {
   return keyspaces.flatMap((keyspace) => {
@@ -37,24 +39,20 @@ export function reshardJobs(
     const variables = {
       ...settings,
       NAMESPACE: namespace,
-      CONTROL: derived(namespace, controlAddress),
+      BACKUP_SECONDS: String(restoreSeconds),
       TOPOLOGY: derived(namespace, topologyAddress),
       TOPOLOGY_ROOT: topologyRoot(cluster),
     };
-    const env = Object.entries(variables).map(([name, value]) => ({ name, value }));
-    const listing = reshardStep === ReshardStep.Complete ? backupListing(cluster, backups, env) : {};
-    const job = {
-      ...listing,
-      image,
-      userId: vitessUserId,
-      script: reshardScript,
-      env,
-      terminationMessagePolicy: "FallbackToLogsOnError" as const,
-    };
+    const job = programs.withClient("resharding", variables);
+    if (reshardStep === ReshardStep.Complete) {
+      const listing = backupListing(cluster, backups, settings.KEYSPACES);
+      job.sidecars.push(listing.container);
+      job.volumes.push(...listing.volumes);
+    }
     const run = {
       namespace,
       job,
-      content: [settings, reshardScript],
+      content: [settings],
       deadlineSeconds,
       retries: 0,
       isRestartable: true,

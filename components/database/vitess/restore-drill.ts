@@ -1,8 +1,8 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { vitessContent } from "./content";
-import { drillName, drillSchedule, drillTimes, oneAfterAnother, restoreSeconds, rowsScript } from "../drills";
-import { jobPod, withFinish } from "../jobs";
+import { drillName, drillSchedule, drillScriptOf, drillTimes, oneAfterAnother, restoreSeconds } from "../drills";
+import { jobPod } from "../jobs";
 import { servingShards, shardRanges } from "../shards";
 import { databasesOf } from "../tenancy";
 import type { VitessEngineArgs } from "./engine-args";
@@ -38,6 +38,7 @@ export function restoreDrills(
     const env = Object.entries({
       CONTROL: derived(args.namespace, controlAddress),
       VTDATAROOT: scratchFolders.data,
+      SOCKETS: scratchFolders.socket,
       TABLES: Object.keys(content?.vschema.tables ?? {}).join(" "),
     }).map(([variable, value]) => ({ name: variable, value }));
     const claim = new kubernetes.core.v1.PersistentVolumeClaim(
@@ -64,7 +65,7 @@ export function restoreDrills(
                   name,
                   image: args.image,
                   userId: vitessUserId,
-                  script: drillScript,
+                  script: drillScript(),
                   env: [...environment, ...env],
                   podDeadlineSeconds: restoreSeconds,
                   sidecars: scratchSidecars(cluster, environment, known),
@@ -84,30 +85,4 @@ export function restoreDrills(
   });
 }
 
-const work = `echo "Restoring the newest backup of $KEYSPACE/$SHARD"
-# Without one the tablet would copy its primary, which proves nothing.
-if [ -z "$(control GetBackups --limit 1 "$KEYSPACE/$SHARD")" ]; then echo "There is no backup"; exit 1; fi
-# Vitess has this file until the restore has ended. Its topology wouldn't do: the operator deletes tablets that it didn't make.
-until [ ! -e "$VTDATAROOT/$(printf 'vt_%010d' "$TABLET_ID")/restore_in_progress" ] && query "SELECT 1" > /dev/null 2>&1; do
-  sleep 10
-done
-live="$(control GetTablets --keyspace "$KEYSPACE" --shard "$SHARD" --tablet-type replica | head -n 1 | cut -d ' ' -f 1)"
-for table in $TABLES; do
-  if ! query "CHECK TABLE \\\`$table\\\`" | grep -q 'OK$'; then echo "$table is damaged"; exit 1; fi
-  restored="$(query "SELECT COUNT(*) FROM \\\`$table\\\`")"
-  there="$(control ExecuteFetchAsDBA "$live" "SELECT COUNT(*) AS there FROM \\\`$table\\\`" | grep -Eo '[0-9]+' | tail -n 1)"
-  if [ -z "$there" ]; then echo "$table can't be counted on a live replica"; exit 1; fi
-  echo "$table: $restored rows restored, $there in use"
-  # What was written since the backup isn't in it.
-  if lacks_rows "$restored" "$there"; then echo "$table lacks rows"; exit 1; fi
-done
-if nothing_came_back; then echo "No table has any rows"; exit 1; fi
-`;
-
-const finish = `  control DeleteTablets "$TABLET" > /dev/null 2>&1 || true
-  if [ "$code" != 0 ]; then echo "$KEYSPACE/$SHARD: the newest backup was not restored whole"; fi
-`;
-
-export const drillScript = `${targetScript}${rowsScript}control() { vtctldclient --server "$CONTROL" "$@"; }
-query() { mysql --socket ${scratchFolders.socket}/mysql.sock --user vt_dba --batch --skip-column-names --execute "$1" "$KEYSPACE"; }
-${withFinish(finish, work)}`;
+export const drillScript = (): string => targetScript + drillScriptOf("database/vitess/restore-drill.sh");

@@ -22,7 +22,8 @@ export function textsWithout(word: string): string {
   const ends = ways.map(() => "");
   // States are taken out from the last one: what led through one becomes a way of its own.
   for (let state = word.length - 1; state > 0; state--) {
-    const [out = new Map<number, string>(), end = ""] = [ways[state], ends[state]];
+    const out = ways[state] ?? new Map<number, string>();
+    const end = ends[state] ?? "";
     const loop = out.get(state);
     for (const [from, steps] of ways.slice(0, state).entries()) {
       const step = steps.get(state);

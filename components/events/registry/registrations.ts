@@ -1,13 +1,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { shellScript } from "../../shared/script-files";
 import { shortened } from "../../kubernetes/names";
 import { type EventSchema, eventSchemasFolder } from "../event-schemas";
 
-/** The registry's group for all schemas. */
+/** The registry's group for all schemas. register.sh has it in its paths. */
 const registryGroup = "omega";
-
-/** Path of Apicurio's REST API. */
-const registryApi = "/apis/registry/v3";
 
 /** Bodies of requests by file name. They are sent in the order of the names. */
 export type Registrations = Record<string, string>;
@@ -59,20 +57,5 @@ const envelope = () => readFileSync(join(eventSchemasFolder, "envelope.json"), "
  *
  * @param folder with the bodies
  */
-export const registrationScript = (folder: string): string => `
-api="$REGISTRY_URL${registryApi}"
-send() {
-  answered="$(curl --silent --show-error --retry 30 --retry-delay 2 --retry-connrefused --max-time 10 \\
-    --output /tmp/answer --write-out '%{http_code}' --header 'Content-Type: application/json' --data "@$2" "$api$1")"
-  case " $3 " in *" $answered "*) return ;; esac
-  echo "$2 is refused with $answered:" >&2
-  cat /tmp/answer >&2
-  if [ "$answered" = 409 ]; then echo "A version that is published never changes: add the next one." >&2; fi
-  exit 1
-}
-send /groups ${folder}/0000-group.json "200 409"
-send /groups/${registryGroup}/rules ${folder}/0000-rule.json "204 409"
-for body in ${folder}/*.artifact.json; do
-  send "/groups/${registryGroup}/artifacts?ifExists=FIND_OR_CREATE_VERSION" "$body" 200
-done
-`;
+export const registrationScript = (folder: string): string =>
+  shellScript("events/registry/register.sh").replaceAll("/content/", `${folder}/`);

@@ -1,10 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { drillScript as auroraDrill } from "../../../components/database/aurora/restore-drill";
+import { drillScript as auroraScript } from "../../../components/database/aurora/restore-drill";
 import { TenantIsolation } from "../../../components/database/tenancy";
-import { drillScript as vitessDrill } from "../../../components/database/vitess/restore-drill";
+import { drillScript as vitessScript } from "../../../components/database/vitess/restore-drill";
 import { build, vitess } from "./fixture";
 import { folder, run } from "./script-run";
+
+const auroraDrill = auroraScript();
+const vitessDrill = vitessScript();
 
 interface Container {
   name: string;
@@ -33,7 +36,9 @@ const noteWhetherAtOnce = 'if [ ! -e "$STATE/ended" ]; then touch "$STATE/at-onc
 describe("Vitess' restore drill", () => {
   const env = {
     ...{ CONTROL: "c:1", DATABASES: "orders", SHARDS: "-", CELL: "a", FIRST_TABLET: "1", JOB_COMPLETION_INDEX: "0" },
-    ...{ TABLES: "orders", VTDATAROOT: "/none" },
+    TABLES: "orders",
+    VTDATAROOT: "/none",
+    SOCKETS: "/none",
   };
   const tablet = "a-0000000001";
   const vtctldclient = (there = "1000") => `case "$*" in
@@ -262,6 +267,18 @@ esac`;
     expect(status).toBe(143);
     expect(existsSync(join(folder, "copy"))).toBe(false);
     expect(existsSync(join(folder, "at-once"))).toBe(true);
+  });
+
+  test.each([
+    ["arn:source", ""],
+    ["arn:source", "None"],
+    ["arn:copy", ""],
+    ["arn:copy", "None"],
+  ])("fails if a count in %s prints '%s'", (cluster, printed) => {
+    const fault = `case "$*" in *execute-statement*${cluster}*orders_globex*items*) echo ${printed}; exit ;; esac\n`;
+    const { status, output } = run(auroraDrill, { aws: fault + aws(50).replaceAll("1000", "50") }, {}, env);
+    expect(status).toBe(1);
+    expect(output).toMatch(/items can't be counted|Lacks rows: orders_globex.public.items/);
   });
 
   test("names a table that is not in the copy", () => {

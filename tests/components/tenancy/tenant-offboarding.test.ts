@@ -113,7 +113,7 @@ describe("the export's scripts", () => {
   ])("with %d objects in the bucket of the four that were sent end with %d", (found, expected) => {
     const EXPORT = exportFolder();
     for (const name of ["a.csv", "b.csv", "c.csv", "SHA256SUMS"]) writeFileSync(join(EXPORT, name), "");
-    const { status, calls } = run(sendScript, { aws: aws(found) }, {}, { ...target, EXPORT });
+    const { status, calls } = run(sendScript(), { aws: aws(found) }, {}, { ...target, EXPORT });
     expect(status).toBe(expected);
     const copies = calls.filter((call) => call.startsWith("aws s3 cp"));
     expect(copies).toHaveLength(2);

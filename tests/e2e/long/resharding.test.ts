@@ -1,12 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { createConnection, type RowDataPacket } from "mysql2/promise";
-import { type Keyspace, ReshardStep, TenantIsolation } from "../../../components";
+import { ColumnType, type Keyspace, ReshardStep, TenantIsolation } from "../../../components";
 import { shardRanges } from "../../../components/database/shards";
-import { refusalCode } from "../../../components/database/vitess/control-script";
+import { refusalCode } from "../../../components/database/programs/errors";
 import { get } from "../../../examples/shop/run/http";
 import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import type { MySqlServer } from "../../../cli/rehearsal/operators/vitess/mysql";
-import { keyspace, printed, type RunningJob, Updates } from "./resharding/updates";
+import { releasedScript } from "./resharding/released-script";
+import { keyspace, printed, type RunningJob, type RunOptions, Updates } from "./resharding/updates";
 import { Writers } from "./resharding/writers";
 
 // Two shards become four on real Vitess and MySQL, by the command of the stack's Job. Shards have only their primary,
@@ -70,20 +71,20 @@ async function expectServing(shards: string[]): Promise<void> {
   expect(differences(await values(shards, "id", "orders"), confirmed)).toMatchObject({ lost: [], doubled: [] });
 }
 
-async function succeeds(step: ReshardStep, period: string): Promise<string> {
-  const { code, output } = await updates.take(step);
+async function succeeds(step: ReshardStep, period: string, options?: RunOptions): Promise<string> {
+  const { code, output } = await updates.take(step, options);
   expect({ code, output }).toMatchObject({ code: 0 });
   await report(period);
   return output;
 }
 
-async function isRefused(step: ReshardStep, reason: RegExp): Promise<void> {
-  expect(await updates.take(step)).toEqual({ code: refusalCode, output: expect.stringMatching(reason) });
+async function isRefused(step: ReshardStep, reason: RegExp, recordAs?: string): Promise<void> {
+  expect(await updates.take(step, { recordAs })).toEqual({ code: refusalCode, output: expect.stringMatching(reason) });
 }
 
 /** Runs the command with which `complete` refuses, as kubectl would in vtctld's pod. */
-async function backUpAsAdvised(shards: string[]): Promise<void> {
-  const { code, output } = await updates.take(Complete);
+async function backUpAsAdvised(shards: string[], recordAs?: string): Promise<void> {
+  const { code, output } = await updates.take(Complete, { recordAs });
   const [, command = ""] = /^kubectl -n database exec service\/database-control -- (.+)$/m.exec(output) ?? [];
   expect({ code, command }).toEqual({
     code: refusalCode,
@@ -126,25 +127,44 @@ async function expectEverythingOnce(): Promise<void> {
   process.stderr.write(`=== ${orders.length} orders, ${handled.length} events, ${repeated} published twice\n`);
 }
 
-describe("without an interruption", () => {
+describe("with an update from 0.3.0", () => {
+  const migrated = { code: 0, output: "shop: the tables are as declared\n" };
   underWrites({});
 
-  test("the rows are copied and compared, and the old shards go on serving", async () => {
-    expect(await succeeds(Copy, "copy")).toMatch(/old and new shards are equal. RowsCompared: \d{5}/);
+  test("0.3.0 copies the rows", async () => {
+    await succeeds(Copy, "copy by 0.3.0", { script: releasedScript() });
+  });
+
+  test("after an update from 0.3.0 the copy goes on, is compared, and the old shards still serve", async () => {
+    expect(await updates.migrate({}, { recordAs: "migration-during-resharding" })).toEqual(migrated);
+    const output = await succeeds(Copy, "copy", { recordAs: "resharding-copy-again" });
+    expect(output).toMatch(/continuing the copy[^]*old and new shards are equal in \d{5}/);
     await expectServing(oldShards);
   });
 
-  test("the old shards can't be removed before the switch", () => isRefused(Complete, /the old shards stay/));
+  test("a table can't change meanwhile", async () => {
+    const tables = [{ name: "orders", columns: [{ name: "id", type: ColumnType.Identifier }], primaryKey: ["id"] }];
+    const outcome = await updates.migrate({ tables }, { recordAs: "migration-refused" });
+    expect(outcome).toEqual({ code: refusalCode, output: expect.stringContaining("during a resharding: orders.") });
+  });
 
-  test("the new shards take the traffic", async () => {
-    await succeeds(Switch, "switch");
+  test("the old shards can't be removed before the switch", () =>
+    isRefused(Complete, /the old shards stay/, "resharding-complete-too-early"));
+
+  test("the new shards keep the traffic that 0.3.0 has switched", async () => {
+    await succeeds(Switch, "switch by 0.3.0", { script: releasedScript() });
+    expect(await updates.migrate({})).toEqual(migrated);
+    await succeeds(Switch, "switch", { recordAs: "resharding-switch-again" });
     await expectServing(newShards);
   });
 
-  test("the new shards can't be removed after it", () => isRefused(Cancel, /the new shards stay/));
+  test("the new shards can't be removed after it", () =>
+    isRefused(Cancel, /the new shards stay/, "resharding-cancel-too-late"));
 
   test("the switch is reversed, with the rows that were written since", async () => {
-    expect(await succeeds(Copy, "reversal")).toContain("the old shards serve again");
+    expect(await succeeds(Copy, "reversal", { recordAs: "resharding-reversal" })).toContain(
+      "the old shards serve again",
+    );
     await expectServing(oldShards);
   });
 
@@ -158,7 +178,7 @@ describe("without an interruption", () => {
     // Too early for `complete`.
     await updates.vitess.vtctld("BackupShard", `${keyspace}/-40`);
     await lagBy(10);
-    const output = await succeeds(Switch, "second switch").finally(() => lagBy(0));
+    const output = await succeeds(Switch, "second switch", { recordAs: "resharding-switch" }).finally(() => lagBy(0));
     expect(output).toMatch(/comparing again on the primaries.*orders/);
     await expectServing(newShards);
   });
@@ -169,12 +189,12 @@ describe("without an interruption", () => {
     for (const shard of ["40-80", "80-c0"]) await vitess.vtctld("BackupShard", `${keyspace}/${shard}`);
     const unfinished = (await vitess.vtctld("GetBackups", `${keyspace}/80-c0`)).trim();
     await bucket.s3("rm", bucket.url(`${keyspace}/80-c0/${unfinished}/MANIFEST`));
-    await backUpAsAdvised(["-40", "80-c0", "c0-"]);
+    await backUpAsAdvised(["-40", "80-c0", "c0-"], "resharding-complete-without-backups");
   });
 
   test("then the old shards are removed", async () => {
-    await succeeds(Complete, "complete");
-    await succeeds(Complete, "repeated complete");
+    await succeeds(Complete, "complete", { recordAs: "resharding-complete" });
+    await succeeds(Complete, "repeated complete", { recordAs: "resharding-complete-again" });
     await expectServing(newShards);
   });
 
@@ -182,10 +202,11 @@ describe("without an interruption", () => {
 });
 
 async function isKilled(step: ReshardStep, moment: (job: RunningJob) => Promise<void>): Promise<void> {
-  const outcome = await updates.take(step, async (job) => {
+  async function meanwhile(job: RunningJob): Promise<void> {
     await moment(job);
     job.kill();
-  });
+  }
+  const outcome = await updates.take(step, { meanwhile });
   expect(outcome).toMatchObject({ code: 137 });
 }
 
@@ -214,16 +235,25 @@ describe("with interruptions, where tenants share the tables", () => {
 
   test("traffic isn't switched without a copy", () => isRefused(Switch, /Set reshardStep: copy first/));
 
+  test("a new shard's table isn't dropped while it has a row", async () => {
+    const server = serverOf("-40");
+    await server.query(`CREATE TABLE ${keyspace}.leftover (id INT PRIMARY KEY)`);
+    await server.query(`INSERT INTO ${keyspace}.leftover VALUES (1)`);
+    await isRefused(Copy, /already has rows in leftover/, "resharding-copy-onto-rows");
+    await server.query(`DELETE FROM ${keyspace}.leftover`);
+  });
+
   test("a comparison that differs stops the switch with the reason, and the resharding can be cancelled", async () => {
-    await succeeds(Copy, "first copy");
+    await succeeds(Copy, "first copy", { recordAs: "resharding-copy" });
     await serverOf("-40").query(`UPDATE ${keyspace}.orders SET code = 'wrong' WHERE id LIKE 'seeded-%' LIMIT 1`);
     await serverOf("c0-").query(`DELETE FROM ${keyspace}.orders WHERE id LIKE 'seeded-%' LIMIT 2`);
     await isRefused(
       Switch,
-      /may lag: orders\s+Table orders:\s+MismatchedRows: +1\s+ExtraRowsSource: +2\s+shop: old and new shards differ/,
+      /may lag: orders\n[^]*shards differ.*Rows of orders: 1 different, 2 missing, 0 extra/,
+      "resharding-switch-with-differences",
     );
     await expectServing(oldShards);
-    await succeeds(Cancel, "cancel");
+    await succeeds(Cancel, "cancel", { recordAs: "resharding-cancel" });
     expect(updates.vitess.servers.size).toBe(2);
   });
 
@@ -246,7 +276,10 @@ describe("with interruptions, where tenants share the tables", () => {
   test("writes come back on their own after vtctld was killed while they were stopped", async () => {
     await succeeds(Copy, "reversal");
     const lose = () => updates.vitess.loseControl();
-    const { code, output } = await updates.take(Switch, (job) => whileWritesAreStopped("-80", "-40", job, lose));
+    const { code, output } = await updates.take(Switch, {
+      meanwhile: (job) => whileWritesAreStopped("-80", "-40", job, lose),
+      recordAs: "resharding-switch-without-vtctld",
+    });
     expect(code).toBe(0);
     await report("lost vtctld");
     expect(output).toMatch(/removed the lock of a switch whose vtctld was lost[^]*the old shards take writes again/);

@@ -44,6 +44,8 @@ test("Kafka, Vitess and a cache start for their custom resources", async () => {
   const control = ["exec", "database-vtctld-0", "--", "vtctldclient", "--server", "localhost:15999"];
   expect(await kubectl("stores-database", ...control, "GetTablets")).toContain(" shop - primary ");
   // The migration ran in a pod of its own.
+  const log = await kubectl("stores-database", "logs", "-l", "app.kubernetes.io/name=database-migration");
+  expect(log).toContain("shop: the tables are as declared");
   expect(await kubectl("stores-database", ...control, "GetSchema", "local1a-100")).toContain("orders");
   await kubectl("stores-cache", "wait", "--for=condition=Ready", "pod/cache-0");
 });

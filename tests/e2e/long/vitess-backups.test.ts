@@ -28,8 +28,8 @@ async function order(id: string): Promise<void> {
   await connection.query("INSERT INTO orders (id, code) VALUES (?, ?)", [id, id]).finally(() => connection.end());
 }
 
-async function succeeds(containers: Container[], variables = {}): Promise<string> {
-  const outcome = await updates.run(containers, { variables });
+async function succeeds(containers: Container[], variables = {}, recordAs?: string): Promise<string> {
+  const outcome = await updates.run(containers, { variables, recordAs });
   expect(outcome).toMatchObject({ code: 0 });
   return outcome.output;
 }
@@ -38,33 +38,39 @@ describe("an update", () => {
   test("fails if the operator doesn't restart the tablets with a new image", async () => {
     const job = await updates.containersOf("database-rollout-job", { image: "docker.io/vitess/lite:v24.0.99" });
     const outcome = await updates.run(job, { variables: { RESTART_SECONDS: "5" } });
-    expect(outcome).toEqual({ code: 3, output: expect.stringMatching(/hasn't restarted cell-0+100 cell-0+200 with/) });
+    expect(outcome).toEqual({
+      code: 3,
+      output: expect.stringMatching(/hasn't restarted.*: cell-0+100 cell-0+200\. See/),
+    });
     expect((await updates.vitess.vtctld("GetBackups", shard)).trim()).toBe("");
   });
 
   test("waits for the last tablet, and takes a backup if the bucket is empty", async () => {
     await order("first");
     const job = await updates.containersOf("database-rollout-job");
-    const revision = job[0]?.env.find(({ name }) => name === "REVISION")?.value;
+    const revision = job.at(-1)?.env.find(({ name }) => name === "REVISION")?.value;
     const tag = (value?: string) => updates.vitess.vtctld("ChangeTabletTags", "cell-200", `omega_revision=${value}`);
     await tag("older");
     const outcome = await updates.run(job, {
-      meanwhile: (running) =>
-        printed(running, "waiting for the restart of cell-0000000200\n").then(() => tag(revision)),
+      recordAs: "rollout-with-backup",
+      meanwhile: (running) => printed(running, "new settings: cell-0000000200\n").then(() => tag(revision)),
     });
-    expect(outcome).toEqual({ code: 0, output: expect.stringMatching(/waiting for[^]*taking a backup of shard -/) });
+    expect(outcome).toEqual({ code: 0, output: expect.stringMatching(/Waiting[^]*taking a backup of shard -/) });
     expect(await backups()).toHaveLength(1);
   });
 
   test("takes none if the operator's schedule has made one lately", async () => {
     const [first = ""] = await backups();
     await rename(first, daysAgo(0.4, "vtbackup-0000000001"));
-    expect(await succeeds(await updates.containersOf("database-rollout-job"))).not.toContain("taking a backup");
+    expect(await succeeds(await updates.containersOf("database-rollout-job"), {}, "rollout-again")).not.toContain(
+      "taking a backup",
+    );
   });
 });
 
 describe("pruning", () => {
-  const prune = async (variables = {}) => succeeds(await updates.containersOf("database-prune-backups"), variables);
+  const prune = async (variables = {}, recordAs?: string) =>
+    succeeds(await updates.containersOf("database-prune-backups"), variables, recordAs);
   const alone = daysAgo(40, "vtbackup-0000000001");
 
   test("keeps the only backup, however old", async () => {
@@ -96,7 +102,7 @@ describe("pruning", () => {
   test("keeps the newest two complete ones if all have expired: an unfinished one doesn't count", async () => {
     const [, third, fourth, unfinished] = await backups();
     await updates.bucket.s3("rm", updates.bucket.url(`${shard}/${unfinished}/MANIFEST`));
-    await prune({ OMEGA_BACKUP_RETENTION_DAYS: "0" });
+    await prune({ OMEGA_BACKUP_RETENTION_DAYS: "0" }, "pruning-all-expired");
     expect(await backups()).toEqual([third, fourth, unfinished]);
   });
 

@@ -23,6 +23,7 @@ const vitess = (): Promise<Omit<Image, "name">> =>
     ({ mysqld, ...programs }) => ({
       files: {
         ...shell,
+        "/usr/bin/cp": "/usr/bin/cp",
         ...Object.fromEntries(Object.entries(programs).map(([name, path]) => [`/usr/local/bin/${name}`, path])),
         "/opt/mysql/bin/mysqld": mysqld,
         "/opt/mysql/share": join(mysqld, "../../share"),

@@ -23,7 +23,8 @@ export interface DeclaredDatabase {
   /** The gateways' file of users. */
   users: string;
   initScript: string;
-  migration: { script: string; files: Record<string, string> };
+  /** `files` are those of all ConfigMaps that it mounts. */
+  migration: { script: string; variables: Record<string, string>; files: Record<string, string> };
 }
 
 interface SecretKey {
@@ -113,7 +114,7 @@ export function databaseIn(objects: readonly KubernetesObject[]): DeclaredDataba
 interface JobSpec {
   template: {
     spec: {
-      containers: { command: string[] }[];
+      containers: { command: string[]; env: { name: string; value: string }[] }[];
       volumes: { name: string; configMap?: { name: string } }[];
     };
   };
@@ -124,8 +125,13 @@ function migrationOf(
   configMap: (name: string) => Record<string, string>,
 ): DeclaredDatabase["migration"] {
   const { spec } = (job.spec as JobSpec).template;
-  const content = spec.volumes.find(({ name }) => name === "content");
-  return { script: first(spec.containers).command.at(-1) ?? "", files: configMap(content?.configMap?.name ?? "") };
+  const { command, env } = first(spec.containers);
+  const mounted = spec.volumes.flatMap((volume) => volume.configMap?.name ?? []);
+  return {
+    script: command.at(-1) ?? "",
+    variables: Object.fromEntries(env.map(({ name, value }) => [name, value])),
+    files: Object.fromEntries(mounted.flatMap((name) => Object.entries(configMap(name)))),
+  };
 }
 
 /** As the operator names them. */

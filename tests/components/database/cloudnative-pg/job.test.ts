@@ -1,10 +1,13 @@
-import { createRequire } from "node:module";
+import { takeStep } from "../../../../components/database/cloudnative-pg/programs/steps";
+import type { System } from "../../../../components/database/programs/system";
+import { fakeSystem } from "../programs/fake-system";
+import { expectSafeUnderFaults } from "../programs/faults";
+import { record, type Recording } from "../programs/recording";
 import recorded from "./objects.json";
 
 // objects.json has parts of what CloudNativePG 1.30 made of one instance, in the long test. Here no time passes.
 
 /* eslint-disable @typescript-eslint/no-explicit-any -- tests change any field */
-const steps = createRequire(__filename)("../../../../components/database/cloudnative-pg/job.js");
 
 /** An API server with these objects. `meanwhile` is the operator, and gets the seconds that the Job has waited. */
 function apiWith(change: (objects: any) => unknown, meanwhile: (objects: any, seconds: number) => unknown = () => 0) {
@@ -13,7 +16,7 @@ function apiWith(change: (objects: any) => unknown, meanwhile: (objects: any, se
   async function request(method: string, path: string, body: any) {
     const [, kind = ""] = /namespaces\/\w+\/(\w+)/.exec(path) ?? [];
     const { cluster, backups, refusal } = objects;
-    if (kind === "failoverquorums") return { status: 200, body: objects.quorum ?? {} };
+    if (kind === "failoverquorums") return { status: 200, body: { metadata: { name: "database" } } };
     if (method === "POST") {
       backups.push({ metadata: { name: `${body.metadata.generateName}${backups.length}` } });
       return { status: 201, body: backups.at(-1) };
@@ -21,7 +24,8 @@ function apiWith(change: (objects: any) => unknown, meanwhile: (objects: any, se
     if (kind !== "clusters") {
       if (method === "GET") return { status: 200, body: { items: objects[kind] } };
       expect(path).toContain("dryRun=All");
-      return { status: refusal === undefined ? 200 : 403, body: { message: refusal } };
+      if (refusal !== undefined) return { status: 403, body: { message: refusal } };
+      return { status: 200, body: objects[kind][0] };
     }
     if (cluster === undefined) return { status: 404, body: { message: "not found" } };
     if (body?.[0].op === "replace") {
@@ -30,9 +34,26 @@ function apiWith(change: (objects: any) => unknown, meanwhile: (objects: any, se
     } else if (method === "PATCH") cluster.metadata.managedFields.splice(Number(body[1].path.split("/").at(-1)), 1);
     return { status: 200, body: cluster };
   }
-  const pause = async (seconds: number) => meanwhile(objects, (objects.seconds += seconds));
-  const context = { namespace: "dev", name: "database", request, pause, log: () => undefined };
-  return { objects, run: (step: string, settings = {}): Promise<void> => steps[step](context, settings) };
+  const send: System["send"] = async ({ method, url, body }) => {
+    const answer = await request(method, url, body && JSON.parse(body));
+    return { status: answer.status, text: JSON.stringify(answer.body) };
+  };
+  function onPause(seconds: number): void {
+    objects.seconds = seconds;
+    meanwhile(objects, seconds);
+  }
+  const recordings: Recording[] = [];
+  function run(step: string, settings = {}): Promise<void> {
+    const env = {
+      NAMESPACE: "dev",
+      CLUSTER: "database",
+      TOKEN_FILE: "/token",
+      STEP: step,
+      SETTINGS: JSON.stringify(settings),
+    };
+    return record(takeStep, fakeSystem({ env, send }, 0, onPause), (recording) => recordings.push(recording));
+  }
+  return { objects, run, recordings };
 }
 
 const setCondition = ({ status }: any, type: string, fields: object) =>
@@ -147,4 +168,24 @@ test("extensions fails with the operator's reason, also if an older list was app
     () => Object.assign(database.status, { applied: false, extensions }),
   );
   await expect(run("extensions", ["app"])).rejects.toThrow("postgis: is not available");
+});
+
+describe("if any request fails", () => {
+  /** In each pause the operator does all that was asked of it. */
+  function operate(objects: any): void {
+    objects.pods = Array.from({ length: objects.cluster.spec.instances }, () => recorded.pods[0]);
+    for (const backup of objects.backups) backup.status = recorded.completedBackup.status;
+    objects.databases = [recorded.appliedDatabase];
+  }
+
+  test.each([
+    ["prepare", { instances: 3, size: "2Gi" }],
+    ["ready", {}],
+    ["backup", {}],
+    ["extensions", [recorded.appliedDatabase.metadata.name]],
+  ])("%s retries or fails", async (step, settings) => {
+    const { run, recordings } = apiWith((objects) => (objects.pods = []), operate);
+    await run(step, settings);
+    await expectSafeUnderFaults(step, takeStep, recordings);
+  });
 });

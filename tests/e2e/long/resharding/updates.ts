@@ -1,8 +1,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { symlinkSync } from "node:fs";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { buildSync } from "esbuild";
 import {
   Bulkhead,
   ColumnType,
@@ -12,6 +13,7 @@ import {
   type ShardedDatabaseArgs,
 } from "../../../../components";
 import { IssuerKind } from "../../../../components/certificates/certificates";
+import { programFile } from "../../../../components/database/program-bundle";
 import { ReshardStep, shardRanges } from "../../../../components/database/shards";
 import type { VitessClusterArgs } from "../../../../components/database/vitess/vitess-cluster";
 import { type PlannedResource, planProgram } from "../../../../cli/plan/plan";
@@ -34,10 +36,23 @@ const orders = {
   indexes: [{ columns: ["code"], isUnique: true }],
 };
 
+/** For the migration, which compares tables during a resharding. */
+const allTypes = {
+  name: "all_types",
+  columns: Object.values(ColumnType).flatMap((type, index) => [
+    { name: `required_${index}`, type },
+    { name: `optional_${index}`, type, isNullable: true },
+  ]),
+  primaryKey: ["required_0"],
+  indexes: [{ columns: ["optional_0", "required_0"] }],
+};
+
+const recordings = join(__dirname, "../../../components/database/programs/recorded");
+
 const program =
   (bucket: Bucket, change: Partial<Keyspace>, further: Partial<ShardedDatabaseArgs> = {}) =>
   (): void => {
-    const tables = [orders, ...documentedTables(), ...serviceTables];
+    const tables = [orders, allTypes, ...documentedTables(), ...serviceTables];
     new ShardedDatabase("database", {
       ...{ engine: DatabaseEngine.Vitess, namespace: "database", clientsNamespace: "shop" },
       ...{ region: "us-east-1", regions: ["us-east-1"], protectData: false },
@@ -69,7 +84,11 @@ export async function printed(job: RunningJob, text: string): Promise<void> {
   while (!job.hasEnded && !job.output.includes(text)) await sleep(2);
 }
 
-interface RunOptions {
+export interface RunOptions {
+  /** With `RECORD=true` the program's calls are saved under this name, for the tests that make each of them fail. */
+  recordAs?: string;
+  /** Replaces that of the last container. */
+  script?: string;
   /** Runs beside the last container. */
   meanwhile?: (job: RunningJob) => Promise<unknown>;
   /** Replace those of the plan. */
@@ -108,10 +127,13 @@ export class Updates {
       );
       vitess = new Vitess({ ...(await declaredDatabase(program(bucket, settings))), gatewayFlags }, bucket);
       await vitess.start();
-      await vitess.migrate();
       const control = await vitess.startControl();
       symlinkSync(bucket.client, join(control.PATH, "aws"));
-      return new Updates(vitess, bucket, settings, control);
+      mkdirSync(join(control.PATH, "tools"));
+      const updates = new Updates(vitess, bucket, settings, control);
+      const recordAs = Object.keys(settings).length === 0 ? "migration-first" : undefined;
+      expect(await updates.migrate({}, { recordAs })).toEqual({ code: 0, output: expect.any(String) });
+      return updates;
     } catch (error) {
       await Promise.all([vitess?.remove(), bucket.remove()]);
       throw error;
@@ -122,8 +144,8 @@ export class Updates {
     await Promise.all([this.vitess.remove(), this.bucket.remove()]);
   }
 
-  /** Job and cluster change in the order of their dependency. @param meanwhile runs beside the Job */
-  async take(reshardStep: ReshardStep, meanwhile?: RunOptions["meanwhile"]): Promise<Outcome> {
+  /** Job and cluster change in the order of their dependency. */
+  async take(reshardStep: ReshardStep, options?: RunOptions): Promise<Outcome> {
     const resources = await this.plan({ reshardTo: 4, reshardStep });
     const job = `database-reshard-${keyspace}-job`;
     const cluster = resources.find(({ name }) => name === "database-cluster");
@@ -133,10 +155,14 @@ export class Updates {
     // A resource is registered after those that it depends on.
     const isJobFirst = resources.findIndex(({ name }) => name === job) < resources.indexOf(cluster);
     if (!isJobFirst) await this.vitess.setShards(keyspace, shards);
-    const outcome = await this.run(containersIn(resources, job), { meanwhile });
+    const outcome = await this.run(containersIn(resources, job), options);
     process.stderr.write(`--- ${reshardStep} ended with ${outcome.code}\n${outcome.output}`);
     if (isJobFirst && outcome.code === 0) await this.vitess.setShards(keyspace, shards);
     return outcome;
+  }
+
+  async migrate(change: Partial<Keyspace>, options?: RunOptions): Promise<Outcome> {
+    return this.run(containersIn(await this.plan(change), "database-migration-job"), options);
   }
 
   /** Of a Job or a CronJob, the init containers first. */
@@ -145,23 +171,41 @@ export class Updates {
   }
 
   /** One after another, as in a pod. */
-  async run([first, ...rest]: Container[], { meanwhile, variables }: RunOptions = {}): Promise<Outcome> {
+  async run([first, ...rest]: Container[], options: RunOptions = {}): Promise<Outcome> {
     if (first === undefined) throw new Error("there is no container");
-    const outcome = await this.runOne(first, { meanwhile: rest.length === 0 ? meanwhile : undefined, variables });
-    return outcome.code !== 0 || rest.length === 0 ? outcome : this.run(rest, { meanwhile, variables });
+    if (rest.length === 0) return this.runOne(first, options);
+    const outcome = await this.runOne(first, { variables: options.variables, recordAs: options.recordAs });
+    return outcome.code === 0 ? this.run(rest, options) : outcome;
   }
 
   private async plan(change: Partial<Keyspace>, further?: Partial<ShardedDatabaseArgs>): Promise<PlannedResource[]> {
     const declare = program(this.bucket, { ...this.settings, ...change }, further);
     const file = { config: {}, secrets: [] };
-    return (await planProgram(() => Promise.resolve(declare()), "vitess", file, false)).resources;
+    const { resources } = await planProgram(() => Promise.resolve(declare()), "vitess", file, false);
+    const mounted = resources.filter(({ name }) => ["database-programs", "database-migration-content"].includes(name));
+    const files = mounted.flatMap(({ props }) => Object.entries(props.data as Record<string, string>));
+    for (const [name, text] of files) writeFileSync(join(this.control.PATH, name), text);
+    return resources;
   }
 
-  private async runOne({ command, env }: Container, { meanwhile, variables }: RunOptions): Promise<Outcome> {
+  /** Variables with the folders that a pod would mount. */
+  private mounts(recordAs?: string): Record<string, string> {
+    const folder = this.control.PATH;
+    const mounts = { HOME: folder, CONTENT: folder, PROGRAMS: folder, TOOLS: join(folder, "tools") };
+    if (recordAs === undefined || process.env.RECORD !== "true") return mounts;
+    const recorder = join(folder, "recorder");
+    const outfile = join(recorder, programFile);
+    buildSync({ entryPoints: [join(__dirname, "recorder.ts")], outfile, bundle: true, platform: "node" });
+    return { ...mounts, PROGRAMS: recorder, RECORDING: join(recordings, `${recordAs}.json`) };
+  }
+
+  private async runOne({ command, env }: Container, options: RunOptions): Promise<Outcome> {
+    const { meanwhile, variables, recordAs, script } = options;
     const [file, ...args] = command;
+    if (script !== undefined) args.splice(-1, 1, script);
     const planned = Object.fromEntries(env.map(({ name, value }) => [name, value]));
     const child = spawn(file, args, {
-      env: { ...planned, ...this.control, ...this.bucket.environment, HOME: this.control.PATH, ...variables },
+      env: { ...planned, ...this.control, ...this.bucket.environment, ...this.mounts(recordAs), ...variables },
       detached: true,
     });
     const job = {

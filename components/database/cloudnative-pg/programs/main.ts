@@ -1,0 +1,4 @@
+import { start } from "../../programs/start";
+import { takeStep } from "./steps";
+
+void start(takeStep);

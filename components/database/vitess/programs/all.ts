@@ -1,0 +1,21 @@
+import type { System } from "../../programs/system";
+import { chosenBy } from "../../programs/variables";
+import { migrate } from "./migration";
+import { chooseExpired } from "./pruning";
+import { reshard } from "./resharding/steps";
+import { rollOut } from "./rollout";
+import { awaitVolumes } from "./volumes";
+
+const programs = {
+  migration: migrate,
+  rollout: rollOut,
+  volumes: awaitVolumes,
+  resharding: reshard,
+  pruning: chooseExpired,
+};
+export type ProgramName = keyof typeof programs;
+
+export async function runProgram(system: System): Promise<void> {
+  const program = chosenBy(system, "PROGRAM", programs);
+  await program(system);
+}

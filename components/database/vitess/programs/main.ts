@@ -1,0 +1,4 @@
+import { start } from "../../programs/start";
+import { runProgram } from "./all";
+
+void start(runProgram);

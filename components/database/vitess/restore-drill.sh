@@ -1,0 +1,28 @@
+#!/bin/sh -eu
+# Runs between ../drill-rows.sh and ../run-drill.sh. targetScript has set KEYSPACE, SHARD, TABLET and TABLET_ID.
+control() { vtctldclient --server "$CONTROL" "$@"; }
+query() { mysql --socket "$SOCKETS/mysql.sock" --user vt_dba --batch --skip-column-names --execute "$1" "$KEYSPACE"; }
+work() {
+  echo "Restoring the newest backup of $KEYSPACE/$SHARD"
+  # Without one the tablet would copy its primary, which proves nothing.
+  if [ -z "$(control GetBackups --limit 1 "$KEYSPACE/$SHARD")" ]; then echo "There is no backup"; exit 1; fi
+  # Vitess has this file until the restore has ended. Its topology wouldn't do: the operator deletes tablets that it didn't make.
+  until [ ! -e "$VTDATAROOT/$(printf 'vt_%010d' "$TABLET_ID")/restore_in_progress" ] && query "SELECT 1" > /dev/null 2>&1; do
+    sleep 10
+  done
+  live="$(control GetTablets --keyspace "$KEYSPACE" --shard "$SHARD" --tablet-type replica | head -n 1 | cut -d ' ' -f 1)"
+  for table in $TABLES; do
+    if ! query "CHECK TABLE \`$table\`" | grep -q 'OK$'; then echo "$table is damaged"; exit 1; fi
+    restored="$(query "SELECT COUNT(*) FROM \`$table\`")"
+    there="$(control ExecuteFetchAsDBA "$live" "SELECT COUNT(*) AS there FROM \`$table\`" | grep -Eo '[0-9]+' | tail -n 1)"
+    if [ -z "$there" ]; then echo "$table can't be counted on a live replica"; exit 1; fi
+    echo "$table: $restored rows restored, $there in use"
+    # What was written since the backup isn't in it.
+    if lacks_rows "$restored" "$there"; then echo "$table lacks rows"; exit 1; fi
+  done
+  if nothing_came_back; then echo "No table has any rows"; exit 1; fi
+}
+finish() {
+  control DeleteTablets "$TABLET" > /dev/null 2>&1 || true
+  if [ "$1" != 0 ]; then echo "$KEYSPACE/$SHARD: the newest backup was not restored whole"; fi
+}
