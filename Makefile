@@ -82,7 +82,8 @@ test-slow: node_modules
 test-engines: node_modules
 	@node tests/run.js engines,week
 
-# The other end-to-end tests, in parts of less than an hour: PART=<names of tests/parts.ts, with commas between them>. Default: all.
+# The other end-to-end tests, in parts of less than an hour: PART=<names of tests/parts.ts, with commas between them>,
+# or a level: PART=weekly. Default: release, which is all.
 test-long: node_modules
 	@node tests/run.js "$(or $(PART),long)"
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { allTools } from "../cli/rehearsal/environment";
 import { releases } from "../scripts/upgrades/releases";
 import { catalog } from "./harness/tools";
-import { allFiles, ciParts, filesOf, longParts } from "./parts";
+import { allFiles, ciParts, filesOf, levels, longParts } from "./parts";
 
 const parts = Object.values({ ...ciParts, ...longParts });
 const ofCi = Object.values(ciParts).flatMap(filesOf);
@@ -15,6 +15,12 @@ test("each end-to-end file runs in one part, but the upgrades in one for each re
 
 test("a new file in tests/e2e/long needs a long part", () => {
   expect(ofCi.filter((file) => file.startsWith("long/"))).toEqual([]);
+});
+
+test("a level names only long parts, and hides none by its own name", () => {
+  const names = Object.keys(longParts);
+  expect(names).toEqual(expect.arrayContaining(Object.values(levels).flat()));
+  expect(Object.keys(levels).filter((level) => names.includes(level))).toEqual([]);
 });
 
 test("each tool is installed before the tests of some part", () => {

@@ -280,6 +280,13 @@ export const longParts: Record<string, LongPart> = {
   ),
 };
 
+/** `make test-long PART=<level>`. For a single change, run the parts that cover it. */
+export const levels: Record<string, string[]> = {
+  /** What users do most, what can lose data, and what ages without a change. */
+  weekly: ["packages", "updates", "providers", "stores", "events", "shop", "versions", `upgrade-${releases.at(-1)}`],
+  release: Object.keys(longParts),
+};
+
 /** All files of tests/e2e, named as in a part. */
 export const allFiles: string[] = readdirSync(join(__dirname, "e2e"), { recursive: true, encoding: "utf8" })
   .flatMap((path) => /^(.*)\.test\.ts$/.exec(path)?.[1] ?? [])

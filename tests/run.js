@@ -1,5 +1,5 @@
-// Runs tests: `node tests/run.js <names, with commas between them> [options for jest]`. A name is a project of jest.config.js, a part
-// of parts.ts, or `long` for all long parts. Ends with the times, the names of skipped and failed tests, and one line that counts all
+// Runs tests: `node tests/run.js <names, with commas between them> [options for jest]`. A name is a project of jest.config.js, or a
+// part or level of parts.ts. Ends with the times, the names of skipped and failed tests, and one line that counts all
 // tests. A project or part that runs no test fails.
 const { spawnSync } = require("node:child_process");
 const { existsSync, mkdtempSync, readFileSync, rmSync } = require("node:fs");
@@ -29,8 +29,9 @@ let failed = 0;
 
 function runsOf(name) {
   if (Object.hasOwn(projects, name)) return [{ name, project: name, options: projects[name] }];
-  const { ciParts, longParts, filesOf } = require("tsx/cjs/api").require("./parts", __filename);
-  if (name === "long") return Object.keys(longParts).flatMap(runsOf);
+  const { ciParts, longParts, levels, filesOf } = require("tsx/cjs/api").require("./parts", __filename);
+  if (name === "long") return runsOf("release");
+  if (Object.hasOwn(levels, name)) return levels[name].flatMap(runsOf);
   const part = new Map(Object.entries({ ...ciParts, ...longParts })).get(name);
   if (part === undefined)
     refuse(`There is no part "${name}". The long parts are: ${Object.keys(longParts).join(", ")}.`);

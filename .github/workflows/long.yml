@@ -3,13 +3,13 @@ name: long
 
 on:
   schedule:
-    - cron: "23 2 * * *"
+    - cron: "23 2 * * 1"
   workflow_dispatch:
   # For a release.
   workflow_call:
     inputs:
-      prefix:
-        description: Only the parts whose names begin with it run.
+      level:
+        description: A level of tests/parts.ts. Other runs take weekly.
         type: string
         required: true
 
@@ -35,11 +35,11 @@ jobs:
       - id: list
         name: List the parts
         run: |
-          parts='Object.keys(require("./tests/parts").longParts).filter((name) => name.startsWith(process.env.PREFIX ?? ""))'
+          parts='require("./tests/parts").levels[process.env.LEVEL || "weekly"]'
           names="$(node --require tsx/cjs --print "JSON.stringify($parts)")"
           echo "names=$names" >> "$GITHUB_OUTPUT"
         env:
-          PREFIX: ${{ inputs.prefix }}
+          LEVEL: ${{ inputs.level }}
 
   test-long:
     needs: parts

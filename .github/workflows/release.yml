@@ -12,13 +12,13 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
-  upgrades:
+  long:
     uses: ./.github/workflows/long.yml
     with:
-      prefix: upgrade-
+      level: release
 
   publish:
-    needs: [test, upgrades]
+    needs: [test, long]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     environment: npm

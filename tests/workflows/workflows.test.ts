@@ -5,7 +5,7 @@ import { readStackFile, stackNames } from "../../cli/plan/stack-file";
 import { projectRoot } from "../../cli/shared/paths";
 import { releases } from "../../scripts/upgrades/releases";
 import { catalog } from "../harness/tools";
-import { longParts } from "../parts";
+import { levels } from "../parts";
 import { activeWorkflows, allWorkflows, workflowPath } from "./of-repository";
 import { actionFiles, templates, workflowFiles } from "./of-templates";
 
@@ -142,10 +142,10 @@ test.each([
 test("a tag is published only after the tests of CI and an upgrade from each release", () => {
   expect(read("release.yml").jobs).toMatchObject({
     test: { uses: "./.github/workflows/ci.yml" },
-    upgrades: { uses: "./.github/workflows/long.yml", with: { prefix: "upgrade-" } },
-    publish: { needs: ["test", "upgrades"] },
+    long: { uses: "./.github/workflows/long.yml", with: { level: "release" } },
+    publish: { needs: ["test", "long"] },
   });
-  expect(Object.keys(longParts).filter((name) => name.startsWith("upgrade-"))).toHaveLength(releases.length);
+  expect(levels.release?.filter((name) => name.startsWith("upgrade-"))).toHaveLength(releases.length);
 });
 
 describe.each([
