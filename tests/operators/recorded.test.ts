@@ -319,9 +319,9 @@ describe("pods", () => {
 
   /** An operator may overwrite a flag, or add its own value in another spelling. */
   test.each([
-    ["vtgate", "cells.0.gateway.extraFlags"],
-    ["vttablet", "keyspaces.0.partitionings.0.equal.shardTemplate.tabletPools.0.vttablet.extraFlags"],
-    ["vtbackup", "keyspaces.0.partitionings.0.equal.shardTemplate.tabletPools.0.vttablet.vtbackupExtraFlags"],
+    ["vtgate", "cells[0].gateway.extraFlags"],
+    ["vttablet", "keyspaces[0].partitionings[0].equal.shardTemplate.tabletPools[0].vttablet.extraFlags"],
+    ["vtbackup", "keyspaces[0].partitionings[0].equal.shardTemplate.tabletPools[0].vttablet.vtbackupExtraFlags"],
     ["dragonfly", "args"],
   ])("each %s gets the platform's flags, and no other value for them", (role, path) => {
     const given = at(resourcesFor(role === "dragonfly" ? role : "vitess", plan)[0]?.props.spec, path);

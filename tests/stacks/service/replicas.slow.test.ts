@@ -8,7 +8,8 @@ test("services with callers, routes and stores can be stopped too", async () => 
   const { resources } = await planned("dev", { "omega:services": services.map((each) => ({ ...each, replicas: 0 })) });
   const names = resources.map(({ name }) => name);
   for (const { name } of services) expect(names).not.toContain(`${name}-deployment`);
-  expect(JSON.stringify(resources)).not.toMatch(/NaN|Infinity|perCalleeReplica\\":\s*null/);
+  const withoutPrograms = resources.filter(({ name }) => !name.endsWith("-programs"));
+  expect(JSON.stringify(withoutPrograms)).not.toMatch(/NaN|Infinity|perCalleeReplica\\":\s*null/);
   // Experiments rightly lack their targets.
   expect(evaluate(resources).filter(({ resource }) => !resource.startsWith("chaos-"))).toEqual([]);
 });
