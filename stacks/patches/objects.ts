@@ -16,6 +16,7 @@ import type { PatchSection } from "../schema/patches";
 import { warnOfShiftedIndex } from "./init-containers";
 import { withPatchedName } from "./job-names";
 import { dataDigestOf, withRestarts } from "./restarts";
+import { withVitessImageMoved } from "./vitess-image";
 
 type Fields = Record<string, unknown>;
 
@@ -49,7 +50,9 @@ export class ObjectPatches {
       return isFields(after) ? after : before;
     }, object);
     const result =
-      kind === "Namespace" ? this.withEnvironmentOf(object, patched) : this.withNewPods(patched, seen, options);
+      kind === "Namespace"
+        ? this.withEnvironmentOf(object, patched)
+        : this.withNewPods(withVitessImageMoved(object, patched), seen, options);
     return isFields(result) ? result : patched;
   }
 

@@ -256,3 +256,25 @@ test("a patch by an index that the platform's init container has shifted is name
   expect(warningsOf(["schema", "assets"], "0")).toBe("");
   warn.mockRestore();
 });
+
+test.each([
+  ["registry.example.com/vitess/lite:v24.0.4", /library\/node:/, /^registry.example.com/],
+  ["registry.example.com/node:24", /^registry.example.com/, /vitess\/lite:/],
+])("the patched image %s goes to the container of Vitess' Job that can use it", async (value, main, copying) => {
+  const tables = [{ name: "orders", columns: [{ name: "id", type: "identifier" }], primaryKey: ["id"] }];
+  const vitess = {
+    zones: { default: ["a", "b", "c"] },
+    backups: { buckets: { default: { bucket: "backups", region: "us-east-1" } } },
+  };
+  const patch = [{ op: "replace", path: "/spec/template/spec/containers/0/image", value }];
+  const plan = await planOf({
+    services: [{ name: "web", image, database: { keyspace: "shop" } }],
+    database: { engine: "vitess", keyspaces: [{ name: "shop", tables }], vitess },
+    patches: [{ kind: "Job", name: "database-migration", patch }],
+  });
+  const job = objectsOf(plan, "Job").find(({ metadata }) => metadata.name.startsWith("database-migration"));
+  expect(job.spec.template.spec).toMatchObject({
+    containers: [{ image: expect.stringMatching(main) }],
+    initContainers: [{ image: expect.stringMatching(copying) }],
+  });
+});

@@ -12,6 +12,7 @@ import type { ProgramName } from "./programs/all";
 type Variables = Record<string, pulumi.Input<string>>;
 type ProgramJob = Omit<DatabaseJob, "name"> & Required<Pick<DatabaseJob, "sidecars" | "volumes" | "volumeMounts">>;
 
+export const copyContainerName = "copy-client";
 const programsMount = { name: "programs", mountPath: "/programs", readOnly: true };
 const toolsMount = { name: "tools", mountPath: "/tools" };
 
@@ -55,7 +56,7 @@ export class ProgramJobs {
     const tools = { TOOLS: toolsMount.mountPath };
     const job = this.plain(program, { ...variables, ...tools, CONTROL: derived(namespace, controlAddress) });
     const copy = initContainer({
-      name: "copy-client",
+      name: copyContainerName,
       image,
       script: 'cp "$(command -v vtctldclient)" "$TOOLS"',
       env: envOf(tools),
