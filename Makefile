@@ -1,4 +1,4 @@
-# Every command prepares what it needs. What must be installed before: docs/rehearsal.md, "Needed programs".
+# Every command prepares what it needs. What must be installed before: docs/guides/rehearsal.md, "Needed programs".
 STACK ?= dev
 ARGS ?= get pods -A
 # Only one that is given to make: a cluster that the shell has exported must not be reached by accident.

@@ -46,7 +46,7 @@ config:
     queuedPaths: [/orders]
     # Yours: who gets a mail when a region is down.
     notificationEmail: on-call@shop.example
-    # Yours, as docs/production.md makes them: this one's key is gone, so that it lets nobody in.
+    # Yours, as docs/guides/production.md makes them: this one's key is gone, so that it lets nobody in.
     clientCertificate: |
       -----BEGIN CERTIFICATE-----
       MIIBKzCB0gIUOb45ASsWItGwDZKd87X/m54LwoMwCgYIKoZIzj0EAwIwGzEZMBcG

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./stacks/stack-file.schema.json
-# A product for other companies: tenants of every tier, each kept apart as far as it pays for (docs/tenants.md).
+# A product for other companies: tenants of every tier, each kept apart as far as it pays for (docs/guides/tenants.md).
 config:
   pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
   omega:scope: single

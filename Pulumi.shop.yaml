@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./stacks/stack-file.schema.json
-# The services of examples/shop on all six components. docs/deploy-the-shop.md deploys it, and make shop runs it on this machine.
+# The services of examples/shop on all six components. docs/guides/deploy-the-shop.md deploys it, and make shop runs it on this machine.
 config:
   pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
   omega:scope: single

@@ -8,7 +8,7 @@ runtime:
     typescript: true
     tsconfig: tsconfig.program.json
 config:
-  # The deploying role may change only roles with these names (docs/aws.md). Existing roles keep theirs.
+  # The deploying role may change only roles with these names (docs/operations/aws.md). Existing roles keep theirs.
   pulumi:autonaming:
     value:
       providers:

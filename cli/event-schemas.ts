@@ -17,7 +17,7 @@ export async function eventSchemas(stack: string, folder: string): Promise<void>
   if (events === undefined) {
     const fix =
       region === undefined
-        ? "add it as in docs/events.md"
+        ? "add it as in docs/components/events.md"
         : `run this command for the region's stack, ${String(region)}`;
     throw new UserError(`${stack} has no omega:events: ${fix}`);
   }

@@ -59,8 +59,8 @@ const hasKey = (settings: Record<string, unknown>): boolean =>
 
 const keyAdvice = (stack: string, settings: Record<string, unknown>): string =>
   hasKey(settings)
-    ? `${stack} needs the passphrase or KMS key of the stack ${previewStack} (docs/ci.md)`
-    : `If it lacks a key: run pulumi stack init ${previewStack} once, and commit what that writes (docs/ci.md)`;
+    ? `${stack} needs the passphrase or KMS key of the stack ${previewStack} (docs/guides/ci.md)`
+    : `If it lacks a key: run pulumi stack init ${previewStack} once, and commit what that writes (docs/guides/ci.md)`;
 
 /** Pulumi Cloud has a key for each stack, which is in no file. */
 const isEncryptedByCloud = (settings: Record<string, unknown>): boolean =>
@@ -89,7 +89,7 @@ async function withStackFile(
   const [source, file] = [ownFilePath(projectRoot, previewStack), ownFilePath(projectRoot, stack)];
   if (!hasPreviews(projectRoot)) {
     throw new UserError(
-      `pull requests need ${basename(source)} with omega:inherits and omega:preview: true (docs/environments.md)`,
+      `pull requests need ${basename(source)} with omega:inherits and omega:preview: true (docs/guides/environments.md)`,
     );
   }
   if (hasOwnFile(projectRoot, stack)) {

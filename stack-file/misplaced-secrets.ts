@@ -30,7 +30,7 @@ export function misplacedSecrets(
     const path = section + steps.map((step) => (typeof step === "number" ? `[${step}]` : `.${step}`)).join("");
     const fix = /^(services|serviceOverrides|servicePatches|jobs)$/.test(section)
       ? adviceFor(typeof service === "string" ? keyPath("secrets", service) : "secrets.<service>", rest, setCommand)
-      : "Set it without --secret. docs/configuration.md lists the keys that take secrets";
+      : "Set it without --secret. docs/reference/configuration.md lists the keys that take secrets";
     return { path, reason: `has an encrypted value, which would be stored in plain text. ${fix}` };
   });
 }

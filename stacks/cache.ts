@@ -76,7 +76,7 @@ function volumeErrors({ engine, gibibytes, snapshots }: CacheSection, stored: St
     const reason = `is ${gibibytes}, which needs ${needed} GiB for snapshots, but Dragonfly's operator would leave the volumes at ${stored.gibibytes}`;
     errors.push({
       path: "cache.gibibytes",
-      reason: `${reason}: enlarge them as docs/cache.md#snapshots says, and set snapshots.gibibytes to their size`,
+      reason: `${reason}: enlarge them as docs/components/cache.md#snapshots says, and set snapshots.gibibytes to their size`,
     });
   }
   if (snapshots.storageClassName !== stored.storageClassName) {

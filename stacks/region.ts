@@ -44,7 +44,7 @@ import { buildTiers } from "./tenancy/tier-pools";
 /** Increased when an output is removed or changes its meaning, but not for new outputs. */
 export const outputsVersion = 1;
 
-/** Outputs for other programs, by StackReference: docs/extend.md. */
+/** Outputs for other programs, by StackReference: docs/guides/extend.md. */
 export interface RegionOutputs extends PreviewsOutputs {
   outputsVersion: number;
   region: string;

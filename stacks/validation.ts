@@ -109,7 +109,8 @@ function describeIssue(issue: z.core.$ZodIssue): ConfigurationError[] {
       const usual = usualName(issue.path, key);
       const known = keysAt(issue.path);
       const near = keyWithUnit(key, known) ?? suggestion(key, known);
-      const advice = near === undefined ? "remove it (docs/configuration.md lists all keys)" : `did you mean ${near}?`;
+      const advice =
+        near === undefined ? "remove it (docs/reference/configuration.md lists all keys)" : `did you mean ${near}?`;
       const reason = usual === undefined ? `is not known here: ${advice}` : `is called ${usual} here`;
       return { path: formatPath([...issue.path, key]), reason };
     });

@@ -19,7 +19,7 @@ export interface Part {
 }
 
 interface LongPart extends Part {
-  /** Ends the sentence "Run it when you change …". `npm run tables` copies it into CONTRIBUTING.md. */
+  /** Ends the sentence "Run it when you change …". `npm run tables` copies it into .github/long-tests.md. */
   covers: string;
 }
 
@@ -101,7 +101,7 @@ export const longParts: Record<string, LongPart> = {
     nodeTools: builder,
   },
   pipelines: {
-    covers: "a template's workflows or stack files, `pr`, `build`, or the settings in `docs/ci.md`",
+    covers: "a template's workflows or stack files, `pr`, `build`, or the settings in `docs/guides/ci.md`",
     files: ["pipelines/"],
     tools: ["pulumi-with-clouds", "node-24"],
     nodeTools: builder,

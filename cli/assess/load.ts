@@ -94,7 +94,7 @@ function completed(given: unknown, section: string, where: string, errors: strin
 function messageOf(section: string, { instancePath, message = "is invalid", params }: ErrorObject): string {
   const path = `${section}${instancePath.replace(/\/(\d+)/g, "[$1]").replaceAll("/", ".")}`;
   if (typeof params.additionalProperty === "string")
-    return `${path}.${params.additionalProperty} is unknown. docs/configuration.md lists the keys`;
+    return `${path}.${params.additionalProperty} is unknown. docs/reference/configuration.md lists the keys`;
   if (params.format === "date") return `${path} must be a date such as 2026-03-31`;
   return `${path} ${message.replace(">=", "at least").replace("<=", "at most")}`;
 }

@@ -2,7 +2,7 @@ import { mostYamlBytes } from "../../stack-file/yaml";
 
 export const tooLargeForStack = `would make a stack file of over ${mostYamlBytes / 1024 / 1024} MiB: put large values into the images`;
 
-/** The largest input that an import takes. docs/move.md lists them. */
+/** The largest input that an import takes. docs/guides/move.md lists them. */
 export const limits = {
   /** Of a Compose file, a file of variables or a Dockerfile. */
   fileBytes: 1024 * 1024,

@@ -53,7 +53,8 @@ function declaredPort(at: Item): number | undefined {
     return undefined;
   }
   if (at.path.endsWith(".ports")) {
-    const fix = "Try it with kubectl port-forward. For visitors add routes, and omega:ingress (docs/services.md)";
+    const fix =
+      "Try it with kubectl port-forward. For visitors add routes, and omega:ingress (docs/guides/networking.md)";
     at.leftOut(`isn't published. ${fix}`);
   }
   return Number(port);

@@ -64,7 +64,7 @@ export async function doctor(name: string, given: string | undefined): Promise<v
   const found = findings(plan, await answersFor(plan, kubectl));
   console.log(`Stack ${name} in the context ${context}, Kubernetes ${version}: ${counted(found.length, "finding")}`);
   for (const finding of found) console.log(`\n${describe(finding, stack)}`);
-  console.log("\nNot examined: capacity, your rights to write, whether operators run. See docs/clusters.md");
+  console.log("\nNot examined: capacity, your rights to write, whether operators run. See docs/guides/clusters.md");
   if (found.some(({ level }) => level === "error")) process.exitCode = 1;
 }
 

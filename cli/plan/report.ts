@@ -66,7 +66,7 @@ export function planReport(
     ...(verdicts.length === 0 ? ["  no violation"] : [...violations, ...advice].map(lineOf)),
     ...[...production, ...sums, ...unseen].map((line) => `  ${line}`),
     "",
-    "Outputs (docs/extend.md lists the others)",
+    "Outputs (docs/guides/extend.md lists the others)",
     ...Object.entries(outputs)
       .flatMap(ofPlatform)
       .flatMap(([name, value]) => (unreported.has(name) ? [] : outputLines(name, value))),

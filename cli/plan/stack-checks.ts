@@ -63,7 +63,7 @@ export function checkStackFiles(directory: string, name: string): { stack: Stack
   for (const ancestor of ancestors) parseStackFile(ancestor.stack, readYaml(ancestor.file), directory);
   if (stack.workloads.length > mostWorkloads) {
     throw new UserError(
-      `${file} has ${stack.workloads.length} services and jobs, and the limit is ${mostWorkloads}. Divide them among teams' stacks: docs/teams.md`,
+      `${file} has ${stack.workloads.length} services and jobs, and the limit is ${mostWorkloads}. Divide them among teams' stacks: docs/guides/teams.md`,
     );
   }
   const changed = [own, ...(project ? [project] : []), ...ancestors].flatMap(({ file: path }) => {

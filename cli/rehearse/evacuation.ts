@@ -20,7 +20,7 @@ export async function evacuate(stack: string, flags: Flags): Promise<void> {
   const { sections } = await change(stack, flags, true);
   const lines = [
     `In this rehearsal ${region} gets no requests any more (a real account: pulumi up --stack ${stack}). Its health checks continue. Tenants with staysInRegion get 503.`,
-    'If the region is lost, you still have to do this (docs/disaster-recovery.md, "A region is lost"):',
+    'If the region is lost, you still have to do this (docs/operations/disaster-recovery.md, "A region is lost"):',
     ...databaseSteps(String(recordOf(sections.database).engine), String(region)),
     "  - events: read its replicated topics in other regions, if customers wait for them",
     `Back: ${commandLine("rehearse readmit", { stack, region: String(region) })}. Commit Pulumi.${stack}.yaml only if the real region must lose its traffic too.`,

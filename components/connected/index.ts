@@ -1,4 +1,4 @@
-/** The six components, which connect when a program passes one to another. docs/api.md is made from this file. */
+/** The six components, which connect when a program passes one to another. docs/reference/api.md is made from this file. */
 
 export { Mesh, type MeshArgs } from "./mesh";
 export { Service, type ServiceArgs, type ServiceUse } from "./service";

@@ -111,7 +111,7 @@ function countProblem(before: Partitions, { shards, reshardTo }: Partitions): Ar
   const reason =
     before.reshardTo === undefined
       ? `was ${before.shards} and can't be changed in place, which would drop its rows: keep it, set reshardTo: ${shards} ` +
-        "and reshardStep: copy, and go on as docs/vitess.md says"
+        "and reshardStep: copy, and go on as docs/components/vitess.md says"
       : `was ${before.shards} on its way to ${before.reshardTo}, must be one of the two`;
   return { path: "shards", reason };
 }

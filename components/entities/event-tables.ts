@@ -1,6 +1,6 @@
 import { ColumnType, type TableDefinition } from "../database/tables";
 
-/** The library's outbox and inbox, as docs/outbox.md has them. */
+/** The library's outbox and inbox, as docs/guides/outbox.md has them. */
 export const eventTables: TableDefinition[] = [
   {
     name: "omega_outbox",

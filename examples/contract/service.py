@@ -1,4 +1,4 @@
-"""A payment service, written from docs/service-contract.md: Python's standard library and one Kafka client.
+"""A payment service, written from docs/reference/service-contract.md: Python's standard library and one Kafka client.
 
 It takes payments for orders and says so by events. The bank knows only euros, and declines more than 1,000.
 

@@ -280,7 +280,7 @@ export function newestVersion({ data }: EventSchemas, type: string): number {
   const versions = Object.keys(data).flatMap((key) => (key.startsWith(`${type}/`) ? [Number(key.split("/")[1])] : []));
   if (versions.length > 0) return Math.max(...versions);
   throw new Error(
-    `There is no schema of ${type}: write the stack's schemas again, and rebuild the image (docs/events.md).`,
+    `There is no schema of ${type}: write the stack's schemas again, and rebuild the image (docs/components/events.md).`,
   );
 }
 

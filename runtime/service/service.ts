@@ -20,7 +20,7 @@ import { readStorageSettings } from "./storage-settings";
 import { startTelemetry } from "./telemetry";
 
 export interface ServiceOptions {
-  /** Schemas of events and entities, or the folder that has them (docs/events.md). Required for both. */
+  /** Schemas of events and entities, or the folder that has them (docs/components/events.md). Required for both. */
   schemas?: EventSchemas | string;
   /** Handlers by event type, or `<subject>.*`. Each event is handled once, in a transaction. */
   handlers?: Readonly<Record<string, EventHandler>>;

@@ -1,5 +1,5 @@
 /**
- * The six components, with their arguments and outputs. `reuse.md` shows how they connect. An argument of the type `Input`
+ * The six components, with their arguments and outputs. `docs/guides/reuse.md` shows how they connect. An argument of the type `Input`
  * takes Outputs, and one of an enum takes its values as strings. Generated from the types by TypeDoc.
  *
  * @module

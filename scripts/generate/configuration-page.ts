@@ -5,7 +5,7 @@ import { describedSchema } from "./help-texts";
 import { markdownTable } from "./markdown-table";
 import { secretKeys, sections } from "../../stacks/schema";
 
-export const configurationPagePath = join(__dirname, "../../docs/configuration.md");
+export const configurationPagePath = join(__dirname, "../../docs/reference/configuration.md");
 
 /** The part of a JSON Schema that the page needs. */
 interface Node {

@@ -20,9 +20,9 @@ function partRows(): string[][] {
 
 /** For each page, the function that gives the rows of its marked table. */
 export const pageTables: Record<string, (written: string[][]) => string[][]> = {
-  "docs/commands.md": commandRows,
-  "docs/services.md": operatorRows,
-  ".github/CONTRIBUTING.md": partRows,
+  "docs/reference/commands.md": commandRows,
+  "docs/operations/ownership.md": operatorRows,
+  ".github/long-tests.md": partRows,
 };
 
 function cellsOf(line: string): string[] {

@@ -132,7 +132,7 @@ ${places(shop)}
 ${regions(shop)}
 
 [ADR 12](../../docs/adr/0012-one-writer-and-dedicated-payment.md) has the reasons, and
-[disaster recovery](../../docs/disaster-recovery.md#a-region-is-lost) the steps for a lost region.
+[disaster recovery](../../docs/operations/disaster-recovery.md#a-region-is-lost) the steps for a lost region.
 `;
 }
 

@@ -1,4 +1,4 @@
-// A TypeDoc plug-in that keeps docs/api.md short.
+// A TypeDoc plug-in that keeps docs/reference/api.md short.
 import { Converter, PageEvent } from "typedoc";
 
 /** @param {import("typedoc").Application} application */

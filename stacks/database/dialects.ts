@@ -39,7 +39,7 @@ export function dialectWarnings(
     const images = more.length === 0 ? first : `${first} and ${more.length} more images`;
     return [
       `database.engine: speaks ${own} here and ${dialect} in ${basename(file)}, so ${images} must support both ` +
-        "(docs/databases.md, One dialect everywhere)",
+        "(docs/components/databases.md, One dialect everywhere)",
     ];
   });
 }

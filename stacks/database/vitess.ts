@@ -37,7 +37,7 @@ export function vitessWarnings({ database }: Pick<PlatformSections, "database">,
   );
   const operator =
     "database.engine: vitess needs its operator, which the stack doesn't install " +
-    "(docs/vitess.md, What a cluster must have for Vitess)";
+    "(docs/components/vitess.md, What a cluster must have for Vitess)";
   return [...(Object.keys(shards).length === 0 ? [operator] : []), ...steps, ...undecided(database)];
 }
 
@@ -50,7 +50,7 @@ function undecided({ vitess }: DatabaseSection): string[] {
     `true deletes all that are older than ${backups.retentionDays} days, except the newest two of each shard`;
   const spread =
     "database.vitess.etcdAcrossZones: is missing, so all of etcd may end up in one zone. " +
-    "Set it to true. If the database is running, read docs/vitess.md, Zones of etcd, first";
+    "Set it to true. If the database is running, read docs/components/vitess.md, Zones of etcd, first";
   const hasZones = Object.values(zones).every(({ length }) => length >= etcdMembers);
   return [
     ...(backups.deleteExpired === undefined ? [pruning] : []),

@@ -262,6 +262,6 @@ function trustErrors(
   if (isAsked || (!isShown && scope === Scope.Single)) return [];
   const reason = isShown
     ? "is missing: without it the gateways don't check edge.clientCertificate"
-    : "is missing: every customer of Cloudflare could bypass the edge; docs/production.md makes it and edge.clientCertificate";
+    : "is missing: every customer of Cloudflare could bypass the edge; docs/guides/production.md makes it and edge.clientCertificate";
   return [{ path: "gateway.clientAuthority", reason }];
 }

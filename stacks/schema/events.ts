@@ -96,7 +96,9 @@ export const eventsSchema = argumentsOf("EventBusArgs", {
     ),
   redrive: z
     .strictObject({
-      image: image.describe("Image whose entry point is the library's program for dead letters. See docs/events.md"),
+      image: image.describe(
+        "Image whose entry point is the library's program for dead letters. See docs/components/events.md",
+      ),
     })
     .exactOptional()
     .describe("Creates a job that lists, resends or deletes dead letters. Default: no job"),

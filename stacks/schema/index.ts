@@ -100,7 +100,7 @@ export const sections = {
     .exactOptional()
     .meta({ default: false })
     .describe(
-      "true, in Pulumi.preview.yaml: the file is for the stacks of pull requests, which run beside the stack of inherits. See docs/environments.md",
+      "true, in Pulumi.preview.yaml: the file is for the stacks of pull requests, which run beside the stack of inherits. See docs/guides/environments.md",
     ),
   strictPreviews: z
     .boolean()
@@ -217,7 +217,7 @@ export const sections = {
     )
     .optional()
     .describe(
-      "OCI registry from which the platform's own charts and images come, e.g. registry.example.com/mirror, for clusters without internet. docs/operations.md says how to fill it. Images that this file names stay as they are",
+      "OCI registry from which the platform's own charts and images come, e.g. registry.example.com/mirror, for clusters without internet. docs/operations/operations.md says how to fill it. Images that this file names stay as they are",
     ),
   operators: operatorsSchema,
   charts: chartsSchema,

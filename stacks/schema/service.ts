@@ -74,11 +74,11 @@ const replicas = z
         min: whole([0, maxReplicas])
           .default(defaultReplicas.min)
           .describe(
-            "Fewest replicas. 1 is for stacks outside production, unless max is 1 too. 0: a consumer has no pods until events wait (docs/events.md)",
+            "Fewest replicas. 1 is for stacks outside production, unless max is 1 too. 0: a consumer has no pods until events wait (docs/components/events.md)",
           ),
         max: replicaNumber
           .default(defaultReplicas.max)
-          .describe("Most replicas. With database.engine postgres the default is lower (docs/databases.md)"),
+          .describe("Most replicas. With database.engine postgres the default is lower (docs/components/postgres.md)"),
       }),
     ],
     { error: "must be a number, or a map with min and max" },

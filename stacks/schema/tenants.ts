@@ -64,7 +64,7 @@ const tenantSchema = argumentsOf("Tenant", {
   offboarding: offboardingSchema
     .exactOptional()
     .describe(
-      "Set it when the tenant leaves. Requests get 403, and the data is exported, then deleted in a later update. Steps: docs/tenants.md",
+      "Set it when the tenant leaves. Requests get 403, and the data is exported, then deleted in a later update. Steps: docs/guides/tenants.md",
     ),
   features: z.array(z.string()).default([]),
 });
@@ -90,7 +90,7 @@ export const tenancySchema = z
       .enum(StorageQuota)
       .default(StorageQuota.Warn)
       .describe(
-        "warn: with the section observability, each tenant's data is counted, for a metric and alerts. enforce: the library also refuses writes past the tier's gibibytes. none: nothing is counted. Details: docs/tenants.md",
+        "warn: with the section observability, each tenant's data is counted, for a metric and alerts. enforce: the library also refuses writes past the tier's gibibytes. none: nothing is counted. Details: docs/guides/tenants.md",
       ),
     tiers: z
       .strictObject({

@@ -155,7 +155,8 @@ async function joinedRegion(stack: string): Promise<FoundRegion> {
   const region = fullName(stack);
   const outputs = await outputsOf(region);
   if (outputs === undefined) {
-    const fix = "For a plan or a rehearsal, run `omega-platform rehearse up` for it on this machine (docs/teams.md)";
+    const fix =
+      "For a plan or a rehearsal, run `omega-platform rehearse up` for it on this machine (docs/guides/teams.md)";
     return refused(`"${stack}" has not been updated yet: do that first. ${fix}`);
   }
   const { platform, contracts, kubeconfig } = outputs;

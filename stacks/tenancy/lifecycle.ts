@@ -57,7 +57,7 @@ export function lifecycleErrors(sections: Scoped, { tenants: previous }: DataLay
             path: "tenants",
             reason:
               `lack "${id}", which still has data: set suspended, then offboarding, and then offboarding.deleteData, ` +
-              "each in an update of its own, before you remove it (docs/tenants.md)",
+              "each in an update of its own, before you remove it (docs/guides/tenants.md)",
           },
         ],
   );
@@ -78,7 +78,7 @@ function changeErrors(at: string, tenant: Tenant, before: TenantPlace): Configur
   if (before.stage === TenantStage.Deleted && !isDeleted(tenant)) {
     return [{ path: at, reason: `"${tenant.id}" was off-boarded, and its data is deleted: use another id` }];
   }
-  const move = `an update doesn't move its data: onboard it under another id, load its export there, and off-board "${tenant.id}" (docs/tenants.md)`;
+  const move = `an update doesn't move its data: onboard it under another id, load its export there, and off-board "${tenant.id}" (docs/guides/tenants.md)`;
   return [
     ...(["isolation", "dataRegion"] as const).flatMap((field) =>
       before[field] === tenant[field]
@@ -129,7 +129,7 @@ function offboardingErrors(
   } else if (exportTo !== undefined && stage === TenantStage.Active) {
     const reason =
       "would miss what is written meanwhile: set suspended: true instead of offboarding, update, wait until the edge " +
-      "refuses its requests, and then export (docs/tenants.md)";
+      "refuses its requests, and then export (docs/guides/tenants.md)";
     errors.push({ path: `${path}.exportTo`, reason });
   }
   if (deleteData === true && obstacle !== undefined) {

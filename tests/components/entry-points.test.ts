@@ -54,7 +54,7 @@ test.each([
   ["./runtime/events", []],
   [".", allSdks],
   ["./stack", allSdks],
-])("%s needs no other peers than docs/parts.md says", (entry, peers) => {
+])("%s needs no other peers than docs/reference/parts.md says", (entry, peers) => {
   expect(peersOf(entry)).toEqual(peers);
   // What it says is missing at the start. The others are loaded when a component needs them.
   const [, named = ""] = /needPeers\("[^"]+", \[([^\]]*)\]\)/.exec(read(sourceOf(entry))) ?? [];

@@ -5,7 +5,7 @@ import { program } from "../../cli/commands";
 import { projectRoot } from "../../cli/shared/paths";
 import { runnableCommands } from "../../scripts/generate/command-table";
 
-const page = readFileSync(join(projectRoot, "docs/commands.md"), "utf8");
+const page = readFileSync(join(projectRoot, "docs/reference/commands.md"), "utf8");
 const sectionOf = (title: string): string => page.split(`\n## ${title}\n`)[1]?.split("\n## ")[0] ?? "";
 
 /** The cells of a section's table, without its head. */

@@ -27,9 +27,9 @@ export function componentExamples(): ComponentExample[] {
   });
 }
 
-/** The code of docs/reuse.md by its headings. Together it is one program. */
+/** The code of docs/guides/reuse.md by its headings. Together it is one program. */
 export function manualSections(): Map<string, string> {
-  const page = readFileSync(join(components, "../docs/reuse.md"), "utf8");
+  const page = readFileSync(join(components, "../docs/guides/reuse.md"), "utf8");
   const found = page.matchAll(/^## (.*)\n\n```ts\n([^]*?)```/gm);
   return new Map([...found].map(([, title = "", source = ""]) => [title, source]));
 }

@@ -13,7 +13,7 @@ const source = ["components", "stack-file", "stacks", "cli", "examples/shop/run"
   .join("\n");
 
 test("the platform's messages in troubleshooting.md are in the code", () => {
-  const sections = read("docs/troubleshooting.md").split(/^## /m);
+  const sections = read("docs/operations/troubleshooting.md").split(/^## /m);
   const own = sections
     .filter((section) => /^(Before an update|In a rehearsal|In a service with the library)\n/.test(section))
     .join("\n");

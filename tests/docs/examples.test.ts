@@ -22,9 +22,10 @@ function examplesOf(page: string): [string, unknown][] {
   );
 }
 
-const examples = readdirSync(folder)
-  .filter((name) => name.endsWith(".md"))
-  .flatMap((page) => examplesOf(page).map(([key, value]) => ({ page, key, value })));
+const pages = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) =>
+  /^(?!adr\/).*\.md$/.test(name),
+);
+const examples = pages.flatMap((page) => examplesOf(page).map(([key, value]) => ({ page, key, value })));
 
 test("the manual has examples of most sections", () => {
   expect(new Set(examples.map(({ key }) => key)).size).toBeGreaterThan(8);
@@ -58,9 +59,7 @@ function below(shape: Shape, key: string): Shape[] {
 test("the settings that the manual names exist, e.g. edge.isBypassed", () => {
   const file = readFileSync(join(projectRoot, "stacks/stack-file.schema.json"), "utf8");
   const { config } = (JSON.parse(file) as { properties: { config: Shape } }).properties;
-  const texts = readdirSync(folder)
-    .filter((name) => name.endsWith(".md"))
-    .map((name) => readFileSync(join(folder, name), "utf8"));
+  const texts = pages.map((name) => readFileSync(join(folder, name), "utf8"));
   const named = texts.flatMap((text) => [
     ...text.matchAll(/`([a-z]\w*(?:\[\])?(?:\.[a-z]\w*(?:\[\])?)+)(?:: [^`]+)?`/gi),
   ]);
@@ -78,7 +77,7 @@ test("the settings that the manual names exist, e.g. edge.isBypassed", () => {
 test("teams.md shows what is in the files that it names", () => {
   const linesOf = (text: string) => text.split("\n").map((line) => line.trim());
   const files = stackNames(teams).flatMap((name) => linesOf(readFileSync(join(teams, `Pulumi.${name}.yaml`), "utf8")));
-  const page = readFileSync(join(folder, "teams.md"), "utf8");
+  const page = readFileSync(join(folder, "guides/teams.md"), "utf8");
   const shown = [...page.matchAll(/```yaml\n(config:\n[^]*?)```/g)].flatMap(([, block = ""]) => linesOf(block));
   expect(shown.length).toBeGreaterThan(10);
   expect(files).toEqual(expect.arrayContaining(shown));

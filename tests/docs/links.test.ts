@@ -15,11 +15,9 @@ const read = (path: string): string => readFileSync(join(projectRoot, path), "ut
 const rootPages = readdirSync(projectRoot).filter((name) => name.endsWith(".md"));
 const pages = [
   ...rootPages,
-  ...["docs", "policies", "examples"].flatMap((folder) => filesOf(folder, /\.md$/)),
+  ...["docs", "policies", "examples", "provider", ".github"].flatMap((folder) => filesOf(folder, /\.md$/)),
   "tests/README.md",
   "tests/real/README.md",
-  ".github/CONTRIBUTING.md",
-  ".github/workflows.md",
 ];
 
 const withoutCode = (text: string): string => text.replace(/^ *```[^]*?^ *```/gm, "");
@@ -88,6 +86,6 @@ test.each(decisions)("%s has all parts of a decision, and a line in the index", 
 
 test("the manual's index names each page", () => {
   const listed = read("docs/README.md");
-  const manual = readdirSync(join(projectRoot, "docs")).filter((name) => name.endsWith(".md") && name !== "README.md");
+  const manual = pages.flatMap((page) => /^docs\/(?!adr\/|README)(.*)/.exec(page)?.[1] ?? []);
   expect(manual.filter((name) => !listed.includes(`(${name})`))).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { charts } from "../../components/foundation/operators/charts";
 import { prometheusValues } from "../../components/foundation/operators/monitoring";
 import { projectRoot } from "../../cli/shared/paths";
 
-const page = readFileSync(join(projectRoot, "docs/operations.md"), "utf8");
+const page = readFileSync(join(projectRoot, "docs/operations/operations.md"), "utf8");
 
 test("the page has the commands that upgrade the CRDs of charts for which Helm doesn't", () => {
   const { strimzi, chaosMesh } = charts;

@@ -9,7 +9,7 @@ const codeIn = (text = ""): string[] => [...text.matchAll(/`([^`\n]+)`/g)].map((
 test.each(["Ω1", "Ω2", "Ω3", "Ω4", "Ω5", "Ω6", "Ω7"])(
   "the architecture names policies of %s, if it has any",
   (principle) => {
-    const row = read("docs/architecture.md")
+    const row = read("docs/reference/architecture.md")
       .split("\n")
       .find((line) => line.startsWith(`| **${principle} `));
     const cell = row?.split("|").at(-2)?.trim();

@@ -19,7 +19,7 @@ const filesOf = (name: string): string[] =>
 const packed = filesOf("omega-platform");
 const pages = packed.filter((file) => file.endsWith(".md"));
 /** Its measurements are repeated in a clone. */
-const withMethods = "docs/benchmarks.md";
+const withMethods = "docs/reference/benchmarks.md";
 
 /** Paths that a page links to, from the root of its package. */
 function linksOf(page: string, text: string): string[] {
@@ -47,7 +47,9 @@ function pathsIn(passage: string): string[] {
 }
 
 test("the package has the manual, and the IAM policies that it names", () => {
-  expect(packed).toEqual(expect.arrayContaining(["README.md", "docs/production.md", "docs/roles/omega-deploy.json"]));
+  expect(packed).toEqual(
+    expect.arrayContaining(["README.md", "docs/guides/production.md", "docs/roles/omega-deploy.json"]),
+  );
 });
 
 test.each(pages)("what %s links to or names is in the package", (page) => {

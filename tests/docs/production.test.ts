@@ -51,7 +51,7 @@ describe("the workflow of production", () => {
   });
 
   test("updates as the checklist does, and needs only settings that it names", () => {
-    const page = read(projectRoot, "docs/production.md");
+    const page = read(projectRoot, "docs/guides/production.md");
     const [flags = "no policy pack"] =
       /--policy-pack .*/.exec(jobs.update?.steps.map(({ run }) => run).join("\n") ?? "") ?? [];
     expect(page).toContain(`pulumi up --stack prod ${flags}\n`);

@@ -20,7 +20,7 @@ const region = () => planned("prod-us-east", {}, false);
 
 test("every output of a region is in extend.md, and msk is what the other regions ask for", async () => {
   const { outputs } = await region();
-  const page = readFileSync(join(projectRoot, "docs/extend.md"), "utf8");
+  const page = readFileSync(join(projectRoot, "docs/guides/extend.md"), "utf8");
   expect(Object.keys(outputs).filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
   expect(Object.keys(outputs)).toEqual(expect.arrayContaining(["outputsVersion", "kubeconfig", "msk"]));
 });

@@ -33,7 +33,7 @@ const inComments = sources.flatMap((text) =>
   [...text.matchAll(/^ *\* @example\n((?: *\* .*\n)+)/gm)].map(([, lines = ""]) => lines.replaceAll(/^ *\* /gm, "")),
 );
 const inPages = ["runtime.md", "outbox.md"].flatMap((page) => {
-  const text = readFileSync(join(projectRoot, "docs", page), "utf8");
+  const text = readFileSync(join(projectRoot, "docs/guides", page), "utf8");
   return [...text.matchAll(/^```ts\n([^]*?)^```/gm)].map(([, code = ""]) => code);
 });
 

@@ -6,7 +6,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import { provideTools } from "../harness/tools";
 import { run, TestRehearsal } from "./support";
 
-// The commands of docs/operations.md, and what a rehearsal with CHARTS=installed does.
+// The commands of docs/operations/operations.md, and what a rehearsal with CHARTS=installed does.
 
 jest.setTimeout(600_000);
 

@@ -80,7 +80,7 @@ test("WebSockets and streams are not ended by the time that requests have", asyn
 });
 
 test("the guide's stack for moving live traffic shares a route between the old application and the new one", async () => {
-  const guide = readFileSync(join(projectRoot, "docs/move.md"), "utf8");
+  const guide = readFileSync(join(projectRoot, "docs/guides/move.md"), "utf8");
   const [, example = ""] = /## 8\.[^]*?```yaml\n([^]*?)```/.exec(guide) ?? [];
   const config = {
     ...{ "omega:scope": "single", "omega:environment": "dev", "omega:regions": [{ name: "europe" }] },
@@ -158,7 +158,7 @@ test.each(stackNames(folder))("the table of lines and CPU says what %s has", asy
 });
 
 test("every variable that the platform gives a service is in its documentation", async () => {
-  const page = readFileSync(join(projectRoot, "docs/services.md"), "utf8");
+  const page = readFileSync(join(projectRoot, "docs/guides/services.md"), "utf8");
   const services = readStackFile(folder, "plane").config["omega:services"] as { configuration?: object }[];
   const own = services.flatMap(({ configuration = {} }) => Object.keys(configuration));
   const variables = [await planned("plane"), await ofPlatform("dev")]

@@ -8,7 +8,7 @@ import type { Inputs } from "../components/service/made";
 import { evaluate } from "../policies/evaluate";
 import { quietly } from "./planned";
 
-// The stack file after the steps of docs/deploy-the-shop.md.
+// The stack file after the steps of docs/guides/deploy-the-shop.md.
 
 const sample: Inputs = readStackFile(projectRoot, "shop").config;
 
@@ -47,7 +47,7 @@ test("the sample needs no Cloudflare, and its plan lists all that is missing", a
   expect(warnings).toMatchInlineSnapshot(`
 [
   "still the sample's values: database.vitess.backups.buckets.us-east.bucket, database.vitess.zones.us-east[0], database.vitess.zones.us-east[1], database.vitess.zones.us-east[2], gateway.acme.email, gateway.authentication.jwksUri, gateway.hosts[0], services[0].image, services[1].image, services[2].image, services[3].image, services[4].image, services[5].image, services[6].image",
-  "database.engine: vitess needs its operator, which the stack doesn't install (docs/vitess.md, What a cluster must have for Vitess)",
+  "database.engine: vitess needs its operator, which the stack doesn't install (docs/components/vitess.md, What a cluster must have for Vitess)",
   "database.vitess.backups.buckets.us-east: has no key, so tablets start only if their pods have a role for it: set accessKeyId and the secret databaseBackupKey",
 ]
 `);
@@ -63,7 +63,7 @@ test("filled in and with the edge, it has all six components, and no placeholder
   expect(violations).toEqual([]);
   expect(warnings).toMatchInlineSnapshot(`
 [
-  "database.engine: vitess needs its operator, which the stack doesn't install (docs/vitess.md, What a cluster must have for Vitess)",
+  "database.engine: vitess needs its operator, which the stack doesn't install (docs/components/vitess.md, What a cluster must have for Vitess)",
 ]
 `);
   const six = ["EdgeWorker", "Gateway", "ServiceMesh", "EventBus", "ShardedDatabase", "RegionalCache"];

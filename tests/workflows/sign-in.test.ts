@@ -50,7 +50,7 @@ function signIns(path: string): SignIn[] {
 }
 
 const all = allWorkflows.flatMap(signIns);
-const rows = ["docs/aws.md", "examples/workflows/README.md", "tests/real/README.md"].flatMap((page) =>
+const rows = ["docs/operations/aws.md", "examples/workflows/README.md", "tests/real/README.md"].flatMap((page) =>
   readFileSync(join(projectRoot, page), "utf8")
     .split("\n")
     .filter((line) => line.startsWith("|")),

@@ -7,7 +7,7 @@ import { projectRoot } from "../../cli/shared/paths";
 import { actionFiles, actionOf, templates, textOf, workflowFiles, workflowOf } from "./of-templates";
 
 const [pack, packConfig] = ["node_modules/omega-platform/policies", "omega-policies.json"];
-const manual = readFileSync(join(projectRoot, "docs/ci.md"), "utf8");
+const manual = readFileSync(join(projectRoot, "docs/guides/ci.md"), "utf8");
 
 function scriptsOf(template: string): string[] {
   const jobs = ["preview", "deploy", "close"].flatMap((name) => Object.values(workflowOf(template, name).jobs));

@@ -81,7 +81,7 @@ test.each(["preview.yml", "drift.yml", "proof.yml", "platform.yml", "team.yml", 
 );
 
 test("the manual names the same engine", () => {
-  const page = readFileSync(join(projectRoot, "docs/production.md"), "utf8");
+  const page = readFileSync(join(projectRoot, "docs/guides/production.md"), "utf8");
   expect(page).toContain(`Pulumi ${catalog.pulumi.version}`);
 });
 

@@ -250,5 +250,5 @@ export function adviceOf({ load, assumed }: Assessment): string | undefined {
       : `${assumed.length} of ${fields} figures of the load are assumed`;
   return assumed.length === 0
     ? undefined
-    : `${what}. State yours under omega:load in the stack file, e.g. requestsPerSecond: 200, or in a file for ${option("load", "<file>")} (docs/assess.md).`;
+    : `${what}. State yours under omega:load in the stack file, e.g. requestsPerSecond: 200, or in a file for ${option("load", "<file>")} (docs/operations/assess.md).`;
 }

@@ -130,7 +130,7 @@ function note(errors: string[], urn: string | undefined, message: string): void 
     const kind = kindOf(typeOf(urn ?? ""));
     const keep =
       kind === "PersistentVolumeClaim"
-        ? "To keep it for a renamed service or a new path, give the volume its claimName (docs/services.md, Volumes)"
+        ? "To keep it for a renamed service or a new path, give the volume its claimName (docs/guides/services.md, Volumes)"
         : "To keep it, put it back under its name";
     errors.push(
       `${kind} ${nameOf(urn ?? "")}: holds data, and is not deleted. ${keep}. ${deletable}, run ${commandLine("rehearse up")}, and then remove it`,

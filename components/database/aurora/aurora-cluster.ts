@@ -237,8 +237,8 @@ export class AuroraCluster<Given = Unstated> extends pulumi.ComponentResource {
       {
         ...kept,
         dependsOn: [logs],
-        // These change outside of Pulumi: minor versions are upgraded by AWS, or by hand in a Global Database (docs/aws.md), the
-        // writing region moves by a command (docs/disaster-recovery.md), and passwords are rotated. Another source region would
+        // These change outside of Pulumi: minor versions are upgraded by AWS, or by hand in a Global Database (docs/operations/aws.md), the
+        // writing region moves by a command (docs/operations/disaster-recovery.md), and passwords are rotated. Another source region would
         // replace the cluster.
         ignoreChanges: [
           "engineVersion",

@@ -14,7 +14,7 @@ export function warnOfDeviations(
     if (!isBehind(running, wanted)) return;
     warn(
       `${name} runs PostgreSQL ${running}, because engineVersion ${wanted} is only for new clusters: ` +
-        `upgrade it as in docs/aws.md, "Aurora versions", and run "pulumi refresh"`,
+        `upgrade it as in docs/operations/aws.md, "Aurora versions", and run "pulumi refresh"`,
     );
   });
   // Naming the zones would replace existing instances.

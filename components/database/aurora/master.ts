@@ -18,7 +18,7 @@ interface MasterCredentials {
 
 /**
  * The account for migrations, with its password in Secrets Manager. AWS creates and rotates the password, except in a Global
- * Database. There this component creates the first one. Rotate it after the first update (docs/disaster-recovery.md).
+ * Database. There this component creates the first one. Rotate it after the first update (docs/operations/disaster-recovery.md).
  */
 export function masterCredentials(
   name: string,

@@ -38,7 +38,7 @@ export const metricsProblems = (metrics: MetricsStorage): ArgumentProblem[] =>
 
 export const prometheus: OperatorDefinition<{ metrics?: pulumi.Input<MetricsStorage>; argoRollouts: boolean }> = {
   title: "Prometheus",
-  help: "Installs Prometheus with its operator, Alertmanager and Grafana. false: the cluster does without it, or already has it with the settings in docs/operations.md",
+  help: "Installs Prometheus with its operator, Alertmanager and Grafana. false: the cluster does without it, or already has it with the settings in docs/operations/operations.md",
   isUsual: true,
   chart: "kube-prometheus-stack",
   version: "88.5.3",

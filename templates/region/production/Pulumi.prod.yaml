@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./node_modules/omega-platform/stacks/stack-file.schema.json
-# The edge, and the settings that each region's stack inherits. The checklist: node_modules/omega-platform/docs/production.md
+# The edge, and the settings that each region's stack inherits. The checklist: node_modules/omega-platform/docs/guides/production.md
 config:
   pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
   omega:scope: global

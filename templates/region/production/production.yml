@@ -1,5 +1,5 @@
 # Previews production on pull requests, updates it after a merge, and looks for drift every night. Move this file to .github/workflows.
-# Settings: node_modules/omega-platform/docs/production.md, "Deploy from CI". Not run on GitHub yet.
+# Settings: node_modules/omega-platform/docs/guides/production.md, "Deploy from CI". Not run on GitHub yet.
 name: production
 
 on:

@@ -97,7 +97,9 @@ const hasVitess = api("planetscale.com/v2", "VitessCluster");
 const withGateway = { services: [routed], gateway: { hosts: ["shop.example.com"], sources: ["10.0.0.0/8"] } };
 
 test("a version outside those of the manual is a warning", async () => {
-  expect(readFileSync(join(projectRoot, "docs/limits.md"), "utf8")).toContain(`Kubernetes ${supported.join(" to ")}.`);
+  expect(readFileSync(join(projectRoot, "docs/reference/limits.md"), "utf8")).toContain(
+    `Kubernetes ${supported.join(" to ")}.`,
+  );
   const given = await planned({ services: [web] });
   const levels = (version: string) => findings({ ...given, version }, good).map(({ level }) => level);
   expect(["v1.33.9", "v1.34.1+k3s1", "v1.37.0-gke.1200", "v1.38.0", ""].map(levels)).toEqual([

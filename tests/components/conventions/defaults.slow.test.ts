@@ -70,7 +70,7 @@ test.each([...examples.keys()])("%s passes the pack", async (name) => {
 });
 
 test("the manual's service reaches its queue", async () => {
-  const page = readFileSync(join(__dirname, "../../../docs/parts.md"), "utf8");
+  const page = readFileSync(join(__dirname, "../../../docs/reference/parts.md"), "utf8");
   const [, source = ""] = /## Connect a service[^]*?```ts\n([^]*?)```/.exec(page) ?? [];
   const all = await registered(() => run(source));
   const inputsOf = (kind: string) => all.find(({ type }) => type.endsWith(`:${kind}`))?.inputs;

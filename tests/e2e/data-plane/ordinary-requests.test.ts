@@ -15,7 +15,7 @@ import { echoServer, type Message, ordinaryRequests } from "./echo";
 import { GatewayFixture } from "./gateway-fixture";
 
 // Each request goes to one service directly, through the gateway and the sidecar, and through the Worker before these. The table in
-// docs/requests.md must name all that differs.
+// docs/reference/requests.md must name all that differs.
 
 jest.setTimeout(300_000);
 
@@ -101,7 +101,7 @@ async function exchange(way: Way, { method = "GET", target, headers, body = "" }
   return { status: response.statusCode, headers: response.headers, text, seen: [...seen] };
 }
 
-const rows = readFileSync(join(projectRoot, "docs/requests.md"), "utf8")
+const rows = readFileSync(join(projectRoot, "docs/reference/requests.md"), "utf8")
   .split("\n")
   .map((line) => line.split("|").map((cell) => cell.trim()));
 

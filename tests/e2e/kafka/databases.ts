@@ -22,7 +22,7 @@ import type { Store } from "./store";
 
 /** The tables that the page tells services to declare. */
 export function documentedTables(): TableDefinition[] {
-  const page = readFileSync(join(projectRoot, "docs/outbox.md"), "utf8");
+  const page = readFileSync(join(projectRoot, "docs/guides/outbox.md"), "utf8");
   const [, declared = ""] = /^```yaml\n(tables:\n.+?)^```/ms.exec(page) ?? [];
   return (parse(declared) as { tables: TableDefinition[] }).tables;
 }

@@ -57,7 +57,7 @@ beforeAll(async () => {
   const others = await town.update(`${regional}-assortment`, { ...assortment, platform: regional });
   await (await stackOf(regional, () => Promise.resolve(outputs))).up();
   await (await stackOf(`${regional}-assortment`, () => Promise.resolve(others.outputs))).up();
-  // As docs/teams.md says: once, and by nobody's workflow.
+  // As docs/guides/teams.md says: once, and by nobody's workflow.
   await stackOf(own, readsRelatedStacks);
 });
 

@@ -9,7 +9,7 @@ import { Site } from "./site";
 jest.setTimeout(900_000);
 
 const obstacle = obstacleOfMachine();
-if (obstacle === undefined) describe("set up as docs/ci.md says", withBuilder);
+if (obstacle === undefined) describe("set up as docs/guides/ci.md says", withBuilder);
 else test.skip(`the workflows of the templates region and team: ${obstacle}`, () => undefined);
 
 /** A role of the manual, with the names of a project in place of the samples'. Each reads the outputs of `region`. */

@@ -146,7 +146,7 @@ function listensTo({ on }: Workflow, event: string, type: string): boolean {
 
 /** Each must be in the manual's table: for this template, as a variable or as a secret of that environment. */
 function refuseUndocumented(template: string, { variables, secrets = {} }: Settings): void {
-  const rows = readFileSync(join(projectRoot, "docs/ci.md"), "utf8")
+  const rows = readFileSync(join(projectRoot, "docs/guides/ci.md"), "utf8")
     .split("\n")
     .map((line) => line.split("|").map((cell) => cell.trim()))
     .filter(([, templates = ""]) => templates === "all" || templates.includes(`\`${template}\``));

@@ -11,7 +11,7 @@ import { Site } from "./site";
 jest.setTimeout(900_000);
 
 const obstacle = obstacleOfMachine();
-if (obstacle === undefined) describe("the template service, set up as docs/ci.md says", withBuilder);
+if (obstacle === undefined) describe("the template service, set up as docs/guides/ci.md says", withBuilder);
 else test.skip(`the workflows of the template service: ${obstacle}`, () => undefined);
 
 function withBuilder(): void {

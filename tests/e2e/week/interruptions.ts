@@ -3,7 +3,7 @@ import type { OwnPulumi } from "./own-pulumi";
 import type { Project } from "./project";
 import type { Site } from "./visitors";
 
-// docs/updates.md, "After an update was killed". The provider that can be built takes over existing objects, which newer ones
+// docs/operations/updates.md, "After an update was killed". The provider that can be built takes over existing objects, which newer ones
 // refuse. So these steps also check that the next update creates nothing that `recover` should have adopted.
 
 const recover = "npx omega-platform recover --stack dev --yes";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../../../cli/shared/paths";
 
-const page = readFileSync(join(projectRoot, "docs/getting-started.md"), "utf8");
+const page = readFileSync(join(projectRoot, "docs/guides/getting-started.md"), "utf8");
 const week = page.slice(page.indexOf("## Monday"), page.indexOf("## In a real cluster"));
 
 const blocks = (language: string): string[] =>

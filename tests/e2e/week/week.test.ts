@@ -9,7 +9,7 @@ import { fileOfPage } from "./page";
 import { eventually, Project } from "./project";
 import { Site, Visitors } from "./visitors";
 
-// docs/getting-started.md on real pods, in a project from `init`. Each day goes on from the one before it. Requests run from the
+// docs/guides/getting-started.md on real pods, in a project from `init`. Each day goes on from the one before it. Requests run from the
 // first release to the end, and none may fail. Its updates are plain `pulumi up` with Pulumi's own Kubernetes provider, and three
 // of them are killed. WEEK=long adds further troubles. With WEEK=rehearsed the page's commands run as they are written.
 

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { projectRoot } from "../../../cli/shared/paths";
 
-const page = readFileSync(join(projectRoot, "docs/api.md"), "utf8");
+const page = readFileSync(join(projectRoot, "docs/reference/api.md"), "utf8");
 
-test("docs/api.md is what npm run api writes", () => {
+test("docs/reference/api.md is what npm run api writes", () => {
   const folder = mkdtempSync(join(tmpdir(), "omega-api-"));
   try {
     execFileSync("npm", ["run", "--silent", "api", "--", "--out", folder], { cwd: projectRoot });

@@ -5,7 +5,7 @@ import { secretKeys, sections } from "../../../stacks/schema";
 
 const page = configurationPage();
 
-test("docs/configuration.md is what the schema says (else run npm run configuration)", () => {
+test("docs/reference/configuration.md is what the schema says (else run npm run configuration)", () => {
   expect(readFileSync(configurationPagePath, "utf8")).toBe(page);
 });
 

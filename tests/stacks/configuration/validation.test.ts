@@ -78,7 +78,7 @@ describe("a wrong configuration", () => {
     [
       "a key that is misspelt inside one of several forms",
       { services: [{ ...service, replicas: { minimum: 2 } }] },
-      "services[0].replicas.minimum: is not known here: remove it (docs/configuration.md lists all keys)",
+      "services[0].replicas.minimum: is not known here: remove it (docs/reference/configuration.md lists all keys)",
     ],
     [
       "a worker that is called",

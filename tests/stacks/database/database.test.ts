@@ -146,7 +146,7 @@ test.each<[string, string[], string[]]>([
     errorsOf({ ...vitess, keyspaces: [{ ...keyspace, shards: 8 }] }, [], {}, { orders: 4 }),
     [
       "database.keyspaces[0].shards: was 4 and can't be changed in place, which would drop its rows: keep it, set reshardTo: 8 " +
-        "and reshardStep: copy, and go on as docs/vitess.md says",
+        "and reshardStep: copy, and go on as docs/components/vitess.md says",
     ],
   ],
 ])("%s", (_, errors, expected) => {

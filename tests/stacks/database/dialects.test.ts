@@ -26,7 +26,7 @@ test("images that run on MySQL here and on PostgreSQL in production are named", 
   expect(warning).toBe(
     // The cart has no database.
     "database.engine: speaks mysql here and postgresql in Pulumi.prod.yaml, so registry.example.com/shop/catalog and 5 more " +
-      "images must support both (docs/databases.md, One dialect everywhere)",
+      "images must support both (docs/components/databases.md, One dialect everywhere)",
   );
 });
 

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { readStackFile } from "../../../cli/plan/stack-file";
 import { projectRoot } from "../../../cli/shared/paths";
 
-/** The example of docs/teams.md: a region with a service of its own, and two teams. */
+/** The example of docs/guides/teams.md: a region with a service of its own, and two teams. */
 const folder = join(projectRoot, "examples/teams");
 
 function sectionsOf(stack: string): unknown {

@@ -236,7 +236,7 @@ test.each([
   [
     "it is not there yet",
     undefined,
-    '"other" has not been updated yet: do that first. For a plan or a rehearsal, run `omega-platform rehearse up` for it on this machine (docs/teams.md)',
+    '"other" has not been updated yet: do that first. For a plan or a rehearsal, run `omega-platform rehearse up` for it on this machine (docs/guides/teams.md)',
   ],
   ["it is older", { outputsVersion: 1 }, '"other" names no teams, or was updated by an older release'],
   ["it is newer", { outputsVersion: 2 }, '"other" was updated by a newer release of the platform'],

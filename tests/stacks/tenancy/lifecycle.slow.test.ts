@@ -245,7 +245,7 @@ test("data that would be left behind is told of, with the way", () => {
   const elsewhere = { isolation: TenantIsolation.SharedDatabase, dataRegion: "us-east", stage: TenantStage.Active };
   const before = { ...layout, tenants: { globex: elsewhere } };
   expect(told(tenants, before, { "omega:regions": regions })).toEqual([
-    expect.stringMatching(/^tenants\[2\]\.dataRegion: is eu-west, and was us-east: .*docs\/tenants\.md/),
+    expect.stringMatching(/^tenants\[2\]\.dataRegion: is eu-west, and was us-east: .*docs\/guides\/tenants\.md/),
   ]);
   expect(told(withTenant("umbrella", undefined), layout)).toEqual([
     expect.stringMatching(/^tenants: lack "umbrella", which still has data: set suspended, then offboarding/),

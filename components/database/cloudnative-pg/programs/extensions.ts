@@ -16,7 +16,7 @@ function databaseObstacle(name: string, databases: Database[]): Obstacle | undef
   const { metadata, status } = databases.find((each) => each.metadata.name === name) ?? {};
   if (status?.applied && status.observedGeneration === metadata?.generation) return undefined;
   const reason = `the Database ${name} lacks an extension`;
-  const fix = 'See "Extensions" in docs/postgres.md';
+  const fix = 'See "Extensions" in docs/components/postgres.md';
   const failed = status?.extensions?.find(({ applied }) => !applied);
   if (failed !== undefined) {
     return new Obstacle(`${reason}: ${failed.name}`, twoRetriesSeconds, { detail: failed.message, fix });

@@ -10,7 +10,7 @@ const stuck = /^(Cluster (cannot|has|is unrecoverable)|Unable|Invalid|Waiting fo
 const settleSeconds = 6;
 
 export const backupSidecar = "plugin-barman-cloud";
-export const growthFix = 'See "Grow the disk" in docs/postgres.md';
+export const growthFix = 'See "Grow the disk" in docs/components/postgres.md';
 
 export const amountOf = (value: string | undefined): number => quantity(value) ?? 0;
 

@@ -8,7 +8,7 @@ import { pollSeconds } from "./control";
 
 type Claim = Live<PersistentVolumeClaim>;
 
-const replace = "or replace these volumes as docs/vitess.md, Updates, says";
+const replace = "or replace these volumes as docs/components/vitess.md, Updates, says";
 
 const gibibytesOf = (size: string | undefined): number => (quantity(size) ?? 0) / 2 ** 30;
 

@@ -1,5 +1,5 @@
 # For each pull request: what a merge would change, held to the policy pack, and a stack of its own.
-# Settings: node_modules/omega-platform/docs/ci.md. Not run on GitHub yet.
+# Settings: node_modules/omega-platform/docs/guides/ci.md. Not run on GitHub yet.
 name: preview
 
 on: pull_request

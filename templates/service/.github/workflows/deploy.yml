@@ -1,5 +1,5 @@
 # Builds and deploys main, held to the policy pack. Then commits the images' digests, so that the next update from a laptop keeps them.
-# Settings: node_modules/omega-platform/docs/ci.md. Not run on GitHub yet.
+# Settings: node_modules/omega-platform/docs/guides/ci.md. Not run on GitHub yet.
 name: deploy
 
 on:

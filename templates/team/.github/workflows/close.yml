@@ -1,5 +1,5 @@
 # Removes the stacks of closed pull requests, with their data.
-# Settings: node_modules/omega-platform/docs/ci.md. Not run on GitHub yet.
+# Settings: node_modules/omega-platform/docs/guides/ci.md. Not run on GitHub yet.
 name: close
 
 on:

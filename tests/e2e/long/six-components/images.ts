@@ -26,7 +26,7 @@ export async function serviceImages(registry: string, folder: string): Promise<I
   }));
 }
 
-/** As docs/reuse.md says it. */
+/** As docs/guides/reuse.md says it. */
 function writeSchemas(folder: string): void {
   const book = { type: "object", properties: { id: { type: "string" }, title: { type: "string" } } };
   for (const type of ["book.created", "book.updated"]) {

@@ -5,7 +5,7 @@ import { readTraffic } from "./traffic";
 import type { Workflow } from "./workflow";
 
 const tooLate =
-  "writes stay stopped, because it may be too late for a rollback. See If a switch is interrupted, in docs/vitess.md";
+  "writes stay stopped, because it may be too late for a rollback. See If a switch is interrupted, in docs/components/vitess.md";
 
 /**
  * Rolls back a switch that was interrupted while writes were stopped. Vitess 24 can't continue it: it first refreshes all tablets,
