@@ -101,7 +101,7 @@ async function drain(
   seconds: number,
   relays = 1,
   delay = 0,
-): Promise<void> {
+): Promise<Counts> {
   const event = JSON.stringify((await bed.services.publisher("writer")).envelope(orderCreated("order-1")));
   const series = `FROM generate_series(1, ${rows}) n`;
   await bed.sql(bed.plain, "TRUNCATE omega_outbox; DROP SCHEMA IF EXISTS graphile_worker CASCADE");
@@ -127,7 +127,7 @@ async function drain(
   );
   const counts = await processes.during(() => processes.ask("go").then(() => processes.until(rows, seconds)));
   await Promise.all([processes.stop(), bed.services.stop()]);
-  print(`drain ${rows} rows, ${relays} at ${delay} ms, ${contender}`, counts);
+  return counts;
 }
 
 const sections: Record<string, (bed: Bed) => Promise<void>> = {
@@ -173,9 +173,15 @@ const sections: Record<string, (bed: Bed) => Promise<void>> = {
     }
   },
   async outbox(bed) {
-    for (const library of libraries) for (const rows of [20_000, 200_000]) await drain(bed, library, rows, 300);
-    await drain(bed, "graphile-worker", 200_000, 15);
-    for (const library of libraries) for (const relays of [1, 3]) await drain(bed, library, 200_000, 15, relays, 5);
+    for (const rows of [20_000, 200_000]) {
+      await inTurns(`drain ${rows} rows`, [...libraries], (library) => drain(bed, library, rows, 300));
+    }
+    print("drain 200000 rows, graphile-worker", await drain(bed, "graphile-worker", 200_000, 15));
+    for (const relays of [1, 3]) {
+      for (const library of libraries) {
+        print(`drain 200000 rows, ${relays} at 5 ms, ${library}`, await drain(bed, library, 200_000, 15, relays, 5));
+      }
+    }
   },
   async tenants(bed) {
     for (const library of libraries) {
