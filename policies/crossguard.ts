@@ -29,7 +29,7 @@ let pack = packSettingsIn(config);
 /** By stack. */
 const environments = new Map<string, Environments>();
 const { onExempt, all: exempt } = exemptCollector();
-/** For the summary. Both rules of a policy may report the same violation. */
+/** For the summary. */
 const reported = new Map<string, Violation>();
 /** Names of the policies whose rule for the stack has run, and of those that the configuration makes mandatory. */
 const enabled = new Set<string>();
@@ -56,6 +56,9 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
     runners.set(key, runner);
     return runner;
   };
+  // Both rules may find the same violation, which the engine would print twice.
+  const ofResources = new Set<string>();
+  const keyOf = ({ urn, message, since }: Violation): string => `${urn} ${since} ${message}`;
   return {
     name: metadata.name,
     description: metadata.description,
@@ -69,7 +72,9 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
       validateResource: (args, report) => {
         const subject = toInputs(args);
         const run = runnerFor([stackOf(subject)], () => args.getConfig());
-        run((given) => resource(subject, given, new Date(), onExempt)).forEach(reportTo(report));
+        const found = run((given) => resource(subject, given, new Date(), onExempt));
+        for (const violation of found) ofResources.add(keyOf(violation));
+        found.forEach(reportTo(report));
       },
     }),
     ...(stack && {
@@ -78,7 +83,10 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
         const run = runnerFor([...new Set(subjects.map(stackOf))], () => args.getConfig());
         const found = run((given) => stack(subjects, given, new Date(), onExempt));
         const others = (): Violation[] => (mandatory.has(metadata.name) ? [] : [...reported.values(), ...exempt()]);
-        withoutRepeats(found, metadata, others).forEach(reportTo(report));
+        withoutRepeats(found, metadata, others)
+          .filter((violation) => !ofResources.has(keyOf(violation)))
+          .forEach(reportTo(report));
+        ofResources.clear();
         enabled.add(metadata.name);
       },
     }),

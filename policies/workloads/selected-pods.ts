@@ -18,7 +18,7 @@ export const selectedPods = definePolicy<PacketsConfig>({
   description:
     "In production, and in stacks with any NetworkPolicy, one of them selects the pods of each workload. None allows every caller on every port.",
   protects: "an attacker who reaches every pod of the cluster from one of them",
-  fix: "add a NetworkPolicy whose podSelector selects these pods, and list all of their callers in it, because it refuses the others",
+  fix: "add a NetworkPolicy whose podSelector selects these pods, and list all of their callers in it, because it refuses the others; in a stack file of Omega Platform, enable omega:networkPolicy",
   url: "https://kubernetes.io/docs/concepts/services-networking/network-policies/",
   settings: { stacks: stacksSetting("Stacks that need a NetworkPolicy even if they have none yet") },
   resource: (resource) => ofKind([resource], networkPolicy).filter(isForIngress).flatMap(checkOpenRules),

@@ -75,6 +75,7 @@ test("the compliant stack passes", async () => {
 test.each([
   ["a resource rule", "Deployment/catalog", "spec.template.spec.containers[0].startupProbe", undefined],
   ["a stack rule", "StatefulSet/orders", "spec.replicas", undefined],
+  ["only one of two rules with the same finding", "StatefulSet/orders", "spec.replicas", 0],
 ])("%s reports on the resource's URN, past an unknown", async (_, target, path, value) => {
   const changed = mutant(target, path, value, objects);
   const stack = mutant(target, "metadata.uid", "3eeb2bf0-c639-47a8-9e75-3b44932eb421", changed);
