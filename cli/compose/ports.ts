@@ -55,7 +55,7 @@ function declaredPort(at: Item): number | undefined {
   if (at.path.endsWith(".ports")) {
     const fix =
       "Try it with kubectl port-forward. For visitors add routes, and omega:ingress (docs/guides/networking.md)";
-    at.leftOut(`isn't published. ${fix}`);
+    at.leftOut(`the port isn't published. ${fix}`);
   }
   return Number(port);
 }

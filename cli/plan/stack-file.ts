@@ -12,9 +12,12 @@ export { type StackFile, stackNames };
 export function readStackFile(directory: string, stack: string): StackFile {
   const file = stackFilePath(directory, stack);
   if (!existsSync(file)) {
-    throw new UserError(
-      `there is no stack "${stack}"; stacks here: ${stackNames(directory).join(", ")} (${option("stack")})`,
-    );
+    const stacks = stackNames(directory);
+    const fix =
+      stacks.length === 0
+        ? `create ${file}, e.g. with the line "config: {}"`
+        : `stacks here: ${stacks.join(", ")} (${option("stack")})`;
+    throw new UserError(`there is no stack "${stack}"; ${fix}`);
   }
   return parseStackFile(stack, readYaml(file), directory);
 }

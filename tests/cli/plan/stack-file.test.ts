@@ -21,3 +21,8 @@ test("keys that nothing would read are errors, all at once", () => {
 test("Pulumi's own keys beside the configuration are left alone", () => {
   expect(read("encryptionsalt: v1:abc=\nconfig:\n  aws:region: eu-west-1\n")).toEqual({ "aws:region": "eu-west-1" });
 });
+
+test("a project without stack files is told to create one", () => {
+  const empty = mkdtempSync(join(folder, "empty-"));
+  expect(() => readStackFile(empty, "dev")).toThrow(`create ${join(empty, "Pulumi.dev.yaml")}`);
+});

@@ -39,7 +39,7 @@ const migrate = {
 /** The settings that the manual shows for a restore, with this test's bucket. */
 function restoreOfManual(): { backups: object; restore: object } {
   const page = readFileSync(join(projectRoot, "docs/operations/disaster-recovery.md"), "utf8");
-  const [, block = ""] = /## Database on CloudNativePG.*?```yaml\n(.*?)```/s.exec(page) ?? [];
+  const [, block = ""] = /### After the loss of the cluster.*?```yaml\n(.*?)```/s.exec(page) ?? [];
   const { postgres } = parse(block)["omega:database"];
   return { ...postgres, backups: { ...postgres.backups, ...backups } };
 }
