@@ -61,7 +61,7 @@ describe("the services of the dev stack", () => {
     const { code, output } = await project.update();
     undoSize();
     undoRollout();
-    expect(output).toMatch(/Deployment catalog-deployment: .*Insufficient cpu/s);
+    expect(output).toMatch(/The Deployment "catalog" didn't become ready.*\n.*Unschedulable: .*Insufficient cpu/);
     expect(code).toBe(1);
     await succeeded(project.update());
   });

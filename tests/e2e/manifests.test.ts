@@ -175,7 +175,9 @@ describe("the manifests apply, and apply again with other images", () => {
       const program = readFileSync(join(projectRoot, source, "index.ts"), "utf8");
       writeFileSync(
         join(project, "index.ts"),
-        program.replaceAll('from "omega-platform/', `from "${projectRoot}/components/`),
+        program
+          .replaceAll('from "omega-platform/', `from "${projectRoot}/components/`)
+          .replace("omega-platform/policies/", `${projectRoot}/policies/`),
       );
       if (!readdirSync(project).includes("node_modules"))
         symlinkSync(join(projectRoot, "node_modules"), join(project, "node_modules"));

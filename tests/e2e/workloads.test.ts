@@ -51,7 +51,9 @@ test("a job that fails stops the update and says where its log is, and a rollbac
   await stack.up();
   const [name, seed] = [jobs("migrate", "metadata.name"), jobs("seed", "metadata.uid")];
   const refused: unknown = await stack.up({ program: migration("2", failing) }).catch((error: unknown) => error);
-  expect(String(refused)).toMatch(/The job "migrate" failed, .*kubectl -n default logs job\/migrate-\w{16} -c migrate/);
+  expect(String(refused)).toMatch(
+    /The job "migrate" failed, .*kubectl -n default logs job\/migrate-\w{16} -c migrate/s,
+  );
   expect(rehearsal.kubectl("get configmap service -o jsonpath={.data.version}")).toBe("1");
 
   await stack.up({ program: migration("1") });
