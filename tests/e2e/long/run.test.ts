@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 import { buffer, text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { stringify } from "yaml";
@@ -70,14 +71,31 @@ function onNodes(): void {
   });
 
   test("every byte arrives, also after a reader's long pause, and none is in the pod's log", async () => {
-    const input = randomBytes(64_000_000);
+    // The sockets on the way take tens of megabytes each, depending on the kernel. So the input goes on until they are full.
+    const chunks: Buffer[] = [];
+    let isPaused = true;
+    function* megabytes() {
+      while (chunks.length < 1_000) {
+        if (!isPaused) return;
+        chunks.push(randomBytes(1_000_000));
+        yield chunks.at(-1);
+      }
+    }
     const child = inShell("cat; echo apart >&2; exit 7");
     const end = endOf(child);
-    child.stdin.end(input);
+    Readable.from(megabytes(), { highWaterMark: 1 }).pipe(child.stdin);
     await once(child.stdout, "readable");
+    const isBlocked = async () => {
+      const before = chunks.length;
+      await sleep(5_000);
+      return chunks.length === before;
+    };
+    await waitFor("the input to block", isBlocked, 300);
     // Longer than kubectl waits over WebSockets.
     await sleep(70_000);
     expect(child.stdin.writableFinished).toBe(false);
+    isPaused = false;
+    const input = Buffer.concat(chunks);
     const [pod = ""] = await pods();
     expect(await project.kubectl("-n", "try", "logs", pod, "--container=tools")).toBe("");
     expect([(await buffer(child.stdout)).equals(input), await end]).toEqual([true, { code: 7, errors: "apart\n" }]);
