@@ -78,7 +78,7 @@ test("a region, which only inherits the section, needs no module's file", () => 
 });
 
 test("the manual's stack file and module can be planned, and pass the policies", async () => {
-  const page = readFileSync(join(projectRoot, "docs/components/edge.md"), "utf8");
+  const page = readFileSync(join(projectRoot, "docs/components/edge.md"), "utf8").split("## Your own code")[1] ?? "";
   const block = (language: string) => page.split(`\`\`\`${language}\n`)[1]?.split("```")[0] ?? "";
   const folder = mkdtempSync(join(tmpdir(), "omega-modules-"));
   try {
