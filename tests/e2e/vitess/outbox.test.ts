@@ -4,7 +4,14 @@ import { DatabaseEngine } from "../../../components/database/capabilities";
 import { ShardedDatabase } from "../../../components/database/sharded-database";
 import { TenantIsolation } from "../../../components/database/tenancy";
 import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
-import { type EventEnvelope, EventInbox, EventOutbox, EventPublisher, SagaTable } from "../../../runtime/events";
+import {
+  type EventEnvelope,
+  EventInbox,
+  EventOutbox,
+  EventPublisher,
+  OutageError,
+  SagaTable,
+} from "../../../runtime/events";
 import { Database } from "../../../runtime/events/database";
 import { borrowing } from "../../../runtime/events/open-transaction";
 import { gate } from "../../runtime/service/fixture";
@@ -87,7 +94,7 @@ test("a handler that stands still loses its locks, and the next owner handles it
     return new EventInbox({ service: "shared", database: database.eventsWithin(milliseconds) });
   };
   const [begun, thawed] = [gate(), gate()];
-  const frozen = (await inbox(0)).once((_, lent) =>
+  const frozen = (await inbox(5_000)).once((_, lent) =>
     borrowing(lent, async (connection) => {
       begun.open();
       await thawed.opened;
@@ -97,7 +104,18 @@ test("a handler that stands still loses its locks, and the next owner handles it
   )(event);
   await begun.opened;
   const handle = jest.fn();
-  await (await inbox(120_000)).once(handle)(event);
+  const nextOwner = (await inbox(120_000)).once(handle);
+  // Vitess can't say that a statement waits for a lock. So a wait this long is an outage, which a consumer retries.
+  const deliver = async () => {
+    try {
+      await nextOwner(event);
+      return true;
+    } catch (error) {
+      if (error instanceof OutageError) return false;
+      throw error;
+    }
+  };
+  await waitFor("the next owner", deliver, 60);
   thawed.open();
   await expect(frozen).rejects.toMatchObject({ name: "InterruptionError" });
   expect(handle).toHaveBeenCalledTimes(1);
