@@ -100,9 +100,9 @@ describe("what stands before the regions", () => {
   });
 
   test("ends at a mistake inside an apply, and tells it", async () => {
-    const mistake = '{ throw new pulumi.RunError("a mistake in an apply"); }';
+    const mistake = '{ throw new (require("@pulumi/pulumi").RunError)("a mistake in an apply"); }';
     const undo = project.edit(
-      "stacks/edge/edge.ts",
+      "components/wiring/edge.ts",
       "assetsBucket: assets.bucketName,",
       `assetsBucket: assets.bucketName.apply((): string => ${mistake}),`,
     );
