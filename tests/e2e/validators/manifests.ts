@@ -1,3 +1,4 @@
+import { namedObject } from "../../../cli/plan/tables/mocks";
 import { planned } from "../../stacks/planned";
 
 export interface Manifest {
@@ -13,7 +14,7 @@ export async function manifestsOf(stack: string): Promise<Manifest[]> {
   const { resources } = await planned(stack, {}, false);
   return resources
     .filter(({ type }) => type.startsWith("kubernetes:"))
-    .map(({ props }) => props)
+    .map(({ name, props }): Record<string, unknown> => namedObject(name, props))
     .filter(isManifest);
 }
 
