@@ -114,13 +114,20 @@ export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
   ];
 }
 
+/**
+ * `istioctl analyze` warns of a relative patch without a priority, because its target may not exist yet. Ours is the router, which
+ * always does. A priority would change the order of our filters and users' own.
+ */
+const withoutPriorityWarning = { "galley.istio.io/analyze-suppress": "IST0151" };
+
 /** What the gateway's own proxies check and change in each request. */
 export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[] {
   const { name, gatewayName, routes, named, child } = gateway;
   const trustsEdge = gateway.clientAuthority !== undefined;
   const filter = (suffix: string, priority: number, configPatches: pulumi.Input<EnvoyPatch[]>) => {
     const spec = { workloadSelector: { labels: gatewayPodLabels(gatewayName) }, configPatches, priority };
-    return new EnvoyFilter(`${name}-${suffix}`, { metadata: named(suffix), spec }, child);
+    const metadata = priority === 0 ? { ...named(suffix), annotations: withoutPriorityWarning } : named(suffix);
+    return new EnvoyFilter(`${name}-${suffix}`, { metadata, spec }, child);
   };
   return [
     filter(
