@@ -261,4 +261,19 @@ function onNodes(): void {
     expect(titles).toContain("the last row");
     expect(titles).not.toContain("only in staging");
   });
+
+  step("a deleted row is copied back from the restored database, and later rows stay", async () => {
+    const lost = "FROM categories WHERE title LIKE 'Caf%'";
+    await production("/categories", { title: "after the restore" });
+    const titles = await titlesOf(production);
+    expect(await sql("prod", `DELETE ${lost}`)).toBe("DELETE 1");
+
+    const source = start("database", "shell", "--stack", "rescue", "--", "-c", `COPY (SELECT * ${lost}) TO STDOUT`);
+    source.stdin.end();
+    const rows = await text(source.stdout);
+    const target = start("database", "shell", "--stack", "prod", "--", "-c", "COPY categories FROM STDIN");
+    target.stdin.end(rows);
+    expect(await text(target.stdout)).toBe("COPY 1\n");
+    expect(await titlesOf(production)).toEqual(titles);
+  });
 }
