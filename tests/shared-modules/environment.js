@@ -7,6 +7,8 @@ class KeptEnvironment extends TestEnvironment {
   async teardown() {
     this.moduleMocker.restoreAllMocks();
     this.fakeTimersModern.useRealTimers();
+    // Else the next file would start the programs that this one has put first.
+    this.global.process.env.PATH = process.env.PATH;
     // Else this file's tests would be reported with those of the next.
     delete this.global[Symbol.for("EVENT_HANDLERS")];
   }
