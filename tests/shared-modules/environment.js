@@ -3,12 +3,17 @@ const { TestEnvironment } = require("jest-environment-node");
 
 let kept;
 
+/** Tests have a copy of the worker's environment variables. A file's changes, e.g. to PATH, must not reach the next file. */
+function restoreVariables(copy) {
+  for (const name of Object.keys(copy)) delete copy[name];
+  Object.assign(copy, process.env);
+}
+
 class KeptEnvironment extends TestEnvironment {
   async teardown() {
     this.moduleMocker.restoreAllMocks();
     this.fakeTimersModern.useRealTimers();
-    // Else the next file would start the programs that this one has put first.
-    this.global.process.env.PATH = process.env.PATH;
+    restoreVariables(this.global.process.env);
     // Else this file's tests would be reported with those of the next.
     delete this.global[Symbol.for("EVENT_HANDLERS")];
   }
