@@ -28,9 +28,15 @@ function normalised(object: KubernetesObject): KubernetesObject {
   for (const field of assigned) delete metadata[field];
   const spec = { ...object.spec };
   if (object.kind === "Service") for (const field of ["clusterIP", "clusterIPs"]) delete spec[field];
-  // Helm's record says when the release was made.
-  const data = object.type === "helm.sh/release.v1" ? undefined : object.data;
-  return { ...object, metadata, spec, data, status: undefined };
+  const comparable = { ...object, metadata, spec, status: undefined };
+  return object.type === "helm.sh/release.v1" ? withoutRevision(comparable) : comparable;
+}
+
+/** An interrupted Helm release is applied again, as a new revision. Its record's data has the time of that. */
+function withoutRevision(record: KubernetesObject): KubernetesObject {
+  const name = record.metadata.name.replace(/\.v\d+$/, "");
+  const labels = { ...(record.metadata.labels as object), version: undefined };
+  return { ...record, metadata: { ...record.metadata, name, labels }, data: undefined };
 }
 
 export async function until(condition: () => boolean): Promise<void> {

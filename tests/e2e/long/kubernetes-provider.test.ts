@@ -40,7 +40,21 @@ async function objects(project: ProjectCopy): Promise<Record<string, object>> {
   const kinds = (await project.kubectl("api-resources", "--verbs=list", "-o", "name")).trim().split("\n");
   const listed = kinds.filter((kind) => !transient.test(kind)).join(",");
   const { items } = await project.json<{ items: Item[] }>("get", listed, "-A");
-  return Object.fromEntries(items.map((item) => [keyOf(item), comparable(item)]));
+  const entries = withoutRandomSuffixes(items).map((item) => [keyOf(item), comparable(item)]);
+  const byKey = Object.fromEntries(entries);
+  // Else a left-over object could hide behind its replacement.
+  expect(Object.keys(byKey)).toHaveLength(items.length);
+  return byKey;
+}
+
+/** Renames auto-named objects, also where others refer to them. A reference to a missing object keeps its suffix. */
+function withoutRandomSuffixes(items: Item[]): Item[] {
+  const autonamed = items.filter(({ metadata }) => metadata.annotations?.["pulumi.com/autonamed"] === "true");
+  let text = JSON.stringify(items);
+  for (const { metadata } of autonamed) {
+    text = text.replaceAll(metadata.name, metadata.name.replace(/-[0-9a-f]{8}$/, "-suffix"));
+  }
+  return JSON.parse(text) as Item[];
 }
 
 const keyOf = ({ kind, metadata: { namespace = "", name } }: Item): string => `${kind} ${namespace}/${name}`;
