@@ -87,16 +87,18 @@ export function smallStackErrors(sections: PlatformSections): ConfigurationError
   if (scope !== Scope.Services) return [];
   const errors = emptyStackErrors(sections, services.length);
   if (cluster.source !== ClusterSource.Existing) {
-    const reason = "must be existing where scope is services: set scope to single for a cluster of your own";
+    const reason =
+      "must be existing where scope is services: make a new stack with scope single for a cluster of your own";
     errors.push({ path: "cluster.source", reason });
   }
   if (observability !== undefined) {
-    const reason = "reads the logs of all pods in the cluster: leave it out, or set scope to single";
+    const reason = "reads the logs of all pods in the cluster: leave it out, or make a new stack with scope single";
     errors.push({ path: "observability", reason });
   }
   services.forEach(({ pool, tierPools }, index) => {
     if (pool !== undefined || Object.keys(tierPools).length === 0) return;
-    const reason = "need priority classes, which hold for the whole cluster: leave them out, or set scope to single";
+    const reason =
+      "need priority classes, which hold for the whole cluster: leave them out, or make a new stack with scope single";
     errors.push({ path: `services[${index}].tierPools`, reason });
   });
   return errors;

@@ -291,9 +291,9 @@ test("what reaches beyond the stack's namespaces is refused, with the way out", 
   expect(errors.map(({ path: place, reason }) => `${place}: ${reason}`)).toEqual(
     expect.arrayContaining([
       "regions: must have one entry if scope is services: with several regions, each one is a stack with scope region",
-      "cluster.source: must be existing where scope is services: set scope to single for a cluster of your own",
-      "observability: reads the logs of all pods in the cluster: leave it out, or set scope to single",
-      "services[0].tierPools: need priority classes, which hold for the whole cluster: leave them out, or set scope to single",
+      "cluster.source: must be existing where scope is services: make a new stack with scope single for a cluster of your own",
+      "observability: reads the logs of all pods in the cluster: leave it out, or make a new stack with scope single",
+      "services[0].tierPools: need priority classes, which hold for the whole cluster: leave them out, or make a new stack with scope single",
     ]),
   );
 });
