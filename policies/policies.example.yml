@@ -1,4 +1,4 @@
-# Untested. An example for a repository with a Pulumi program and this pack's archive in tools/: copy it to .github/workflows/.
+# Untested. An example for a repository with a Pulumi program and this pack's archive at its root: copy it to .github/workflows/.
 # It checks a pull request, annotates the lines with violations, and keeps one comment with the report up to date.
 name: policies
 
@@ -32,7 +32,7 @@ jobs:
           node-version: 24.x
           cache: npm
       - run: npm ci
-      - run: npm install --no-save ./tools/omega-policies-0.4.0.tgz
+      - run: npm install --no-save ./omega-policies-0.4.0.tgz
       - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
         with:
           role-to-assume: ${{ vars.AWS_PREVIEW_ROLE }}
@@ -46,14 +46,14 @@ jobs:
         env:
           OMEGA_SKIP_POLICIES: "true"
       - name: Annotate the pull request
-        run: node_modules/.bin/omega-policies check preview.json --config policies.json --format github
+        run: node_modules/.bin/omega-policies check preview.json --config omega-policies.json --format github
       - name: Comment with the report
         if: ${{ !cancelled() && hashFiles('preview.json') != '' }}
         # The step above has failed the job for a violation already.
         run: |
-          node_modules/.bin/omega-policies check preview.json --config policies.json --format markdown > report.md || test -s report.md
+          node_modules/.bin/omega-policies check preview.json --config omega-policies.json --format markdown > report.md || test -s report.md
           gh pr comment "${{ github.event.pull_request.number }}" --edit-last --create-if-none --body-file report.md
       - name: Check secret values, which preview.json doesn't show
         run: |
-          node_modules/.bin/omega-policies config policies.json > expanded.json
+          node_modules/.bin/omega-policies config omega-policies.json > expanded.json
           pulumi preview --stack "$STACK" --policy-pack node_modules/omega-policies --policy-pack-config expanded.json

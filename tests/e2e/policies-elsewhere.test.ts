@@ -24,7 +24,7 @@ const rehearsal = new TestRehearsal();
 const folder = mkdtempSync(join(tmpdir(), "omega-elsewhere-"));
 const pack = join(folder, "node_modules/omega-policies");
 const state = join(folder, "state.json");
-const policies = join(folder, "policies.json");
+const policies = join(folder, "omega-policies.json");
 let environment: NodeJS.ProcessEnv;
 
 const resource = (type: string, name: string, inputs: object) => ({
@@ -187,7 +187,7 @@ test("on a stack that has grown only new violations stop the engine, once its ba
   await stack.up();
 
   const { config, commands } = adoption();
-  writeFileSync(join(project, "policies.json"), config);
+  writeFileSync(join(project, "omega-policies.json"), config);
   const before = await preview();
   expect(before.found.filter((each) => each.startsWith("mandatory")).length).toBeGreaterThanOrEqual(50);
   expect(before.error).toContain("preview failed");
