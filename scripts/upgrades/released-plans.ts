@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
 import type { Plan } from "../../cli/plan/plan";
 import { packageRoot } from "../../cli/shared/paths";
+import { releases } from "./releases";
 
 /** Stack files, with their program if it isn't the platform's. */
 export interface Project {
@@ -42,12 +43,19 @@ export function filesIn(...folders: string[]): Project["files"] {
   return Object.fromEntries(entries);
 }
 
-/** Stack files that no release had, and that each one is asked about. */
-export const furtherProjects = (): Project[] =>
-  readdirSync(join(packageRoot, "tests/upgrades/stack-files")).map((folder) => ({
+const projectsIn = (parent: string): Project[] =>
+  readdirSync(join(packageRoot, parent)).map((folder) => ({
     folder,
-    files: filesIn(join(packageRoot, "tests/upgrades/stack-files", folder)),
+    files: filesIn(join(packageRoot, parent, folder)),
   }));
+
+const firstWithClasses = "78ea29ac";
+
+/** Stack files and programs that no release had, and that this one is asked about. */
+export function furtherProjects(release: string): Project[] {
+  const hasClasses = releases.indexOf(release) >= releases.indexOf(firstWithClasses);
+  return [...projectsIn("tests/upgrades/stack-files"), ...(hasClasses ? projectsIn("tests/upgrades/programs") : [])];
+}
 
 /**
  * Plans projects with today's planner and packages, so that only the platform's own code makes a difference.

@@ -9,7 +9,7 @@ import { releases } from "./releases";
 // `npm run released-plans [-- <release>…]` writes tests/upgrades/plans: what each release's own program makes of its stack files.
 
 /** Samples, examples and templates, and between them the region that the last template joins. */
-function projectsIn(tree: string): Project[] {
+function projectsIn(tree: string, release: string): Project[] {
   const within = (parent: string): Project[] =>
     (existsSync(join(tree, parent)) ? readdirSync(join(tree, parent), { withFileTypes: true }) : [])
       .filter((entry) => entry.isDirectory())
@@ -21,7 +21,7 @@ function projectsIn(tree: string): Project[] {
   const { "index.ts": _, ...samples } = filesIn(tree);
   const all = [{ folder: "samples", files: samples }, ...within("examples"), ...within("templates")];
   const isTeam = ({ folder }: Project) => folder === "templates/team";
-  return [...all.filter((each) => !isTeam(each)), ...furtherProjects(), ...all.filter(isTeam)];
+  return [...all.filter((each) => !isTeam(each)), ...furtherProjects(release), ...all.filter(isTeam)];
 }
 
 const named = process.argv.slice(2);
@@ -30,7 +30,7 @@ for (const release of named.length > 0 ? named : releases) {
   const archive = execFileSync("git", ["archive", release], { cwd: packageRoot, maxBuffer: 2 ** 30 });
   execFileSync("tar", ["-x", "-C", tree], { input: archive });
   symlinkSync(join(packageRoot, "node_modules"), join(tree, "node_modules"));
-  const projects = projectsIn(tree);
+  const projects = projectsIn(tree, release);
   const plans = plansOf(tree, projects);
   rmSync(tree, { recursive: true });
   const released = projects.map((project, index) => ({ ...project, plans: plans[index] ?? {} }));

@@ -35,9 +35,9 @@ const stacks = () =>
     }),
   );
 
-test.each(releases)("%s has planned the present tests/upgrades/stack-files, by `npm run released-plans`", (release) => {
+test.each(releases)("%s has planned the present projects of tests/upgrades, by `npm run released-plans`", (release) => {
   expect(released.filter((each) => each.release === release)).toEqual(
-    expect.arrayContaining(furtherProjects().map((project) => expect.objectContaining(project))),
+    expect.arrayContaining(furtherProjects(release).map((project) => expect.objectContaining(project))),
   );
 });
 
