@@ -1,4 +1,4 @@
 import "./policies/enforce";
-import { platform } from "./stacks";
+import { platform } from "./stacks/platform";
 
 export = () => platform(__dirname);

@@ -1,34 +1,13 @@
-import * as pulumi from "@pulumi/pulumi";
-import {
-  CacheEngine,
-  type CachePlacement,
-  type InternalAuthority,
-  IssuerKind,
-  type StoreConnection,
-} from "../components";
+import { CacheEngine, IssuerKind } from "../components";
+import { connectionProblems } from "../components/builder/cache";
+import type { CacheModel } from "../components/builder/model";
 import { cacheProblems } from "../components/cache/settings";
 import { replicaSize } from "../components/cache/size";
 import { placed } from "../components/shared/arguments";
-import { type CacheWiring, connectionProblems, wireCache, type WiredCache } from "../components/wiring/cache";
-import type { RegionCloud } from "./foundation/cluster";
-import { regionLabels } from "./configuration/isolation";
-import type { PlatformConfig } from "./configuration/platform-config";
-import { clientNamespaces } from "./namespaces";
 import type { ConfigurationError } from "./configuration/configuration-error";
+import type { PlatformConfig } from "./configuration/platform-config";
 import { keepStorageClass, type StoreVolumes } from "./configuration/stored-volumes";
-import {
-  type CacheSection,
-  ClusterSource,
-  type PlatformSections,
-  type RegionSection,
-  Scope,
-  type Workload,
-} from "./schema";
-
-type CacheUser = Pick<Workload, "name" | "cache" | "replicas">;
-
-const usersOf = <User extends CacheUser>(services: readonly User[]): User[] =>
-  services.filter(({ cache }) => cache !== undefined);
+import { type CacheSection, ClusterSource, type PlatformSections, type RegionSection, Scope } from "./schema";
 
 /** A longer one would leave no room for suffixes in the names of AWS users and groups. */
 const longestIdentifier = 32;
@@ -107,72 +86,13 @@ const placeholderArgs = {
   placement: { identifier: "cache", vpcId: "vpc", cidrBlock: "10.0.0.0/16", subnetIds: ["one", "two"] },
 };
 
-interface CacheContext {
-  authority: InternalAuthority;
-  /** For resources that are only in the cluster. */
-  inCluster: pulumi.ComponentResourceOptions;
-  /** For resources that also have parts outside the cluster. */
-  withCloudObjects: pulumi.ComponentResourceOptions;
-  /** Resources that must exist before: the services' namespace, and operators for the caches. */
-  dependsOn: pulumi.Resource[];
-  cloud?: RegionCloud;
-}
-
-export interface RegionCaches extends Pick<WiredCache, "rateLimitAddress"> {
-  /** Connection for a service that uses the cache. Undefined for others. */
-  connectionOf(service: Workload): StoreConnection | undefined;
-}
-
-/** Creates the cache of a region's services, and the store for its rate limits. */
-export function buildCaches(
-  section: CacheSection,
-  config: PlatformConfig,
-  region: RegionSection,
-  { authority, inCluster, withCloudObjects, dependsOn, cloud }: CacheContext,
-): RegionCaches {
-  const users = usersOf(config.services);
-  const placementOf = (name: string): CachePlacement | undefined => {
-    if (cloud === undefined) return undefined;
-    const { vpcId, cidrBlock, dataSubnetIds: subnetIds, alarmTopicArn } = cloud;
-    const identifier = identifierOf(config.environment, region.name, name);
-    return { identifier, vpcId, cidrBlock, subnetIds, ecpuPerSecond: section.ecpuPerSecond, alarmTopicArn };
-  };
-  const wiring: CacheWiring = {
-    args: {
-      ...settingsOf(section),
-      namespace: section.namespace,
-      gibibytes: section.gibibytes,
-      snapshots: section.snapshots,
-      monitoring: config.observability && { runbooksUrl: config.observability.runbooksUrl },
-      clientsNamespace: config.namespace,
-      clients: users.map(({ name }) => name),
-      ...clientNamespaces({ namespace: config.namespace, services: users }),
-    },
-    countersName,
-    authority,
-    labels: regionLabels(config.environment, region.name),
-    dependsOn,
-    placementOf,
-  };
-  const options =
-    cloud === undefined || section.engine === CacheEngine.Dragonfly
-      ? inCluster
-      : pulumi.mergeOptions(withCloudObjects, { ...cloud.options, ...withCluster(inCluster) });
-  const { cache, rateLimitAddress } = wireCache(cacheName, wiring, options);
-  return { connectionOf: (service) => service.cache && cache?.connectionOf(service.cache), rateLimitAddress };
-}
-
-/** AWS' resources outlive the cluster, but the Secrets for them are deleted with it. */
-function withCluster({
-  deletedWith,
-  transformations = [],
-}: pulumi.ComponentResourceOptions): pulumi.ComponentResourceOptions {
-  if (deletedWith === undefined) return {};
+export function cacheModel(section: CacheSection, config: PlatformConfig, region: RegionSection): CacheModel {
+  const { namespace, gibibytes, snapshots, ecpuPerSecond } = section;
   return {
-    transformations: [
-      ...transformations,
-      ({ type, props, opts }) =>
-        type.startsWith("kubernetes:") ? { props, opts: { ...opts, deletedWith } } : undefined,
-    ],
+    name: cacheName,
+    countersName,
+    settings: { ...settingsOf(section), namespace, gibibytes, snapshots },
+    isMonitored: config.observability !== undefined,
+    elastiCache: { prefix: identifierOf(config.environment, region.name, ""), ecpuPerSecond },
   };
 }

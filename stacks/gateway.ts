@@ -7,28 +7,23 @@ import {
   IssuerKind,
   Protocol,
 } from "../components";
+import { bypassProblems, defaultRouteName, httpChallengeProblems } from "../components/builder/gateway";
+import type { GatewayModel } from "../components/builder/model";
 import { originHost } from "../components/edge/region";
 import { gatewayProblems } from "../components/gateway/gateway-problems";
 import { previewHosts } from "../components/gateway/previews";
+import { defaultGatewayName } from "../components/gateway/proxy";
 import { rateLimitProblems } from "../components/gateway/rate-limits";
 import { allBackends } from "../components/gateway/routes";
 import { listPlaces, placed } from "../components/shared/arguments";
-import {
-  bypassProblems,
-  defaultRouteName,
-  type GatewayWiring,
-  httpChallengeProblems,
-  wireGateway,
-} from "../components/wiring/gateway";
-import type { RegionCaches } from "./cache";
-import { teamNamespace } from "./configuration/isolation";
-import type { PlatformConfig } from "./configuration/platform-config";
 import type { ConfigurationError } from "./configuration/configuration-error";
+import { teamNamespace } from "./configuration/isolation";
 import { isServing } from "./configuration/job-sections";
+import type { PlatformConfig } from "./configuration/platform-config";
 import type { GatewaySection, PlatformSections, RegionSection, Workload } from "./schema";
 
 /** Also the name of its ServiceAccount, which services admit. */
-export const gatewayName = "gateway";
+export const gatewayName = defaultGatewayName;
 
 type RoutedService = Pick<Workload, "name" | "port" | "routes" | "pool">;
 
@@ -94,11 +89,10 @@ export function isRouted(service: string, services: readonly RoutedService[]): b
   return names.has(service);
 }
 
-/** Arguments of the component, from the section and the services' routes. */
+/** Arguments of the component, from the section. */
 function gatewayArgs(
   section: GatewaySection,
-  services: readonly RoutedService[],
-): Omit<GatewayArgs, "namespace" | "issuer" | "routesNamespace"> {
+): Omit<GatewayArgs, "namespace" | "issuer" | "routes" | "routesNamespace"> {
   const { sources, clientAuthority, authentication, limits, loadBalancer, trustedProxies, replicas, size } = section;
   const { certificateSecret, previews } = section;
   return {
@@ -115,7 +109,6 @@ function gatewayArgs(
     clientAuthority,
     authentication,
     loadBalancer,
-    routes: routesOf(services),
   };
 }
 
@@ -135,7 +128,7 @@ export function gatewayErrors(sections: PlatformSections): ConfigurationError[] 
       "previews.certificateSecretName": "gateway.previews.certificateSecret",
       ...listPlaces("routes", places),
     },
-    gatewayProblems({ ...args, ...gatewayArgs(gateway, services) }),
+    gatewayProblems({ ...args, ...gatewayArgs(gateway), routes: routesOf(services) }),
   );
   errors.push(...certificateErrors(gateway));
   if (edge !== undefined) errors.push(...placed("gateway", bypassProblems(gateway.sources)));
@@ -192,33 +185,17 @@ const guestsOf = ({ teams, namespace }: Pick<PlatformConfig, "teams" | "namespac
     routes.length === 0 ? [] : [{ namespace: teamNamespace(namespace, name), routes }],
   );
 
-interface GatewayOptions {
-  /** For the gateway itself. Its load balancer would outlive the cluster, so it must be deleted first. */
-  withCloudObjects: pulumi.ComponentResourceOptions;
-  /** For the namespace, which must exist before its pods. */
-  inCluster: pulumi.ComponentResourceOptions;
-  /** Operators that must exist before. */
-  operators: pulumi.Resource[];
-  /** The region's replicated store, if it has one. */
-  caches?: Pick<RegionCaches, "rateLimitAddress">;
-}
-
-/** Creates the gateway with its namespace, certificates and rate limits, and returns its address. */
-export function buildGateway(
-  section: GatewaySection,
-  config: PlatformConfig,
-  { name: region, cidrBlock }: RegionSection,
-  routesNamespace: pulumi.Output<string>,
-  { inCluster, withCloudObjects, operators, caches }: GatewayOptions,
-): pulumi.Output<string> {
-  const { services, edge } = config;
-  const wiring: GatewayWiring = {
-    args: {
-      ...gatewayArgs(section, services),
+export function gatewayModel(section: GatewaySection, config: PlatformConfig, region: RegionSection): GatewayModel {
+  const { edge } = config;
+  const { cidrBlock } = region;
+  return {
+    settings: {
+      ...gatewayArgs(section),
       hosts: section.hosts,
+      authentication: section.authentication,
+      rawPaths: section.rawPaths,
       namespace: section.namespace,
-      edgeHost: edge && originHost(region, edge.zone),
-      routesNamespace,
+      edgeHost: edge && originHost(region.name, edge.zone),
       guests: guestsOf(config),
       loadBalancer: {
         // A cloud's load balancer checks from its own network.
@@ -226,13 +203,8 @@ export function buildGateway(
         ...section.loadBalancer,
       },
     },
-    prefix: "",
     acme: section.acme,
     cloudflareToken: config.secrets.acmeCloudflareToken,
     rateLimits: section.rateLimits,
-    caches,
-    operators,
-    gatewayOptions: withCloudObjects,
   };
-  return wireGateway("gateway", wiring, inCluster).gateway.address;
 }

@@ -1,8 +1,7 @@
-import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
-import { wireAssets } from "../components/wiring/edge";
+import { buildAssets, buildEdge } from "../components/builder/edge";
 import type { PlatformConfig } from "./configuration/platform-config";
-import { accountOf, buildEdge, type EdgeOutputs } from "./edge/edge";
+import { accountOf, buildHyperdrives, edgeModel, type EdgeOutputs, edgePlace, finishEdge } from "./edge/edge";
 import { fullName } from "./references";
 import { Scope } from "./schema";
 
@@ -34,9 +33,10 @@ export async function gatewayAddresses({ scope, edge, regions }: PlatformConfig)
 export function buildGlobal(config: PlatformConfig, addresses: GatewayAddresses): EdgeOutputs {
   const { cloudflareAccountId: accountId, edge, scope } = config;
   if (accountId === undefined) throw new pulumi.RunError(`cloudflareAccountId: is missing where scope is ${scope}`);
-  if (edge === undefined) {
-    const providers = [new cloudflare.Provider("cloudflare", {})];
-    return { assets: wireAssets(accountOf(config, accountId), { providers }).bucketName };
-  }
-  return buildEdge(edge, config, accountId, (region) => addresses[region] ?? "");
+  const place = edgePlace();
+  if (edge === undefined) return { assets: buildAssets(accountOf(config, accountId), place).bucketName };
+  const model = edgeModel(edge, config, accountId);
+  const worker = { ...model.worker, ...buildHyperdrives(edge, config, accountId, place) };
+  const built = buildEdge({ ...model, worker }, place, (region) => addresses[region] ?? "");
+  return finishEdge(built, edge, config, accountId);
 }

@@ -1,16 +1,28 @@
 import * as pulumi from "@pulumi/pulumi";
+import { buildRegion, type Region } from "../components/builder/region";
+import { refuseChangedValues } from "./configuration/changed-values";
 import type { PlatformConfig } from "./configuration/platform-config";
-import { buildEdge, type EdgeOutputs } from "./edge/edge";
+import { previousLayout } from "./configuration/previous";
+import { type EdgeOutputs, finishEdge } from "./edge/edge";
 import { cachedPathsOf } from "./edge/plan";
 import { buildPurges } from "./edge/purges";
-import { buildGlobal, type GatewayAddresses } from "./global";
-import type { LinkContext, PlatformArgs, PlatformProviders } from "./links/link";
 import { addErrorHooks } from "./error-hooks";
+import { checkCluster } from "./foundation/cluster-identity";
+import { refuseStoppedServices } from "./foundation/ecr";
+import { regionCluster } from "./foundation/sources";
+import { buildGlobal, type GatewayAddresses, gatewayAddresses } from "./global";
+import type { LinkContext, PlatformArgs, PlatformProviders } from "./links/link";
+import { regionModel, servicesModel } from "./model";
 import { withPatches } from "./patches/patches";
-import { buildRegion, outputsVersion, type RegionOutputs } from "./region";
-import { Scope } from "./schema";
+import { regionPlacement } from "./placement";
+import { findParent } from "./previews/parent";
+import { currentStack, readConfiguration } from "./read";
+import { finishRegion, type RegionOutputs } from "./region";
+import { type RegionSection, Scope } from "./schema";
+import { keepFormerSecrets } from "./secrets/external-secrets";
+import { finishTeamStack, type TeamOutputs, teamPlacement } from "./team-stack";
 import { affectedBy } from "./teams/affected";
-import { buildTeamStack, type TeamOutputs } from "./team-stack";
+import { findRelatedStacks } from "./teams/related-stacks";
 
 type Outputs = (RegionOutputs & Partial<EdgeOutputs>) | EdgeOutputs | TeamOutputs;
 
@@ -35,6 +47,24 @@ export type Platform = (
   | (EdgeOutputs & Record<InCluster, never>)
 ) &
   PreviewOutputs & { readonly providers: PlatformProviders };
+
+/**
+ * Creates what the stack's file says, and returns the stack's outputs.
+ *
+ * @param directory folder of the project's Pulumi.yaml
+ * @throws pulumi.RunError with every error of the configuration, each with its path
+ */
+export async function platform(directory: string, args: PlatformArgs = {}): Promise<Platform> {
+  const stack = currentStack(directory);
+  await refuseChangedValues(stack);
+  const relatedStacks = await (stack.parent === undefined
+    ? findRelatedStacks(stack.sections)
+    : findParent(stack.parent));
+  const config = readConfiguration(stack, await previousLayout(), relatedStacks);
+  await refuseStoppedServices(config);
+  const identity = await checkCluster(config);
+  return Object.assign(buildPlatform(config, await gatewayAddresses(config), args), identity);
+}
 
 /**
  * Builds a stack by its scope: a whole platform, one region, the shared stack, or a team's services.
@@ -65,24 +95,33 @@ function withProviders(outputs: PlatformOutputs, providers: Partial<PlatformProv
   return Object.defineProperty(outputs, "providers", { value: providers });
 }
 
+/** Translates the stack file, has the builder create the region, and adds what only stack files have. */
 function buildInRegion(config: PlatformConfig, args: PlatformArgs): Outputs {
   const { joined } = config.relatedStacks;
-  if (joined !== undefined) return buildTeamStack(config, joined, outputsVersion, args);
-  const isOneOfSeveral = config.scope === Scope.Region;
-  const region = isOneOfSeveral ? config.regions.find(({ name }) => name === config.region) : config.regions[0];
-  if (region === undefined) throw new pulumi.RunError(`region: ${String(config.region)} is not one of the regions`);
-  const { outputs, services } = buildRegion(config, region, args);
-  const ofEdge: Partial<EdgeOutputs> = isOneOfSeveral ? {} : buildOwnEdge(config, outputs);
-  const releaseStore = ofEdge.releaseStore ?? config.relatedStacks.releaseStore;
-  if (releaseStore === undefined) return { ...outputs, ...ofEdge };
-  buildPurges(config, services, releaseStore, { region: region.name, cachedPaths: cachedPathsOf(config) });
-  return { ...outputs, ...ofEdge, releaseStore };
+  if (joined !== undefined) {
+    const team = buildRegion(servicesModel(config), teamPlacement(config, joined, args));
+    keepFormerSecrets(config, team.services);
+    return finishTeamStack(config, joined, team);
+  }
+  const region = ownRegion(config);
+  const model = regionModel(config, region);
+  const cluster = regionCluster(config, region);
+  const built = buildRegion(model, regionPlacement(config, region, cluster, args));
+  keepFormerSecrets(config, built.services);
+  const outputs = { ...finishRegion(config, region, cluster, built), ...edgeOutputs(config, built) };
+  const releaseStore = outputs.releaseStore ?? config.relatedStacks.releaseStore;
+  if (releaseStore === undefined) return outputs;
+  buildPurges(config, built.services, releaseStore, { region: region.name, cachedPaths: cachedPathsOf(config) });
+  return { ...outputs, releaseStore };
 }
 
-function buildOwnEdge(config: PlatformConfig, { gateway }: RegionOutputs): Partial<EdgeOutputs> {
+function ownRegion({ scope, regions, region: own }: PlatformConfig): RegionSection {
+  const region = scope === Scope.Region ? regions.find(({ name }) => name === own) : regions[0];
+  if (region === undefined) throw new pulumi.RunError(`region: ${String(own)} is not one of the regions`);
+  return region;
+}
+
+function edgeOutputs(config: PlatformConfig, { edge: built }: Region): Partial<EdgeOutputs> {
   const { edge, cloudflareAccountId: accountId } = config;
-  if (edge === undefined || accountId === undefined) return {};
-  if (gateway === undefined)
-    throw new pulumi.RunError("gateway: is missing: the edge sends requests to the gateways, so it needs this section");
-  return buildEdge(edge, config, accountId, () => gateway);
+  return built && edge && accountId !== undefined ? finishEdge(built, edge, config, accountId) : {};
 }

@@ -1,13 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type MeshNamespace, TeamSpace } from "../components";
+import type { RegionCloud } from "../components/foundation/region-cloud";
 import { isWithin } from "../components/gateway/authentication";
 import { teamNamespace, hasDedicatedNodes, regionLabels } from "./configuration/isolation";
 import type { PlatformConfig } from "./configuration/platform-config";
-import type { RegionCloud } from "./foundation/cluster";
 import { protectsData } from "./protection";
 import type { RegionSection } from "./schema";
 
-/** The namespaces of the teams by their names, each with its quota and its role. */
+/** The namespaces of the teams by name, each with its quota and its role. */
 export function buildTeamSpaces(
   config: PlatformConfig,
   region: RegionSection,
@@ -44,7 +44,7 @@ export function buildTeamSpaces(
       },
       cloud === undefined ? options : pulumi.mergeOptions(options, cloud.options),
     );
-    return [name, space.namespace] as const;
+    return [own, space.namespace] as const;
   });
   return new Map(spaces);
 }

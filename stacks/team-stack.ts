@@ -1,7 +1,11 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { GuestRoutes, PrometheusRule } from "../components";
+import type { ServicesNamespace } from "../components/builder/namespaces";
+import { inCluster, type Placement } from "../components/builder/placement";
+import type { Extensions, Region } from "../components/builder/region";
 import { objectiveGroups } from "../components/observability/recording-rules";
+import { isServing, objectiveOf } from "./configuration/job-sections";
 import type { JoinedRegion, PlatformConfig } from "./configuration/platform-config";
 import type { Contracts } from "./configuration/stack-outputs";
 import { buildPurges } from "./edge/purges";
@@ -9,12 +13,9 @@ import { clusterProvider } from "./foundation/cluster";
 import { existingCluster } from "./foundation/existing";
 import { routesOf } from "./gateway";
 import type { PlatformArgs } from "./links/link";
-import { withLinks } from "./links/links";
-import type { RegionNamespaces, ServicesNamespace } from "./namespaces";
-import { buildServiceSecrets } from "./secrets/service-secrets";
-import { isServing, objectiveOf } from "./configuration/job-sections";
-import { buildServices } from "./service/services";
-import { noStores, reachExternal } from "./stores";
+import { stackPlacement } from "./placement";
+import { outputsVersion } from "./region";
+import { buildAdditions } from "./service/additions";
 import { definitionsOf } from "./teams/affected";
 import { contractsOf } from "./teams/contracts";
 
@@ -50,34 +51,33 @@ class FoundNamespace extends pulumi.ComponentResource implements ServicesNamespa
   }
 }
 
-/** Everything that a team's stack runs in the region that it joins. */
-export function buildTeamStack(
+/** The placement of a team's services: in the namespace that the region has made for the team. */
+export function teamPlacement(
   config: PlatformConfig,
   joined: JoinedRegion,
-  outputsVersion: number,
   args: PlatformArgs,
+): Placement & Extensions {
+  const provider = clusterProvider(existingCluster(config));
+  const options = { providers: [provider] };
+  const found = new FoundNamespace(config.namespace, joined.platform, options);
+  return {
+    ...stackPlacement(config, { options, withCloudObjects: options, defaults: [] }),
+    namespaces: () => new Map([[config.namespace, found]]),
+    beforeWorkloads: (site, stores) =>
+      buildAdditions(config, { site, stores }, args, { providers: { kubernetes: provider } }),
+  };
+}
+
+/** Creates a team's routes, purges and SLOs beside its services, and returns the stack's outputs. */
+export function finishTeamStack(
+  config: PlatformConfig,
+  joined: JoinedRegion,
+  { placement, namespaces: { shared }, services: built }: Region,
 ): TeamOutputs {
   const { namespace, services } = config;
   const { platform } = joined;
-  const provider = clusterProvider(existingCluster(config));
-  const shared = new FoundNamespace(namespace, platform, { providers: [provider] });
-  const options = { providers: [provider], dependsOn: [shared] };
   const { namespaceName } = shared;
-  const namespaces: RegionNamespaces = {
-    shared,
-    dedicated: new Map(),
-    teams: new Map(),
-    of: () => shared,
-    resources: [],
-    homes: [{ namespaceName, services, prefix: "" }],
-  };
-  const clients = platform.teams[joined.team]?.clients ?? [];
-  const connectionsOf = ({ name }: { name: string }) => clients.find(({ service }) => service === name)?.stores ?? [];
-  reachExternal(namespaces, connectionsOf, options);
-  const secrets = buildServiceSecrets(config, namespaces, options);
-  const context = { providers: { kubernetes: provider }, namespace: namespaceName };
-  const linked = withLinks({ ...noStores, connectionsOf }, args, config, { context, namespaces, options });
-  const built = buildServices(config, namespaces, linked, undefined, { ...options, dependsOn: [shared, ...secrets] });
+  const provider = shared.getProvider("kubernetes:core/v1:Namespace");
   const { releaseStore } = config.relatedStacks;
   if (releaseStore !== undefined) {
     const granted = platform.teams[joined.team]?.routes ?? [];
@@ -86,7 +86,7 @@ export function buildTeamStack(
   }
   const routes = routesOf(services);
   if (platform.gateway !== undefined && routes.length > 0) {
-    const after = { ...options, dependsOn: [shared, ...Object.values(built)] };
+    const after = inCluster(placement, {}, [shared, ...Object.values(built)]);
     new GuestRoutes("routes", { namespace: namespaceName, gateway: platform.gateway, routes }, after);
   }
   const serving = services.filter(isServing);

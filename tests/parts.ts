@@ -255,7 +255,7 @@ export const longParts: Record<string, LongPart> = {
     isSerial: true,
   },
   connected: {
-    covers: "`components/connected` or `components/wiring`. The example with all six components answers from pods",
+    covers: "`components/connected` or `components/builder`. The example with all six components answers from pods",
     files: ["long/six-components"],
     nodeTools: [...toolsOfNodes, ...kafka, ...vitess, "redis-server"],
     isSerial: true,

@@ -1,4 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
+import { bypassProblems, defaultRouteName, httpChallengeProblems } from "../builder/gateway";
+import type { GatewayModel } from "../builder/model";
 import type { AcmeAuthority } from "../certificates/certificate-issuer";
 import { cloudflareNetworks } from "../edge/networks";
 import type { TokenAuthentication } from "../gateway/authentication";
@@ -14,14 +16,8 @@ import type { MeshNamespace } from "../mesh/mesh-namespace";
 import { noPort } from "../service/ports";
 import type { ArgumentProblem } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
-import {
-  bypassProblems,
-  defaultRouteName,
-  type GatewayWiring,
-  httpChallengeProblems,
-  wireGateway,
-} from "../wiring/gateway";
 import type { MemberArgs } from "./mesh";
+import { present } from "./present";
 import { futureIssuer, inMesh, nameProblems, relationsOf } from "./relations";
 import type { Service } from "./service";
 
@@ -104,38 +100,19 @@ export class ApiGateway extends pulumi.ComponentResource {
   constructor(name: string, args: ApiGatewayArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:ApiGateway", name, {}, inMesh(args.mesh, options));
     const relations = relationsOf(args.mesh);
-    const { namespace = `${relations.namespace}-${name}`, hosts, authentication, acme, rateLimits } = args;
-    const { output } = relations.join(this, {
+    const { namespace = `${relations.mesh.namespace}-${name}` } = args;
+    const routes = routesOf(args);
+    const model = (): GatewayModel => gatewayModel(args, namespace);
+    const output = relations.join(this, {
       title: `ApiGateway "${name}"`,
       claims: [`the namespace ${namespace}`, `the name ${defaultGatewayName}`, "the mesh's only gateway"],
-      problems: () => [...nameProblems({ name, namespace }), ...backendProblems(args), ...ownProblems(args, namespace)],
-      create: ({ namespace: backends, operators, beforePods }) => {
-        const wiring: GatewayWiring = {
-          args: argumentsOf(args, namespace),
-          prefix: `${name}-`,
-          acme: acme && { ...acme, cloudflareToken: acme.cloudflareToken === undefined ? undefined : tokenSecret },
-          cloudflareToken: acme?.cloudflareToken,
-          rateLimits,
-          caches: relations.cache?.parts(),
-          operators: [...operators.gatewayApi, ...operators.certManager],
-        };
-        return wireGateway(name, wiring, { parent: this, dependsOn: [...beforePods, backends] });
-      },
+      problems: () => [...nameProblems({ name, namespace }), ...backendProblems(args), ...ownProblems(model(), routes)],
     });
-    relations.operators.add("gatewayApi").add("certManager").add("metricsServer");
-    const { requestsPerMinute } = rateLimits ?? {};
-    relations.gateway = {
-      namespace,
-      routes: routesOf(args),
-      hosts,
-      authentication,
-      rawPaths: args.rawPaths,
-      requestsPerMinute,
-    };
-    this.address = output(({ gateway }) => gateway).address;
-    this.namespace = output((created) => created.namespace);
-    this.gateway = output(({ gateway }) => gateway);
-    this.rateLimiter = output(({ rateLimiter }) => rateLimiter);
+    relations.gateway = { resource: this, resourceName: name, model, routes };
+    this.namespace = output(({ gateway }) => present(gateway).namespace);
+    this.gateway = output(({ gateway }) => present(gateway).gateway);
+    this.rateLimiter = output(({ gateway }) => present(gateway).rateLimiter);
+    this.address = this.gateway.address;
     this.registerOutputs({ address: this.address });
   }
 }
@@ -151,29 +128,40 @@ function routesOf({ routes }: ApiGatewayArgs): GatewayRoute[] {
   }));
 }
 
-function argumentsOf(args: ApiGatewayArgs, namespace: string): GatewayWiring["args"] {
-  const { mesh, acme: _acme, rateLimits: _rateLimits, ...settings } = args;
-  const { edgeHost, namespace: routesNamespace } = relationsOf(mesh);
+function gatewayModel(args: ApiGatewayArgs, namespace: string): GatewayModel {
+  const { mesh, acme, rateLimits, routes: _routes, ...settings } = args;
+  const edgeHost = relationsOf(mesh).edge?.originHost;
   const { sources = edgeHost === undefined ? [internet] : cloudflareNetworks } = args;
-  return { ...settings, namespace, routesNamespace, routes: routesOf(args), sources, edgeHost };
+  const cloudflareToken = acme?.cloudflareToken;
+  return {
+    settings: { ...settings, namespace, sources, edgeHost },
+    acme: acme && { ...acme, cloudflareToken: cloudflareToken === undefined ? undefined : tokenSecret },
+    cloudflareToken,
+    rateLimits,
+  };
 }
 
 function backendProblems({ mesh, routes }: ApiGatewayArgs): ArgumentProblem[] {
   const relations = relationsOf(mesh);
   return routes.flatMap(({ service }, index) => {
     const path = `routes[${index}].service`;
-    const backend = relations.services.find(({ name }) => name === service.serviceName);
+    const backend = relations.services.find(({ resource }) => resource === service)?.workload;
     if (service.port !== noPort && backend?.protocol !== Protocol.Tcp)
-      return relations.strangerProblems(path, [service]);
+      return relations.otherMeshProblems(path, [service]);
     return { path, reason: `"${service.serviceName}" must have a port that speaks HTTP` };
   });
 }
 
-function ownProblems(args: ApiGatewayArgs, namespace: string): ArgumentProblem[] {
-  const { acme, certificateSecretName, hosts } = args;
-  const { edgeHost, ...own } = argumentsOf(args, namespace);
+function ownProblems({ settings, acme }: GatewayModel, routes: GatewayRoute[]): ArgumentProblem[] {
+  const { edgeHost, ...own } = settings;
+  const { certificateSecretName, hosts } = own;
   const isIssued = certificateSecretName === undefined;
-  const problems = gatewayProblems({ ...own, issuer: isIssued ? futureIssuer : undefined });
+  const problems = gatewayProblems({
+    ...own,
+    routes,
+    routesNamespace: "",
+    issuer: isIssued ? futureIssuer : undefined,
+  });
   if (edgeHost !== undefined) problems.push(...bypassProblems(own.sources));
   if (acme === undefined) {
     const reason = "is missing: the edge refuses a private CA's certificate. Set it, or certificateSecretName";

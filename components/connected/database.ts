@@ -1,6 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
+import { databaseShape, type RegionDatabase } from "../builder/database";
+import type { DatabaseModel } from "../builder/model";
+import type { Region } from "../builder/region";
 import type { DataNamespace } from "../data/data-namespace";
-import { type BackupArgs, backupDefaults } from "../database/backups";
+import { type BackupArgs, backupDefaults, type BucketKey } from "../database/backups";
 import { DatabaseEngine } from "../database/capabilities";
 import { completed, type ShardedDatabaseArgs } from "../database/database-args";
 import type { Keyspace } from "../database/engine";
@@ -10,16 +13,15 @@ import type { ShardedDatabase } from "../database/sharded-database";
 import type { TableDefinition } from "../database/tables";
 import type { VitessSettings } from "../database/vitess/settings";
 import { etcdMembers } from "../database/vitess/topology";
-import { eventTables } from "../entities/event-tables";
 import { entityTable } from "../entities/expansion";
-import { Bulkhead, priorityClassName } from "../mesh/bulkheads";
 import type { Size } from "../service/size";
 import { applyDefaults, type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
-import { type BucketKey, databaseClients, type DatabaseWiring, wireDatabase } from "../wiring/database";
-import type { DatabaseUse, Use } from "./uses";
+import type { DeclaredService } from "./declarations";
 import type { MemberArgs } from "./mesh";
-import { type DeclaredService, inMesh, nameProblems, relationsOf } from "./relations";
+import { present } from "./present";
+import { inMesh, nameProblems, relationsOf } from "./relations";
+import type { DatabaseUse, Use } from "./uses";
 
 export interface DatabaseArgs
   extends
@@ -103,38 +105,21 @@ export class Database extends pulumi.ComponentResource {
   constructor(name: string, args: DatabaseArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:Database", name, {}, inMesh(args.mesh, options));
     const relations = relationsOf(args.mesh);
-    const { engine = DatabaseEngine.Vitess, namespace = `${relations.namespace}-${name}` } = args;
-    const chosen = { ...args, engine, namespace };
-    const { parts, output } = relations.join(this, {
+    const { engine = DatabaseEngine.Vitess, namespace = `${relations.mesh.namespace}-${name}` } = args;
+    const chosen = { ...args, name, engine, namespace };
+    const model = (): DatabaseModel => databaseModel(chosen, relations.usersOf(this));
+    const output = relations.join(this, {
       title: `Database "${name}"`,
       claims: [`the namespace ${namespace}`],
-      problems: () => [...nameProblems({ name, namespace }), ...problemsOf(chosen, relations.usersOf(this))],
-      create: ({ namespace: clients, operators, isMonitored, authority }) => {
-        const { certManager, prometheus, cloudNativePg, barmanCloud } = operators;
-        const wiring: DatabaseWiring = {
-          args: { ...argumentsOf(chosen, relations.usersOf(this)), isMonitored },
-          authority: authority(),
-          bucketKey: args.vitess?.backups.key,
-          dependsOn: [clients, ...certManager, ...prometheus, ...cloudNativePg, ...barmanCloud],
-        };
-        return wireDatabase(name, wiring, { parent: this });
-      },
+      problems: () => [...nameProblems({ name, namespace }), ...problemsOf(model(), relations.usersOf(this))],
     });
-    const { operators, usualMaxReplicas } = engineFacts(chosen);
-    for (const operator of operators) relations.operators.add(operator);
-    if (args.postgres?.backups !== undefined) relations.operators.add("barmanCloud");
-    relations.stores.set(this, {
-      usualMaxReplicas,
-      accessOf: (service) => ({
-        connection: parts().database.connectionOf(service.name),
-        dependsOn: [parts().database],
-      }),
-    });
-    this.writerHost = output(({ database }) => database).apply(({ writerEndpoint }) =>
-      pulumi.output(writerEndpoint.host),
-    );
-    this.namespace = output((created) => created.namespace);
-    this.shardedDatabase = output(({ database }) => database);
+    const { usualMaxReplicas } = engineFacts(chosen);
+    relations.databases.push({ resource: this, resourceName: name, model, namespace, usualMaxReplicas });
+    const built = ({ stores }: Region): RegionDatabase =>
+      present(stores.databases.find((each) => each.model.namespace === namespace));
+    this.namespace = output((region) => built(region).namespace);
+    this.shardedDatabase = output((region) => built(region).component);
+    this.writerHost = this.shardedDatabase.apply(({ writerEndpoint }) => pulumi.output(writerEndpoint.host));
     this.registerOutputs({ writerHost: this.writerHost });
   }
 
@@ -145,36 +130,34 @@ export class Database extends pulumi.ComponentResource {
   }
 }
 
-type ChosenArgs = DatabaseArgs & Required<Pick<DatabaseArgs, "engine" | "namespace">>;
+type ChosenArgs = DatabaseArgs & Required<Pick<DatabaseArgs, "engine" | "namespace">> & { name: string };
 
-function argumentsOf({ mesh, ...args }: ChosenArgs, services: readonly DeclaredService[]): DatabaseWiring["args"] {
-  const { namespace: clientsNamespace, protectData } = relationsOf(mesh);
-  const keyspaceOf = ({ database }: DeclaredService): string => database?.keyspace ?? args.keyspaces[0]?.name ?? "";
-  const users = services.map((service) => ({
-    ...service,
-    database: { ...service.database, keyspace: keyspaceOf(service) },
+function databaseModel(chosen: ChosenArgs, services: readonly DeclaredService[]): DatabaseModel {
+  const { mesh, name, namespace, ...args } = chosen;
+  const clientsNamespace = relationsOf(mesh).mesh.namespace;
+  const users = services.map(({ workload, database, events }) => ({
+    name: workload.name,
+    replicas: workload.replicas,
+    bulkhead: workload.bulkhead,
+    database: { ...database, keyspace: database?.keyspace ?? args.keyspaces[0]?.name ?? "" },
+    usesEvents: events !== undefined,
   }));
-  const keyspaces = args.keyspaces.map((keyspace) => {
-    const own = services.filter((service) => keyspaceOf(service) === keyspace.name);
-    return { ...keyspace, tables: tablesOf(keyspace, own) };
+  const entityTables = args.keyspaces.map((keyspace) => {
+    const own = users.filter(({ database }) => database.keyspace === keyspace.name);
+    const entities = own.flatMap(({ database }) => database.entities ?? []);
+    return [keyspace.name, entities.map((entity) => entityTable({ name: entity }))] as const;
   });
-  const filled = completed({
-    ...args,
+  const vitess = args.vitess && vitessOf(args.vitess);
+  return {
+    name,
+    namespace,
     clientsNamespace,
-    keyspaces,
-    clients: databaseClients(args, users),
-    vitess: args.vitess && vitessOf(args.vitess),
-    priorityClassName: priorityClassName(Bulkhead.Critical),
-  });
-  return { ...filled, namespace: args.namespace, protectData };
-}
-
-/** The declared tables, and those that the library needs for these services. */
-function tablesOf({ tables = [] }: DatabaseKeyspace, users: readonly DeclaredService[]): TableDefinition[] {
-  const entities = users.flatMap(({ database }) => database?.entities ?? []);
-  const forEvents = users.some(({ events }) => events !== undefined) ? eventTables : [];
-  const undeclared = forEvents.filter(({ name }) => !tables.some((table) => table.name === name));
-  return [...tables, ...undeclared, ...entities.map((name) => entityTable({ name }))];
+    settings: { ...completed({ ...args, vitess, namespace, clientsNamespace, clients: [] }), size: args.size },
+    users,
+    furtherTables: Object.fromEntries(entityTables),
+    hasEventTables: true,
+    bucketKey: args.vitess?.backups.key,
+  };
 }
 
 function vitessOf({ backups: { key: _key, ...backups }, ...vitess }: DatabaseVitess): VitessSettings {
@@ -187,14 +170,15 @@ function vitessOf({ backups: { key: _key, ...backups }, ...vitess }: DatabaseVit
   };
 }
 
-function problemsOf(args: ChosenArgs, users: readonly DeclaredService[]): ArgumentProblem[] {
-  const undecided = args.keyspaces.length > 1 ? users.filter(({ database }) => database?.keyspace === undefined) : [];
-  const names = users.map(({ name }) => name);
+function problemsOf(model: DatabaseModel, users: readonly DeclaredService[]): ArgumentProblem[] {
+  const hasSeveral = model.settings.keyspaces.length > 1;
+  const undecided = hasSeveral ? users.filter(({ database }) => database?.keyspace === undefined) : [];
+  const names = users.map(({ workload }) => workload.name);
   return [
-    ...undecided.map(({ name }) => ({
-      path: `${name}.keyspace`,
+    ...undecided.map(({ workload }) => ({
+      path: `${workload.name}.keyspace`,
       reason: "is missing, and there are several: choose one by with({ keyspace })",
     })),
-    ...placed(listPlaces("clients", names), databaseProblems(argumentsOf(args, users))),
+    ...placed(listPlaces("clients", names), databaseProblems(databaseShape(model))),
   ];
 }

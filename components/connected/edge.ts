@@ -1,4 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
+import { tokensOf } from "../builder/edge";
+import { hostProblems } from "../builder/edge-hosts";
+import { cachePathProblems, edgeRoutes, withCachePaths } from "../builder/edge-routes";
+import type { EdgeModel } from "../builder/model";
 import { defaultTiers } from "../cache/tiers";
 import { TenantIsolation } from "../database/tenancy";
 import type { AssetStore } from "../edge/asset-store";
@@ -16,10 +20,8 @@ import type { WithLiterals } from "../shared/literals";
 import type { PlatformZone } from "../shared/platform-zone";
 import type { Tenant } from "../tenancy/tenant";
 import type { TenantDirectory } from "../tenancy/tenant-directory";
-import { type EdgeWiring, tokensOf, wireEdge } from "../wiring/edge";
-import { hostProblems } from "../wiring/edge-hosts";
-import { cachePathProblems, edgeRoutes, withCachePaths } from "../wiring/edge-routes";
 import type { ApiGateway } from "./api-gateway";
+import { present } from "./present";
 import { relationsOf } from "./relations";
 
 const ofZone = ["plan", "machinePaths", "allowedWorkerZones", "owasp", "requestsPerTenSeconds", "robots"] as const;
@@ -105,20 +107,20 @@ export class Edge extends pulumi.ComponentResource {
   constructor(name: string, args: EdgeArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:Edge", name, {}, options);
     const relations = relationsOf(args.gateway);
-    const { output } = relations.join(this, {
+    const output = relations.join(this, {
       title: `Edge "${name}"`,
       claims: ["the gateway's only edge"],
       problems: () => problemsOf(args),
-      create: () => wireEdge(name, wiringOf(name, args), { parent: this }),
     });
-    relations.edgeHost = originHost(relations.namespace, args.zone);
-    this.versionId = output(({ worker }) => worker).versionId;
-    this.worker = output(({ worker }) => worker);
-    this.zone = output(({ zone }) => zone);
-    this.loadBalancer = output(({ loadBalancer }) => loadBalancer);
-    this.assets = output(({ assets }) => assets);
-    this.tenants = output(({ tenants }) => tenants);
-    this.flags = output(({ flags }) => flags);
+    const host = originHost(relations.mesh.namespace, args.zone);
+    relations.edge = { resource: this, resourceName: name, model: () => edgeModel(args), originHost: host };
+    this.worker = output(({ edge }) => present(edge).worker);
+    this.zone = output(({ edge }) => present(edge).zone);
+    this.loadBalancer = output(({ edge }) => present(edge).loadBalancer);
+    this.assets = output(({ edge }) => present(edge).assets);
+    this.tenants = output(({ edge }) => present(edge).tenants);
+    this.flags = output(({ edge }) => present(edge).flags);
+    this.versionId = this.worker.versionId;
     this.registerOutputs({ versionId: this.versionId });
   }
 }
@@ -126,16 +128,20 @@ export class Edge extends pulumi.ComponentResource {
 function behaviourOf(args: EdgeArgs): EdgeBehaviour {
   const { zone, location, modules = [], uncachedPaths = [], cacheKeyHeaders = {} } = args;
   const relations = relationsOf(args.gateway);
-  const { hosts = [], authentication, rawPaths } = relations.gateway ?? {};
-  const tiers = relations.cache?.tiers;
+  const { hosts = [], authentication, rawPaths } = relations.gateway?.model().settings ?? {};
+  const tiers = relations.cache?.model().settings.tiers;
   const own = picked(args, ...ofWorker);
-  const services = relations.services.map((service) => ({ ...service, routes: relations.routesTo(service.name) }));
+  const services = relations.services.map(({ workload, database }) => ({
+    routes: relations.gateway?.routes.filter(({ backends }) => backends[0]?.service === workload.name) ?? [],
+    cache: workload.cache,
+    database,
+  }));
   const routes = edgeRoutes(services, { ...behaviourDefaults, ...own, queuedPaths: [] });
   return {
     ...own,
     zone,
     hosts,
-    regions: [{ ...location, name: relations.namespace }],
+    regions: [{ ...location, name: relations.mesh.namespace }],
     routes: withCachePaths([...routes.values(), ...modules.map(moduleRoute)], { uncachedPaths, cacheKeyHeaders }),
     tiers,
     rawPaths,
@@ -145,25 +151,25 @@ function behaviourOf(args: EdgeArgs): EdgeBehaviour {
   };
 }
 
-function wiringOf(name: string, args: EdgeArgs): EdgeWiring {
+function edgeModel(args: EdgeArgs): EdgeModel {
   const { accountId, zone, notificationEmail, client, canary, logs, tenants = [], flags = {} } = args;
-  const { namespace: region, protectData, gateway } = relationsOf(args.gateway);
+  const { mesh, gateway } = relationsOf(args.gateway);
+  const { namespace: region, protectData } = mesh;
   const behaviour = behaviourOf(args);
   return {
     accountId,
     notificationEmail,
     client,
     protectData,
-    prefix: `${name}-`,
     environment: args.namePrefix ?? `${region}-${pulumi.getStack()}`.toLowerCase().replace(/[^a-z0-9]+/g, "-"),
-    regions: behaviour.regions.map((each) => ({ ...each, address: args.gateway.address })),
+    regions: [...behaviour.regions],
     worker: { ...behaviour, zone, canary, logs },
     zoneRules: { ...picked(args, ...ofZone), extraMethods: args.extraMethods?.slice() },
     tenants: {
       tenants: tenants.map((tenant) => ({ ...tenant, dataRegion: region, isolation: TenantIsolation.SharedDatabase })),
       regions: [region],
       hosts: [...behaviour.hosts],
-      requestsPerMinute: gateway?.requestsPerMinute,
+      requestsPerMinute: gateway?.model().rateLimits?.requestsPerMinute,
     },
     flags: { flags, tenants: tenants.map(({ id }) => id) },
   };

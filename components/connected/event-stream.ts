@@ -1,16 +1,20 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { RegionEvents } from "../builder/events";
+import type { EventsModel } from "../builder/model";
+import type { Region } from "../builder/region";
 import type { DataNamespace } from "../data/data-namespace";
 import { type EventBus, type EventBusArgs, EventBusEngine, eventBusProblems } from "../events/event-bus";
-import { eventPlan, eventProblems } from "../events/event-plan";
+import { eventProblems } from "../events/event-plan";
 import type { EventTopic } from "../events/event-topic";
 import { operatorName } from "../events/operator-rights";
 import type { TopicDeclaration } from "../events/topics";
 import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
-import { type EventsWiring, wireEvents } from "../wiring/events";
-import type { EventUse, Use } from "./uses";
+import type { DeclaredService } from "./declarations";
 import type { MemberArgs } from "./mesh";
-import { type DeclaredService, futureIssuer, inMesh, nameProblems, relationsOf } from "./relations";
+import { present } from "./present";
+import { futureIssuer, inMesh, nameProblems, relationsOf } from "./relations";
+import type { EventUse, Use } from "./uses";
 
 export interface EventStreamArgs
   extends MemberArgs, Pick<EventBusArgs, "brokers" | "kafkaVersion" | "quotas" | "recovery"> {
@@ -48,46 +52,29 @@ export class EventStream extends pulumi.ComponentResource {
   constructor(name: string, args: EventStreamArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:EventStream", name, {}, inMesh(args.mesh, options));
     const relations = relationsOf(args.mesh);
-    const { namespace: clientsNamespace, protectData } = relations;
-    const { mesh: _mesh, namespace = `${clientsNamespace}-${name}`, topics, redriveImage, ...settings } = args;
-    const bus = { ...settings, engine: EventBusEngine.Strimzi, namespace, clientsNamespace, protectData };
-    const { parts, output } = relations.join(this, {
+    const clientsNamespace = relations.mesh.namespace;
+    const { mesh: _mesh, namespace = `${clientsNamespace}-${name}`, topics, redriveImage, ...own } = args;
+    const settings = { ...own, engine: EventBusEngine.Strimzi, namespace };
+    const output = relations.join(this, {
       title: `EventStream "${name}"`,
       claims: [`the namespace ${namespace}`, `the name ${operatorName}`, "the mesh's only Kafka"],
       problems: () => [
         ...nameProblems({ name, namespace }),
-        ...eventBusProblems({ ...bus, clients: [], issuer: futureIssuer }),
+        ...eventBusProblems({ ...settings, clientsNamespace, clients: [], issuer: futureIssuer }),
         ...useProblems(topics, relations.usersOf(this)),
       ],
-      create: ({ namespace: home, operators, isMonitored, authority }) => {
-        const users = relations.usersOf(this);
-        const contracts = users.map(({ contract }) => contract);
-        const wiring: EventsWiring = {
-          args: { ...bus, issuer: authority().reference },
-          prefix: `${name}-`,
-          plan: eventPlan(topics, contracts),
-          services: users.map((user) => ({ ...user, consumerLag: user.events?.consumerLag })),
-          redriveImage,
-          dependsOn: [home, authority(), ...operators.strimzi, ...operators.certManager, ...operators.keda],
-          alerts: isMonitored ? { dependsOn: operators.prometheus, mirroredRegions: [] } : undefined,
-        };
-        return wireEvents(name, wiring, { parent: this });
-      },
     });
-    relations.operators.add("strimzi").add("certManager");
-    relations.stores.set(this, {
-      accessOf: ({ name: service, events }) => {
-        const lag = events?.consumerLag && parts().lagOf(service);
-        return {
-          connection: parts().connectionOf(service),
-          dependsOn: parts().requiredBy(service),
-          lag: lag && { ...lag, ...events?.consumerLag },
-        };
-      },
-    });
-    this.namespace = output((created) => created.namespace);
-    this.bus = output((created) => created.bus);
-    this.topics = output((created) => Object.fromEntries(created.topics.map((topic) => [topic.name, topic.resource])));
+    const model = (): EventsModel => {
+      const contracts = relations.usersOf(this).map(({ workload }) => workload.contract);
+      return { name, settings, topics, contracts, redriveImage };
+    };
+    relations.events = { resource: this, resourceName: name, model };
+    const built = ({ stores }: Region): RegionEvents => present(stores.events);
+    this.namespace = output((region) => built(region).namespace);
+    this.bus = output((region) => built(region).bus);
+    this.topics = output((region) =>
+      Object.fromEntries(built(region).topics.map((topic) => [topic.name, topic.resource])),
+    );
     this.registerOutputs({});
   }
 
@@ -97,14 +84,15 @@ export class EventStream extends pulumi.ComponentResource {
   }
 }
 
-function useProblems(topics: readonly TopicDeclaration[], users: readonly DeclaredService[]): ArgumentProblem[] {
+function useProblems(topics: readonly TopicDeclaration[], services: readonly DeclaredService[]): ArgumentProblem[] {
+  const users = services.map(({ workload }) => workload);
   const names = users.map(({ name }) => name);
   const contracts = users.map(({ contract }) => contract);
   const problems = placed(listPlaces("services", names), eventProblems(topics, contracts));
-  for (const { name, contract, events } of users.filter((user) => user.contract.consumes.length === 0)) {
+  for (const { name, contract, consumerLag } of users.filter((user) => user.contract.consumes.length === 0)) {
     if (contract.publishes.length === 0)
       problems.push({ path: name, reason: "names no events: give it with({ publishes, consumes })" });
-    if (events?.consumerLag !== undefined)
+    if (consumerLag !== undefined)
       problems.push({ path: `${name}.consumerLag`, reason: "needs events that the service consumes" });
   }
   return problems;

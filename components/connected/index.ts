@@ -14,4 +14,4 @@ export {
 } from "./database";
 export { TieredCache, type TieredCacheArgs } from "./tiered-cache";
 export type { DatabaseUse, EventUse, Use } from "./uses";
-export type { BucketKey } from "../wiring/database";
+export type { BucketKey } from "../database/backups";

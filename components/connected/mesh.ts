@@ -1,16 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
-import { InternalAuthority } from "../data/internal-authority";
-import { Operators } from "../foundation/operators";
-import { byOperator, type Operator } from "../foundation/operators/charts";
-import { Bulkhead, priorityClassName } from "../mesh/bulkheads";
-import { MeshNamespace, type MeshNamespaceArgs } from "../mesh/mesh-namespace";
-import { PriorityClasses } from "../mesh/priority-classes";
-import { ServiceMesh } from "../mesh/service-mesh";
+import type { RegionModel } from "../builder/model";
+import type { Operators } from "../foundation/operators";
+import type { Operator } from "../foundation/operators/charts";
+import type { MeshNamespace, MeshNamespaceArgs } from "../mesh/mesh-namespace";
 import { calledServices, contractGraphProblems } from "../service/contract-graph";
-import { ContractRegistry } from "../service/contract-registry";
 import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
-import { wireExternalHosts } from "../wiring/external-hosts";
-import { type Foundation, nameProblems, once, Relations } from "./relations";
+import type { MeshModel } from "./declarations";
+import { present } from "./present";
+import { nameProblems, Relations } from "./relations";
 
 export interface MeshArgs extends Pick<MeshNamespaceArgs, "labels" | "imageRegistry"> {
   /** Namespace that is created for the services. Changing it replaces the stores, and with them their data. Default: the component's name. */
@@ -58,67 +55,45 @@ export class Mesh extends pulumi.ComponentResource {
 
   constructor(name: string, args: MeshArgs = {}, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:Mesh", name, {}, options);
-    const { namespace = name, protectData = true } = args;
-    const relations: Relations = new Relations(namespace, protectData, () =>
-      createFoundation(name, args, relations, this),
-    );
-    const { output } = relations.join(this, {
+    const own = meshModel(name, args);
+    const { namespace } = own;
+    const relations = new Relations({ ...own, resource: this, resourceName: name });
+    const output = relations.join(this, {
       title: `Mesh "${name}"`,
       // The namespace has policies of these names.
       claims: [`the namespace ${namespace}`, "the name default", "the name default-deny"],
-      problems: () => [...nameProblems({ namespace }), ...callProblems(relations)],
-      create: (foundation) => {
-        publishContracts(name, relations, foundation.namespace, this);
-        return foundation;
-      },
+      problems: (model) => [...nameProblems({ namespace }), ...callProblems(model)],
     });
-    this.namespaceName = output((parts) => parts.namespace).namespaceName;
-    this.namespace = output((parts) => parts.namespace);
-    this.operators = output((parts) => parts.operators);
+    this.namespace = output(({ namespaces }) => present(namespaces.created));
+    this.namespaceName = this.namespace.namespaceName;
+    this.operators = output(({ operators }) => present(operators.component));
     this.registerOutputs({ namespaceName: this.namespaceName });
   }
 }
 
-function callProblems({ services }: Relations): ArgumentProblem[] {
-  const names = services.map(({ name }) => name);
+function meshModel(name: string, args: MeshArgs): MeshModel {
+  const { namespace = name, protectData = true, highlyAvailable, labels, imageRegistry } = args;
+  const { operators: choices = {} } = args;
+  return {
+    namespace,
+    namespaceSettings: { labels, imageRegistry },
+    inMesh: true,
+    protectData,
+    operators: {
+      highlyAvailable,
+      mayInstall: (key) => choices[key] ?? choices.install ?? true,
+      further: args.isMonitored === true ? ["prometheus"] : [],
+      existsEmpty: true,
+      hasPriorities: true,
+      // Other applications may use this Istio too, so each namespace closes only itself.
+      closesCluster: false,
+    },
+  };
+}
+
+function callProblems({ workloads }: RegionModel): ArgumentProblem[] {
+  const names = workloads.map(({ name }) => name);
   // A service reports a callee of another mesh itself.
-  if (services.flatMap(calledServices).some((called) => !names.includes(called))) return [];
-  return placed(listPlaces("", names), contractGraphProblems(services));
-}
-
-function createFoundation(name: string, args: MeshArgs, relations: Relations, parent: Mesh): Foundation {
-  const { highlyAvailable, labels, imageRegistry, operators: choices = {} } = args;
-  const installs = (key: keyof typeof choices): boolean => choices[key] ?? choices.install ?? true;
-  if (args.isMonitored === true) relations.operators.add("prometheus");
-  const isMonitored = relations.operators.has("prometheus");
-  const priorities = installs("priorityClasses") ? [new PriorityClasses(name, {}, { parent })] : [];
-  const afterPriorities = { parent, dependsOn: priorities };
-  const controllers = { highlyAvailable, priorityClassName: priorityClassName(Bulkhead.Critical) };
-  const wanted = byOperator((operator) => relations.operators.has(operator) && installs(operator));
-  const operators = new Operators(name, { ...wanted, ...controllers, isMonitored }, afterPriorities);
-  // Other applications may use this Istio too, so each namespace closes only itself.
-  const istio = installs("istio") ? [new ServiceMesh(name, { ...controllers, closed: false }, afterPriorities)] : [];
-  const beforePods = [...priorities, ...istio];
-  const retainOnDelete = relations.services.some(({ keepsVolumes }) => keepsVolumes);
-  const namespaceArgs = { name: relations.namespace, labels, imageRegistry, retainOnDelete };
-  const namespace = new MeshNamespace(name, namespaceArgs, { parent, dependsOn: beforePods });
-  const authority = once(() => {
-    // Issuers belong to the cluster, so two meshes in it need different names.
-    const created = new InternalAuthority(
-      `${relations.namespace}-stores`,
-      {},
-      { parent, dependsOn: operators.certManager },
-    );
-    created.trustIn(relations.namespace, namespace.namespaceName);
-    return created;
-  });
-  return { namespace, operators, beforePods, isMonitored, authority };
-}
-
-/** The contracts, and the external hosts that they name. */
-function publishContracts(name: string, { services }: Relations, home: MeshNamespace, parent: Mesh): void {
-  const options = { parent, dependsOn: [home] };
-  const contracts = services.map(({ contract }) => contract);
-  wireExternalHosts(`${name}-`, home.namespaceName, contracts, options);
-  new ContractRegistry(`${name}-registry`, { namespace: home.namespaceName, services }, options);
+  if (workloads.flatMap(calledServices).some((called) => !names.includes(called))) return [];
+  return placed(listPlaces("", names), contractGraphProblems(workloads));
 }

@@ -1,28 +1,29 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { Calls } from "../builder/calls";
+import type { Workload } from "../builder/model";
+import { isAutoscaled } from "../builder/operator-needs";
 import { entityEvents } from "../entities/entity";
 import { commonTypes } from "../events/event-types";
-import { gatewayCaller } from "../gateway/gateway";
 import { type BreakerArgs, filledBreaker } from "../mesh/breaker";
 import { Bulkhead, Protocol } from "../mesh/bulkheads";
 import type { CallPolicyArgs } from "../mesh/call-policy";
-import type { Caller } from "../mesh/routing";
-import { AgenticService } from "../service/agentic-service";
+import type { AgenticService } from "../service/agentic-service";
 import type { AgenticServiceArgs } from "../service/agentic-service-args";
 import { argumentProblems } from "../service/argument-problems";
 import { defaultReplicas, type Replicas } from "../service/autoscaling";
 import type { ExternalDependency, HealthCheck, ServiceContract, ServiceDependency } from "../service/contract";
 import { filledContract } from "../service/contract-args";
-import { callersOf } from "../service/contract-graph";
 import { versionOfImage } from "../service/image-version";
 import { defaultPort, noPort } from "../service/ports";
 import type { ArgumentProblem } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
-import { libraryConnection } from "../wiring/library";
 import type { Database } from "./database";
-import type { Use } from "./uses";
+import type { Declared, DeclaredService } from "./declarations";
 import type { MemberArgs } from "./mesh";
-import { type DeclaredService, type Foundation, inMesh, relationsOf } from "./relations";
+import { present } from "./present";
+import { inMesh, relationsOf } from "./relations";
 import type { TieredCache } from "./tiered-cache";
+import type { Use } from "./uses";
 
 /** Arguments that the `AgenticService` gets as they are. */
 type PassedOn =
@@ -124,21 +125,19 @@ export class Service extends pulumi.ComponentResource {
     super("omega:index:Service", name, {}, inMesh(args.mesh, options));
     const relations = relationsOf(args.mesh);
     const uses = (args.uses ?? []).map((used) => ("kind" in used ? used : used.with({})));
-    const service = declare(name, args, uses);
-    const { output } = relations.join(this, {
+    const service = { ...declare(name, args, uses), resource: this, resourceName: name };
+    const { workload } = service;
+    const output = relations.join(this, {
       title: `Service "${name}"`,
       claims: [`the name ${name}`],
-      problems: () => [...useProblems(args, uses), ...ownProblems(args, service)],
-      create: (foundation) => createService(args, service, foundation, this),
+      problems: (_, calls) => [...useProblems(args, uses), ...ownProblems(workload, calls)],
     });
     relations.services.push(service);
-    if (isAutoscaled(service)) relations.operators.add("metricsServer");
-    if (service.events?.consumerLag !== undefined) relations.operators.add("keda");
     this.serviceName = name;
-    this.host = `${name}.${relations.namespace}.svc.cluster.local`;
-    this.port = service.port;
+    this.host = `${name}.${workload.namespace}.svc.cluster.local`;
+    this.port = workload.port;
     this.url = `http://${this.host}:${this.port}`;
-    this.agenticService = output((created) => created);
+    this.agenticService = output(({ services }) => present(services[name]));
     this.registerOutputs({ host: this.host });
   }
 
@@ -151,18 +150,13 @@ export class Service extends pulumi.ComponentResource {
   }
 }
 
-const storeKinds = ["database", "cache", "events"] as const;
-
-const isAutoscaled = ({ replicas, events }: DeclaredService): boolean =>
-  replicas.min < replicas.max || events?.consumerLag !== undefined;
-
-function declare(name: string, args: ServiceArgs, uses: readonly Use[]): DeclaredService {
+function declare(name: string, args: ServiceArgs, uses: readonly Use[]): Omit<DeclaredService, keyof Declared> {
+  const { mesh, uses: _uses, replicas: _replicas, bulkhead = Bulkhead.Standard, ...settings } = args;
   const { image, capabilities, owns, externalHosts, health, metricsPath, volumes = [] } = args;
-  const { namespace, protectData } = relationsOf(args.mesh);
+  const database = uses.find((use) => use.kind === "database")?.settings;
   const events = uses.find((use) => use.kind === "events")?.settings;
   const dependencies = uses.flatMap((use) => (use.kind === "service" ? use.settings : []));
-  // The order of `uses` must not change the pod.
-  const stores = storeKinds.flatMap((kind) => uses.find((use) => use.kind === kind)?.targets ?? []);
+  const stores = uses.flatMap(({ kind, targets }) => (kind === "service" ? [] : targets));
   const contract = filledContract(name, {
     version: args.version ?? (typeof image === "string" ? versionOfImage(image) : undefined),
     capabilities,
@@ -174,88 +168,43 @@ function declare(name: string, args: ServiceArgs, uses: readonly Use[]): Declare
     health,
     metricsPath,
   });
-  return {
+  const entities = (database?.entities ?? []).map((entity) => ({
+    name: entity,
+    publishes: commonTypes(entityEvents(entity), contract.publishes),
+  }));
+  const workload: Workload = {
     name,
-    namespace,
+    namespace: relationsOf(mesh).mesh.namespace,
     contract,
     dependencies,
     port: args.port ?? defaultPort,
     protocol: args.protocol ?? Protocol.Http1,
-    bulkhead: args.bulkhead ?? Bulkhead.Standard,
+    bulkhead,
     breaker: filledBreaker(args.breaker ?? {}),
     replicas: replicasOf(args, stores),
-    keepsVolumes: protectData && volumes.length > 0,
-    stores,
-    database: uses.find((use) => use.kind === "database")?.settings,
     cache: uses.find((use) => use.kind === "cache")?.settings,
-    events,
+    consumerLag: events?.consumerLag,
+    settings: { ...settings, bulkhead },
+    hasVolumes: volumes.length > 0,
+    entities,
   };
+  return { workload, stores, database, events };
 }
 
 function replicasOf({ mesh, replicas = {} }: ServiceArgs, stores: readonly pulumi.Resource[]): Replicas {
   if (typeof replicas === "number") return { min: replicas, max: replicas };
-  const limits = stores.flatMap((store) => relationsOf(mesh).stores.get(store)?.usualMaxReplicas ?? []);
+  const limits = relationsOf(mesh)
+    .databases.filter(({ resource }) => stores.includes(resource))
+    .flatMap(({ usualMaxReplicas }) => usualMaxReplicas ?? []);
   const usual = Math.min(defaultReplicas.max, ...limits);
   const { min = defaultReplicas.min, max = Math.max(min, usual) } = replicas;
   return { min, max };
 }
 
-/** The arguments that are known before anything is created. */
-function argumentsOf({ mesh, uses: _uses, ...args }: ServiceArgs, service: DeclaredService): AgenticServiceArgs {
-  const relations = relationsOf(mesh);
-  const { gateway, services, protectData } = relations;
-  const { name, namespace, contract, replicas, bulkhead } = service;
-  const callers: Caller[] = [...callersOf(name, services)];
-  if (gateway !== undefined && relations.routesTo(name).length > 0) callers.push(gatewayCaller(gateway.namespace));
-  return {
-    ...args,
-    namespace,
-    contract,
-    replicas,
-    bulkhead,
-    callers,
-    protectData,
-    isAutoscaled: isAutoscaled(service),
-  };
-}
-
-function createService(
-  args: ServiceArgs,
-  service: DeclaredService,
-  { namespace, operators }: Foundation,
-  parent: Service,
-): AgenticService {
-  const relations = relationsOf(args.mesh);
-  const { name, contract, database } = service;
-  const accesses = service.stores.flatMap((store) => relations.stores.get(store)?.accessOf(service) ?? []);
-  const library = libraryConnection({
-    ...service,
-    targetPort: args.targetPort,
-    callers: callersOf(name, relations.services),
-    routes: relations.routesTo(name),
-    calleeOf: (called) => relations.services.find((each) => each.name === called),
-    entities: (database?.entities ?? []).map((entity) => ({
-      name: entity,
-      publishes: commonTypes(entityEvents(entity), contract.publishes),
-    })),
-  });
-  return new AgenticService(
-    name,
-    {
-      ...argumentsOf(args, service),
-      imagePullSecretName: namespace.imagePullSecretName,
-      stores: [...accesses.flatMap(({ connection }) => connection ?? []), library],
-      consumerLag: accesses.find(({ lag }) => lag !== undefined)?.lag,
-    },
-    // A pod must start after its namespace's policies, or it would be outside the mesh.
-    { parent, dependsOn: [namespace, ...operators.keda, ...accesses.flatMap(({ dependsOn }) => dependsOn)] },
-  );
-}
-
 function useProblems({ mesh }: ServiceArgs, uses: readonly Use[]): ArgumentProblem[] {
   return uses.flatMap(({ kind, targets }, index) => {
     const path = `uses[${index}]`;
-    const problems = relationsOf(mesh).strangerProblems(path, targets);
+    const problems = relationsOf(mesh).otherMeshProblems(path, targets);
     const first = uses.findIndex((use) => use.kind === kind);
     if (kind !== "service" && first < index) {
       problems.push({ path, reason: `is a second entry for ${kind}, after uses[${first}]: put all settings into one` });
@@ -267,10 +216,11 @@ function useProblems({ mesh }: ServiceArgs, uses: readonly Use[]): ArgumentProbl
   });
 }
 
-function ownProblems(args: ServiceArgs, service: DeclaredService): ArgumentProblem[] {
-  const wanted = service.events?.consumerLag;
+function ownProblems(workload: Workload, calls: Calls): ArgumentProblem[] {
+  const { name, namespace, contract, replicas, settings, consumerLag: wanted } = workload;
   // The brokers don't exist yet, and the checks read only the settings.
   const consumerLag = wanted && { ...wanted, bootstrapServers: "", subscriptions: [{ topic: "", group: "" }] };
-  const problems = argumentProblems({ ...argumentsOf(args, service), consumerLag }, service.name);
+  const derived = { namespace, contract, replicas, consumerLag, callers: calls.admittedBy(workload) };
+  const problems = argumentProblems({ ...settings, ...derived, isAutoscaled: isAutoscaled(workload) }, name);
   return problems.map(({ path, reason }) => ({ path: path.replace(/^contract\./, ""), reason }));
 }

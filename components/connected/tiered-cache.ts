@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { cacheUseDefaults, connectionProblems } from "../builder/cache";
 import { CacheEngine } from "../cache/engine";
 import type { CacheUse, RegionalCache } from "../cache/regional-cache";
 import { cacheProblems, type RegionalCacheArgs } from "../cache/settings";
@@ -6,10 +7,9 @@ import type { TierSettings } from "../cache/tiers";
 import type { DataNamespace } from "../data/data-namespace";
 import { applyDefaults } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
-import { cacheUseDefaults, type CacheWiring, connectionProblems, wireCache } from "../wiring/cache";
-import type { Use } from "./uses";
 import type { MemberArgs } from "./mesh";
 import { futureIssuer, inMesh, nameProblems, relationsOf } from "./relations";
+import type { Use } from "./uses";
 
 export interface TieredCacheArgs
   extends MemberArgs, Pick<RegionalCacheArgs, "gibibytes" | "replicas" | "snapshots" | "protectData"> {
@@ -45,42 +45,23 @@ export class TieredCache extends pulumi.ComponentResource {
   constructor(name: string, args: TieredCacheArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:TieredCache", name, {}, inMesh(args.mesh, options));
     const relations = relationsOf(args.mesh);
-    const { mesh: _mesh, namespace = `${relations.namespace}-${name}`, protectData = false, ...settings } = args;
-    const store = {
-      ...settings,
-      engine: CacheEngine.Dragonfly,
-      namespace,
-      protectData,
-      clientsNamespace: relations.namespace,
-    };
-    const { parts, output } = relations.join(this, {
+    const clientsNamespace = relations.mesh.namespace;
+    const { mesh: _mesh, namespace = `${clientsNamespace}-${name}`, protectData = false, ...own } = args;
+    const settings = { ...own, engine: CacheEngine.Dragonfly, namespace, protectData };
+    const output = relations.join(this, {
       title: `TieredCache "${name}"`,
       claims: [`the namespace ${namespace}`, "the mesh's only cache"],
-      problems: () => [
+      problems: ({ workloads }) => [
         ...nameProblems({ name, namespace }),
         // A cache without users is no error, so any name stands for them.
-        ...cacheProblems({ ...store, clients: [name], issuer: futureIssuer }),
-        ...connectionProblems("the store", relations.usersOf(this)),
+        ...cacheProblems({ ...settings, clientsNamespace, clients: [name], issuer: futureIssuer }),
+        ...connectionProblems("the store", workloads),
       ],
-      create: ({ namespace: home, operators, isMonitored, authority }) => {
-        const clients = relations.usersOf(this).map((service) => service.name);
-        const wiring: CacheWiring = {
-          args: { ...store, clients, monitoring: isMonitored ? {} : undefined },
-          countersName: `${name}-counters`,
-          authority: authority(),
-          dependsOn: [home, ...operators.dragonfly, ...operators.certManager, ...operators.prometheus],
-        };
-        return wireCache(name, wiring, { parent: this });
-      },
     });
-    relations.operators.add("dragonfly").add("certManager");
-    relations.cache = { tiers: args.tiers, parts };
-    // A service starts without its cache.
-    relations.stores.set(this, {
-      accessOf: ({ cache }) => ({ connection: cache && parts().cache?.connectionOf(cache), dependsOn: [] }),
-    });
-    this.namespace = output((created) => created.namespace);
-    this.regionalCache = output(({ cache }) => cache);
+    const model = { name, countersName: `${name}-counters`, settings };
+    relations.cache = { resource: this, resourceName: name, model: () => model };
+    this.namespace = output(({ stores }) => stores.cache?.namespace);
+    this.regionalCache = output(({ stores }) => stores.cache?.store);
     this.registerOutputs({});
   }
 

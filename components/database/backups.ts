@@ -69,3 +69,11 @@ export function backupProblems(path: string, backups: BackupArgs): ArgumentProbl
     ...wholeNumberProblems(`${path}.retentionDays`, retentionDays, ...backupRetentionBounds),
   ];
 }
+
+/** An access key of an object store that speaks S3. */
+export interface BucketKey {
+  /** Id of the key. */
+  accessKeyId: pulumi.Input<string>;
+  /** The state always encrypts it. */
+  secretAccessKey: pulumi.Input<string>;
+}

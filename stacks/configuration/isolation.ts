@@ -1,8 +1,8 @@
 import { Isolation } from "../../components";
 import { engineFacts } from "../../components/database/engines";
 import { fieldsOntoDedicatedNodes } from "../../components/service/isolation";
-import type { ConfigurationError } from "./configuration-error";
 import { ClusterSource, type PlatformSections, type Workload } from "../schema";
+import type { ConfigurationError } from "./configuration-error";
 
 type IsolatedService = Pick<Workload, "name" | "isolation" | "ofTeam">;
 
@@ -56,17 +56,6 @@ export function namespaceOf(
   const own = homeOf(services.find(({ name }) => name === service));
   return own === undefined ? namespace : dedicatedNamespace(namespace, own);
 }
-
-/** Namespaces of services that aren't in the shared one, by name. */
-export const namespacesElsewhere = (config: {
-  namespace: string;
-  services: readonly IsolatedService[];
-}): Record<string, string> =>
-  Object.fromEntries(
-    config.services
-      .filter((service) => homeOf(service) !== undefined)
-      .map(({ name }) => [name, namespaceOf(name, config)]),
-  );
 
 /** Settings that a dedicated service can't have, because it would share something. */
 export function isolationErrors(sections: PlatformSections): ConfigurationError[] {

@@ -1,37 +1,19 @@
-import * as pulumi from "@pulumi/pulumi";
-import {
-  type InternalAuthority,
-  type ShardedDatabase,
-  type ShardedDatabaseArgs,
-  type StoreConnection,
-  type TableDefinition,
-} from "../../components";
+import type { TableDefinition } from "../../components";
+import { databaseShape, defaultPool, type RegionDatabase } from "../../components/builder/database";
+import type { DatabaseModel } from "../../components/builder/model";
 import { excessOf } from "../../components/database/pools";
-import { databaseProblems, type DatabaseShape } from "../../components/database/problems";
+import { databaseProblems } from "../../components/database/problems";
 import { reshardErrors } from "../../components/database/shards";
 import { tierLimits } from "../../components/gateway/rate-limits";
 import { bulkheads } from "../../components/mesh/bulkheads";
 import { isSingle } from "../../components/service/autoscaling";
 import { podsInRollout } from "../../components/service/availability";
 import { listPlaces, placed } from "../../components/shared/arguments";
-import { databaseClients, type DatabaseWiring, defaultPool, wireDatabase } from "../../components/wiring/database";
-import type { RegionCloud } from "../foundation/cluster";
-import { clientNamespaces } from "../namespaces";
-import type { EngineSections } from "./engine";
-import { stackEngineOf } from "./engines";
-import { type DatabasePart, databaseParts } from "./parts";
-import { regionLabels } from "../configuration/isolation";
-import { isJob, scheduleOf } from "../configuration/job-sections";
-import { isMonitored } from "../configuration/operator-needs";
-import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
+import { isJob, scheduleOf } from "../configuration/job-sections";
+import type { PlatformConfig } from "../configuration/platform-config";
 import type { DataLayout, LayoutOutput } from "../configuration/previous";
 import { vitessBucket } from "../configuration/vitess-bucket";
-import { contentErrors, keyspacesOf, reshardingsOf, shardLayout } from "./shard-layout";
-import { apartTenants, isolationsOf } from "../tenancy/lifecycle";
-import { withStorageTables } from "../tenancy/storage";
-import { allowancesOf } from "../tenancy/tier-pools";
-import { protectsData } from "../protection";
 import {
   ClusterSource,
   type DatabaseSection,
@@ -40,6 +22,13 @@ import {
   Scope,
   type Workload,
 } from "../schema";
+import { apartTenants, isolationsOf } from "../tenancy/lifecycle";
+import { withStorageTables } from "../tenancy/storage";
+import { allowancesOf } from "../tenancy/tier-pools";
+import type { EngineSections } from "./engine";
+import { stackEngineOf } from "./engines";
+import { type DatabasePart, databaseParts } from "./parts";
+import { contentErrors, keyspacesOf, reshardingsOf, shardLayout } from "./shard-layout";
 
 type DatabaseService = Pick<Workload, "name" | "isolation" | "ofTeam" | "replicas" | "bulkhead" | "database" | "pool">;
 
@@ -55,16 +44,16 @@ const usersOf = (services: readonly DatabaseService[]) =>
     service.database === undefined ? [] : [{ ...service, database: service.database, index }],
   );
 
-/** Arguments of the component, from the section and the services' own settings. */
-function shapeOf(
-  section: DatabaseSection,
-  sections: EngineSections & Pick<PlatformSections, "gateway" | "tenants"> & { services: readonly DatabaseService[] },
+/** One database of a region, from its part of the section. */
+function modelOf(
+  { name, section, services, clientsNamespace }: DatabasePart<DatabaseService>,
+  sections: DatabaseSections,
   region: string,
-  further: FurtherTables,
-): DatabaseShape {
-  const { scope, regions, services, gateway, tenants } = sections;
-  const { engine, size, gibibytes, drillDays, storageClassName } = section;
-  return {
+  furtherTables: FurtherTables,
+): DatabaseModel {
+  const { scope, regions, gateway, tenants } = sections;
+  const { engine, size, gibibytes, drillDays, storageClassName, keyspaces, namespace } = section;
+  const settings = {
     engine,
     size,
     gibibytes,
@@ -74,15 +63,17 @@ function shapeOf(
     tenantIsolations: isolationsOf({ tenants, database: section }),
     storageClassName,
     // A stack with the scope `single` has one region, even if the file names more.
-    regions: scope === Scope.Single ? [region] : regions.map(({ name }) => name),
-    keyspaces: section.keyspaces.map((keyspace) => ({
-      ...keyspace,
-      tables: [...keyspace.tables, ...(further[keyspace.name] ?? [])],
-    })),
-    clients: databaseClients(section, usersOf(services)),
+    regions: scope === Scope.Single ? [region] : regions.map((each) => each.name),
+    keyspaces,
     tiers: tierLimits(gateway?.rateLimits.requestsPerMinute),
     ...stackEngineOf(section).argsOf(section, sections, region),
   };
+  const users = usersOf(services).map((user) => ({
+    ...user,
+    hasOneTier: user.pool !== undefined,
+    environment: tenantEnvironment(user.database.keyspace, section, sections),
+  }));
+  return { name, namespace, clientsNamespace, settings, users, furtherTables, hasEventTables: false };
 }
 
 /** Rules of the database, also together with the services and the last update. */
@@ -104,7 +95,7 @@ export function databaseErrors(
   const errors = databaseParts(database, sections).flatMap((part) => {
     const places = placesOf(part, services);
     return judged.flatMap(({ name }) => {
-      const shape = shapeOf(part.section, { ...sections, services: part.services }, name, tables);
+      const shape = databaseShape(modelOf(part, sections, name, tables));
       const problems = [...databaseProblems(shape), ...contentErrors(previous, shape)];
       return placed({ ...places, ...engine.placesOf?.(name) }, problems);
     });
@@ -194,7 +185,7 @@ function placesOf({ section, services, keyspaceIndexes }: DatabasePart, all: rea
 function tenantEnvironment(
   name: string,
   { keyspaces }: DatabaseSection,
-  { tenants, tenancy }: PlatformConfig,
+  { tenants, tenancy }: DatabaseSections,
 ): Record<string, string> {
   const keyspace = keyspaces.find((each) => each.name === name);
   if (keyspace?.tenantIsolation === undefined || tenants.length === 0) return {};
@@ -202,103 +193,39 @@ function tenantEnvironment(
   return { DATABASE_TENANT_GIBIBYTES: JSON.stringify(Object.fromEntries(limits)) };
 }
 
-interface DatabaseContext {
-  authority: InternalAuthority;
-  /** For resources in the cluster. */
-  inCluster: pulumi.ComponentResourceOptions;
-  /** Resources that must exist before: the services' namespace, and operators. */
-  dependsOn: pulumi.Resource[];
-  cloud?: RegionCloud;
-}
-
-/** Connection for a service that uses the database. Undefined for others. */
-export interface RegionDatabase {
-  /** The shared database, or a dedicated one if there is no other. */
-  component: ShardedDatabase;
-  /** Undefined for a service without one. */
-  databaseOf(service: DatabaseService): ShardedDatabase | undefined;
-  keyspaces: ShardedDatabaseArgs["keyspaces"];
-  /** For the stack's layout. */
-  layout: Pick<LayoutOutput, "shards" | "reshardings" | "singleRegion">;
-  connectionOf(service: DatabaseService): StoreConnection | undefined;
-}
-
-/** Creates a region's databases: the shared one, and one for each dedicated service. */
-export function buildDatabases(
+/** A region's databases: the shared one, and one for each dedicated service. */
+export function databaseModels(
   section: DatabaseSection,
   config: PlatformConfig,
   region: RegionSection,
-  context: DatabaseContext,
-  further: FurtherTables = {},
-): RegionDatabase {
-  const parts = databaseParts(section, config);
-  const built = parts.map((part) => ({
-    users: part.services.map(({ name }) => name),
-    ...buildDatabase(part, config, region, context, withStorageTables(further, config)),
-  }));
-  const [first] = built;
-  if (first === undefined) throw new pulumi.RunError("database: has no keyspaces");
-  const databaseOf: RegionDatabase["databaseOf"] = ({ name, database: used }) =>
-    used && built.find(({ users }) => users.includes(name))?.component;
-  const reshardings = built.flatMap((part) => Object.entries(part.reshardings));
-  const singleRegion = parts
+  further: FurtherTables,
+): DatabaseModel[] {
+  const tables = withStorageTables(further, config);
+  const accessKeyId = vitessBucket(config)?.accessKeyId;
+  const secretAccessKey = config.secrets.databaseBackupKey ?? "";
+  const bucketKey = accessKeyId === undefined ? undefined : { accessKeyId, secretAccessKey };
+  const isOnAws = config.cluster.source === ClusterSource.Eks;
+  return databaseParts(section, config).map((part) => {
+    const model = modelOf(part, config, region.name, tables);
+    const ofAws = isOnAws ? stackEngineOf(section).onAws?.(part, config, model.settings) : undefined;
+    return { ...model, bucketKey, ...ofAws };
+  });
+}
+
+/** How the databases are divided, for the stack's layout. */
+export function databaseLayout(
+  config: PlatformConfig,
+  built: readonly RegionDatabase[],
+): Pick<LayoutOutput, "shards" | "reshardings" | "singleRegion"> {
+  const { database: section } = config;
+  if (section === undefined) return { shards: {} };
+  const reshardings = built.flatMap(({ shape, component }) => Object.entries(reshardingsOf(shape, component)));
+  const singleRegion = databaseParts(section, config)
     .filter((part) => stackEngineOf(section).isGlobal?.(part.section.keyspaces, config) === false)
     .map(({ name }) => name);
   return {
-    component: first.component,
-    databaseOf,
-    keyspaces: first.keyspaces,
-    layout: {
-      shards: shardLayout(section),
-      ...(reshardings.length === 0 ? {} : { reshardings: Object.fromEntries(reshardings) }),
-      ...(singleRegion.length === 0 ? {} : { singleRegion }),
-    },
-    connectionOf: (service) => {
-      const { name, database: used, pool } = service;
-      const connection = databaseOf(service)?.connectionOf(name);
-      if (used === undefined || connection === undefined) return undefined;
-      const { DATABASE_POOL_BY_TIER: byTier, ...environment } = connection.environment;
-      return {
-        ...connection,
-        environment: {
-          ...environment,
-          // A tier's own pool has only its tenants, so nothing is divided.
-          ...(byTier === undefined || pool !== undefined ? {} : { DATABASE_POOL_BY_TIER: byTier }),
-          ...tenantEnvironment(used.keyspace, section, config),
-        },
-      };
-    },
+    shards: shardLayout(section),
+    ...(reshardings.length === 0 ? {} : { reshardings: Object.fromEntries(reshardings) }),
+    ...(singleRegion.length === 0 ? {} : { singleRegion }),
   };
-}
-
-function buildDatabase(
-  part: DatabasePart,
-  config: PlatformConfig,
-  region: RegionSection,
-  { authority, inCluster, dependsOn, cloud }: DatabaseContext,
-  further: FurtherTables,
-): Pick<RegionDatabase, "component" | "keyspaces"> & Required<Pick<LayoutOutput, "reshardings">> {
-  const { name, section, services, clientsNamespace } = part;
-  const shape = shapeOf(section, { ...config, services }, region.name, further);
-  const accessKeyId = vitessBucket(config)?.accessKeyId;
-  const wiring: DatabaseWiring = {
-    args: {
-      ...shape,
-      namespace: section.namespace,
-      clientsNamespace,
-      ...clientNamespaces({ namespace: config.namespace, services }),
-      protectData: protectsData(config),
-      isMonitored: isMonitored(config),
-      runbooksUrl: config.observability?.runbooksUrl,
-    },
-    authority,
-    labels: regionLabels(config.environment, region.name),
-    bucketKey:
-      accessKeyId === undefined ? undefined : { accessKeyId, secretAccessKey: config.secrets.databaseBackupKey ?? "" },
-    dependsOn,
-    onAws:
-      cloud && ((args, namespace) => stackEngineOf(section).buildOnAws?.({ part, config, args, cloud, namespace })),
-  };
-  const { database: component } = wireDatabase(name, wiring, inCluster);
-  return { component, keyspaces: shape.keyspaces, reshardings: reshardingsOf(shape, component) };
 }

@@ -1,8 +1,7 @@
-import { DatabaseEngine, type PostgresBackups, type PostgresRestore, RdsPostgres } from "../../components";
+import { DatabaseEngine, type PostgresBackups, type PostgresRestore } from "../../components";
 import { regionProblems } from "../../components/database/amazon-rds/authorities";
 import { rdsProblems } from "../../components/database/postgres/rds/rds-postgres";
 import { connectionLimit } from "../../components/database/postgres/sizes";
-import { Bulkhead, priorityClassName } from "../../components/mesh/bulkheads";
 import { placed } from "../../components/shared/arguments";
 import { deletionArgs, isProduction } from "../protection";
 import { ClusterSource, type DatabaseSection, type PlatformSections, Scope } from "../schema";
@@ -75,8 +74,6 @@ export const postgresInStack: StackEngine = {
       restore: restoreIn(region, postgres, sections),
     },
     isOnAws: sections.cluster.source === ClusterSource.Eks,
-    // With the scope `services` the cluster may have no such class, and the services have no priority either.
-    priorityClassName: sections.scope === Scope.Services ? undefined : priorityClassName(Bulkhead.Critical),
   }),
   errors: ({ gibibytes }, { cluster, environment, regions }) =>
     cluster.source === ClusterSource.Eks
@@ -89,27 +86,19 @@ export const postgresInStack: StackEngine = {
         ])
       : [],
   connectionLimit: ({ size, postgres }, isOnAws) => connectionLimit(size, isOnAws, postgres.instanceClass),
-  buildOnAws: ({ part: { name, section }, config, args, cloud }) => {
+  onAws: ({ section }, config, { postgres, region }) => {
     const { environment, regions } = config;
-    const { region, cidrBlock, vpcId, dataSubnetIds: subnetIds, alarmTopicArn, logs, options } = cloud;
-    const place = regions.findIndex((each) => each.name === args.region);
-    const rds = new RdsPostgres(
-      name,
-      {
-        ...args.postgres,
-        identifier: identifierOf(environment, args.region),
-        placement: { region, cidrBlock, vpcId, subnetIds },
-        size: section.size,
-        instanceClass: section.postgres.instanceClass,
-        minorVersion: section.postgres.minorVersion,
-        gibibytes: section.gibibytes,
-        ...deletionArgs(config),
-        night: { place, longitude: regions[place]?.location?.longitude },
-        alarmTopicArn,
-        logs,
-      },
-      options,
-    );
-    return { args: { rds: rds.connection }, dependsOn: [rds] };
+    const place = regions.findIndex(({ name }) => name === region);
+    const rds = {
+      ...postgres,
+      identifier: identifierOf(environment, region),
+      size: section.size,
+      instanceClass: section.postgres.instanceClass,
+      minorVersion: section.postgres.minorVersion,
+      gibibytes: section.gibibytes,
+      ...deletionArgs(config),
+      night: { place, longitude: regions[place]?.location?.longitude },
+    };
+    return { rds };
   },
 };

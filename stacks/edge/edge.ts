@@ -1,15 +1,17 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
 import { DatabaseEdge, type EdgeWorkerArgs } from "../../components";
-import { type EdgeWiring, type wireAssets, wireEdge } from "../../components/wiring/edge";
+import type { buildAssets, RegionEdge } from "../../components/builder/edge";
+import type { EdgeModel } from "../../components/builder/model";
+import type { Place } from "../../components/builder/placement";
 import type { PlatformConfig } from "../configuration/platform-config";
-import { r2Provider, StaticFiles } from "./files";
-import type { ReleaseStore } from "./purges";
-import { behaviourOf, located, ownHosts } from "./plan";
 import { flagArgs } from "../flags";
 import { protectsData } from "../protection";
 import type { EdgeSection } from "../schema";
 import { tenantArgs } from "../tenancy/tenants";
+import { r2Provider, StaticFiles } from "./files";
+import { behaviourOf, located, ownHosts } from "./plan";
+import type { ReleaseStore } from "./purges";
 
 export interface EdgeOutputs {
   /** Name of the bucket of static assets. */
@@ -20,30 +22,18 @@ export interface EdgeOutputs {
   releaseStore?: ReleaseStore;
 }
 
-/**
- * Creates everything in front of the regions.
- *
- * @param addressOf returns the DNS name or IP address of a region's gateway
- */
-export function buildEdge(
-  edge: EdgeSection,
-  config: PlatformConfig,
-  accountId: string,
-  addressOf: (region: string) => pulumi.Input<string>,
-): EdgeOutputs {
+export function edgeModel(edge: EdgeSection, config: PlatformConfig, accountId: string): EdgeModel {
   const { secrets } = config;
   const { edgeClientKey: privateKey, edgeLogsKey } = secrets;
   const { assetsHost, canary, logs, clientCertificate: certificate } = edge;
   const { plan, requestsPerTenSeconds, robots, machinePaths, allowedWorkerZones, owasp, workersDomain } = edge;
-  const options = { providers: [new cloudflare.Provider("cloudflare", {})] };
   const behaviour = behaviourOf(edge, config);
-  const wiring: EdgeWiring = {
+  return {
     ...accountOf(config, accountId),
     healthPath: edge.healthPath,
     notificationEmail: edge.notificationEmail,
     regions: located(config).map((region) => ({
       ...region,
-      address: addressOf(region.name),
       isDrained: edge.drained.includes(region.name),
       shedPercent: edge.shedPercent[region.name] ?? 0,
     })),
@@ -71,16 +61,31 @@ export function buildEdge(
       zone: edge.zone,
       isRouted: !edge.isBypassed,
       bypassedHosts: [...(assetsHost === undefined ? [] : [assetsHost]), ...edge.otherHosts],
-      ...buildDatabases(edge, config, accountId, options),
       moduleDirectory: config.directory,
       canary,
       logs: logs === undefined || edgeLogsKey === undefined ? undefined : { ...logs, secretAccessKey: edgeLogsKey },
     },
   };
-  const { assets, tenants: directory, worker } = wireEdge("edge", wiring, options);
+}
+
+/** Creates Cloudflare's provider. */
+export const edgePlace = (): Place => ({
+  name: "edge",
+  options: { providers: [new cloudflare.Provider("cloudflare", {})] },
+});
+
+/** Uploads the static files, and returns the edge's outputs. */
+export function finishEdge(
+  { assets, tenants: directory, worker }: RegionEdge,
+  edge: EdgeSection,
+  config: PlatformConfig,
+  accountId: string,
+): EdgeOutputs {
+  const { secrets } = config;
   const store = { accountId, namespaceId: directory.namespaceId };
   if (edge.files !== undefined && secrets.edgeFilesKey !== undefined) {
-    const providers = [...options.providers, r2Provider(accountId, edge.files.accessKeyId, secrets.edgeFilesKey)];
+    const ofCloudflare = worker.getProvider("cloudflare:index/worker:Worker") ?? [];
+    const providers = [ofCloudflare, r2Provider(accountId, edge.files.accessKeyId, secrets.edgeFilesKey)].flat();
     new StaticFiles(
       "files",
       { ...store, bucketName: assets.bucketName, files: config.staticFiles, worker },
@@ -95,11 +100,11 @@ export function buildEdge(
 }
 
 /** Hyperdrive for the database that modules read, and for each region's own replica. */
-function buildDatabases(
+export function buildHyperdrives(
   { database }: EdgeSection,
   { environment, secrets: { edgeDatabasePassword: password } }: PlatformConfig,
   accountId: string,
-  options: pulumi.ComponentResourceOptions,
+  { options }: Place,
 ): Pick<EdgeWorkerArgs, "databaseConfigurationId" | "regionDatabaseIds"> {
   if (database === undefined || password === undefined) return {};
   const { regionHosts = {}, ...settings } = database;
@@ -114,9 +119,8 @@ function buildDatabases(
 }
 
 /** What all of the stack's stores at Cloudflare have in common. */
-export const accountOf = (config: PlatformConfig, accountId: string): Parameters<typeof wireAssets>[0] => ({
+export const accountOf = (config: PlatformConfig, accountId: string): Parameters<typeof buildAssets>[0] => ({
   accountId,
-  prefix: "",
   environment: config.environment,
   protectData: protectsData(config),
 });

@@ -1,4 +1,7 @@
-import { type EdgeBehaviour, type EdgeRegionSettings, type EdgeRoute } from "../../components";
+import type { EdgeBehaviour, EdgeRegionSettings, EdgeRoute } from "../../components";
+import { tokensOf } from "../../components/builder/edge";
+import { hostProblems } from "../../components/builder/edge-hosts";
+import { cachePathProblems, edgeRoutes, nearestOf, withCachePaths } from "../../components/builder/edge-routes";
 import { databaseEdgeProblems } from "../../components/database/database-edge";
 import { balancerProblems } from "../../components/edge/edge-load-balancer";
 import { moduleRoute } from "../../components/edge/edge-modules";
@@ -7,14 +10,11 @@ import { zoneProblems } from "../../components/edge/edge-zone";
 import { originHost } from "../../components/edge/region";
 import { coversPath } from "../../components/edge/worker/requests";
 import { placed } from "../../components/shared/arguments";
-import { tokensOf } from "../../components/wiring/edge";
-import { cachePathProblems, edgeRoutes, nearestOf, withCachePaths } from "../../components/wiring/edge-routes";
-import { hostProblems } from "../../components/wiring/edge-hosts";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { type EdgeSection, type PlatformSections, Scope, type SecretKey } from "../schema";
-import { modulePathErrors } from "./modules";
 import { secretErrors } from "../secrets/secrets";
 import type { EdgeContext } from "../tenancy/tenants";
+import { modulePathErrors } from "./modules";
 
 type EdgeSections = Pick<PlatformSections, "regions" | "services" | "cache" | "gateway" | "tenancy" | "edge" | "teams">;
 

@@ -2,18 +2,16 @@ import * as pulumi from "@pulumi/pulumi";
 import {
   ArchiveDelivery,
   EventArchive,
-  type EventBus,
   EventBusEngine,
   PodRole,
-  type RemoteStorage,
   type TopicDeclaration,
   TopicKind,
 } from "../../components";
-import type { ForceDestroyArgs } from "../../components/shared/protection";
+import type { RegionArchive } from "../../components/builder/events";
 import { defaultExpiryDays } from "../../components/events/event-archive";
-import type { ArchivedTopic } from "../../components/events/engine";
 import { brokerAccount } from "../../components/events/strimzi/cluster";
-import type { RegionCloud } from "../foundation/cluster";
+import type { RegionCloud } from "../../components/foundation/region-cloud";
+import type { ForceDestroyArgs } from "../../components/shared/protection";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { bucketAddress } from "../configuration/stored-volumes";
 import { ClusterSource, type EventArchiveSection, type EventsSection, type PlatformSections } from "../schema";
@@ -73,16 +71,6 @@ export function eventArchiveWarnings({ eventArchive, events }: PlatformSections,
   const { bucket } = eventArchive;
   if (bucket === undefined || bucketAddress(bucket.name, bucket.endpoint) === stored) return [];
   return [`eventArchive.bucket: has changed, but ${only}: copy its objects before this update, and again after it`];
-}
-
-export interface RegionArchive {
-  /** Setting for the bus. */
-  remoteStorage?: RemoteStorage;
-  isArchived: boolean;
-  /** Resources that must exist before brokers start. */
-  dependsOn: pulumi.Resource[];
-  /** Starts the archiving. The bus must exist, with all its topics except those for retries and dead letters. */
-  deliver(bus: EventBus, topics: ArchivedTopic[]): void;
 }
 
 /** Settings of the bus that the archive needs. */

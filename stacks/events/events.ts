@@ -1,33 +1,18 @@
-import type * as pulumi from "@pulumi/pulumi";
-import {
-  type AwsPlacement,
-  type EventBusArgs,
-  EventBusEngine,
-  EventMirror,
-  type EventPlan,
-  IssuerKind,
-  type IssuerReference,
-  registryContract,
-} from "../../components";
+import { type EventBusArgs, EventBusEngine, type EventPlan, IssuerKind, registryContract } from "../../components";
+import type { EventsModel } from "../../components/builder/model";
 import { eventBusProblems } from "../../components/events/event-bus";
 import { eventPlan, eventProblems } from "../../components/events/event-plan";
 import { connectionWarning } from "../../components/events/msk/connections";
 import { operatorName } from "../../components/events/operator-rights";
 import { partitionsFor } from "../../components/events/topics";
 import { listPlaces, placed } from "../../components/shared/arguments";
-import { type EventsWiring, type WiredEvents, wireEvents } from "../../components/wiring/events";
-import type { RegionCloud } from "../foundation/cluster";
-import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
+import type { PlatformConfig } from "../configuration/platform-config";
+import type { DataLayout } from "../configuration/previous";
 import { eventDeclarations } from "../entities";
-import type { RegionArchive } from "./archive";
-import { namespaceOf, regionLabels } from "../configuration/isolation";
-import { clientNamespaces } from "../namespaces";
-import { podRole } from "../foundation/pod-role";
+import { ClusterSource, type EventsSection, type PlatformSections, type RegionSection } from "../schema";
 import { copiedPlan, isCopied, keptElsewhereErrors, regionalAccess, regionErrors, sourcesOf } from "./regions";
 import { strimziErrors } from "./strimzi";
-import type { DataLayout } from "../configuration/previous";
-import { ClusterSource, type EventsSection, type PlatformSections, type RegionSection } from "../schema";
 
 /** Rules of topics, also together with services, regions and the last update. */
 export function eventsErrors(sections: PlatformSections, previous: DataLayout): ConfigurationError[] {
@@ -105,9 +90,6 @@ export function eventsWarnings(sections: PlatformSections): string[] {
   return reason === undefined ? [] : [`events: ${reason}`];
 }
 
-/** Name of the component, and prefix of its resources' names. */
-export const busName = "events";
-
 const noPlacement = { region: "", cidrBlock: "", vpcId: "", subnetIds: [], clusterName: "" };
 
 type BusArgs = Pick<
@@ -128,108 +110,35 @@ function busArgs(events: EventsSection, { clients }: EventPlan, clientsNamespace
   };
 }
 
-/** Settings that can differ between regions. */
-function regionArgs(
-  events: EventsSection,
-  region: string,
-  cloud: RegionCloud | undefined,
-): Pick<EventBusArgs, "isShared" | "recovery" | "alarmTopicArn" | "logs"> {
-  const isShared = isCopied(events, region);
-  const alarmTopicArn = events.alarmTopics[region] ?? cloud?.alarmTopicArn;
-  return {
-    isShared,
-    // On Strimzi copies lag by at most this before MirrorBehind fires, and consumers must then be switched to them. MSK
-    // guarantees nothing for its Replicator, and a stopped one may report no latency.
-    recovery: isShared && events.engine === EventBusEngine.Strimzi ? { pointSeconds: 60, timeSeconds: 900 } : undefined,
-    alarmTopicArn,
-    logs: cloud?.logs,
-  };
-}
-
-export interface EventsOptions {
-  /** For resources in the cluster, after the services' namespace. */
-  inCluster: pulumi.ComponentResourceOptions & { dependsOn: pulumi.Resource[] };
-  /** Where MSK runs. */
-  cloud?: RegionCloud;
-  /** Issuer of the region's `InternalAuthority`. */
-  issuer: IssuerReference;
-  /** Whether resources with messages are protected from deletion. */
-  protectData: boolean;
-  /** Operators that must exist before: Strimzi, cert-manager and KEDA. */
-  operators: pulumi.Resource[];
-  /** Resources that monitors and alerts need. Default: there is no Prometheus. */
-  prometheus?: pulumi.Resource[];
-  /** Archive for event stores. Default: none. */
-  archive?: RegionArchive;
-}
-
-export interface Events extends WiredEvents {
-  plan: EventPlan;
-  /** Partitions by topic, for the stack's layout. */
-  partitions: Record<string, number>;
-}
-
-/** Creates a region's event bus, with the topics and clients that the services' contracts need. */
-export function buildEvents(
-  section: EventsSection,
-  config: PlatformConfig,
-  region: RegionSection,
-  options: EventsOptions,
-): Events {
-  const { inCluster, cloud, issuer, protectData, operators, prometheus, archive } = options;
-  const { topics: declared, contracts } = eventDeclarations(config);
-  const plan = eventPlan(declared, contracts);
+export function eventsModel(section: EventsSection, config: PlatformConfig, region: RegionSection): EventsModel {
+  const { engine, namespace, kafkaVersion, brokers, quotas, alarmTopics } = section;
+  const { topics, contracts } = eventDeclarations(config);
   const sources = sourcesOf(section, config, region);
-  const wiring: EventsWiring = {
-    args: {
-      ...busArgs(section, plan, config.namespace),
-      ...regionArgs(section, region.name, cloud),
-      ...clientNamespaces(config),
-      namespace: section.namespace,
-      issuer,
-      protectData,
-      isArchived: archive?.isArchived ?? false,
-      remoteStorage: archive?.remoteStorage,
-      placement: cloud && placementIn(cloud),
+  const isShared = isCopied(section, region.name);
+  // On Strimzi copies lag by at most this before MirrorBehind fires, and consumers must then be switched to them. MSK
+  // guarantees nothing for its Replicator, and a stopped one may report no latency.
+  const recovery = isShared && engine === EventBusEngine.Strimzi ? { pointSeconds: 60, timeSeconds: 900 } : undefined;
+  const ofRegion = { isShared, recovery, alarmTopicArn: alarmTopics[region.name] };
+  const replicated = (): EventPlan => copiedPlan(section, eventPlan(topics, contracts));
+  return {
+    name: "events",
+    settings: {
+      engine,
+      namespace,
+      kafkaVersion,
+      brokers,
+      quotas,
+      ...ofRegion,
       ...regionalAccess(section, config, region),
     },
-    prefix: "",
-    plan,
-    services: config.services,
-    // The registry keeps its schemas in the bus, unless it has a database.
+    topics,
+    contracts,
     furtherClients: registryClients(config),
-    labels: regionLabels(config.environment, region.name),
     redriveImage: section.redrive?.image,
-    dependsOn: [...inCluster.dependsOn, ...operators, ...(archive?.dependsOn ?? [])],
-    // AWS' resources outlive the cluster, so Pulumi must not treat them as deleted with it.
-    busOptions: section.engine === EventBusEngine.Msk ? cloud?.options : undefined,
-    alerts: prometheus && {
-      dependsOn: prometheus,
-      runbooksUrl: config.observability?.runbooksUrl,
-      mirroredRegions: sources.map((source) => source.region),
-    },
+    mirror: sources.length === 0 ? undefined : { region: region.name, sources, plan: replicated() },
   };
-  const wired = wireEvents(busName, wiring, inCluster);
-  const { bus, topics, operator } = wired;
-  if (cloud !== undefined) {
-    // The services' own roles are created with the services, because a ServiceAccount can have only one.
-    const services = new Set(config.services.map(({ name }) => name));
-    for (const client of plan.clients.filter(({ service }) => !services.has(service))) {
-      podRole(client.service, namespaceOf(client.service, config), [bus.connectionOf(client)], cloud);
-    }
-    if (operator !== undefined) podRole(operatorName, config.namespace, [operator.connection], cloud);
-  }
-  archive?.deliver(bus, topics);
-  if (sources.length > 0) {
-    new EventMirror("mirror", { bus, region: region.name, sources, plan: copiedPlan(section, plan) }, wired.busOptions);
-  }
-  const partitions = Object.fromEntries(topics.map(({ name, resource }) => [name, resource.partitions]));
-  return { ...wired, plan, partitions };
 }
 
+/** The registry keeps its schemas in the bus, unless it has a database. */
 const registryClients = ({ schemaRegistry }: PlatformConfig): string[] =>
   schemaRegistry === undefined || schemaRegistry.database !== undefined ? [] : [registryContract.name];
-
-function placementIn({ region, cidrBlock, vpcId, dataSubnetIds, clusterName }: RegionCloud): AwsPlacement {
-  return { region, cidrBlock, vpcId, subnetIds: dataSubnetIds, clusterName };
-}

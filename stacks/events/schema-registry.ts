@@ -9,15 +9,15 @@ import {
   SchemaRegistry,
   type StoreConnection,
 } from "../../components";
+import type { RegionEvents } from "../../components/builder/events";
 import { Bulkhead } from "../../components/mesh/bulkheads";
 import type { ServiceNode } from "../../components/service/contract-graph";
-import { buildClusterSecret } from "../secrets/cluster-secrets";
-import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import { platformSchemas } from "./schemas";
-import type { Events } from "./events";
-import { callersFrom } from "../namespaces";
+import { namespaceOf } from "../configuration/isolation";
+import type { PlatformConfig } from "../configuration/platform-config";
 import type { PlatformSections, SchemaRegistrySection } from "../schema";
+import { buildClusterSecret } from "../secrets/cluster-secrets";
+import { platformSchemas } from "./schemas";
 
 /** The registry as a service in the graph of contracts, if there is one. Services that depend on it may read it. */
 export function registryNodes({ schemaRegistry }: Pick<PlatformSections, "schemaRegistry">): ServiceNode[] {
@@ -56,7 +56,7 @@ export interface SchemaRegistryOptions {
   /** Name of the region. */
   region: string;
   namespace: pulumi.Input<string>;
-  events: Events;
+  events: RegionEvents;
   /** For resources in the cluster, after the services' namespace. */
   inCluster: pulumi.ComponentResourceOptions;
   protectData: boolean;
@@ -69,6 +69,10 @@ export function buildSchemaRegistry(
 ): void {
   const { namespace } = context;
   const { storage, options } = storageOf(section, config, context);
+  const readers = callersOf(registryContract.name, config.services).map((caller) => {
+    const home = namespaceOf(caller.service, config);
+    return home === config.namespace ? caller : { ...caller, namespace: home };
+  });
   new SchemaRegistry(
     registryContract.name,
     {
@@ -76,7 +80,7 @@ export function buildSchemaRegistry(
       storage,
       schemas: platformSchemas(config),
       replicas: section.replicas,
-      readers: callersFrom(registryContract.name, callersOf(registryContract.name, config.services), config),
+      readers,
     },
     options,
   );

@@ -1,7 +1,7 @@
 import type * as aws from "@pulumi/aws";
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import type { Cluster, DataKeys, LogKeeping } from "../../components";
+import type { Host } from "../../components/builder/placement";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { PlatformSections, RegionSection } from "../schema";
 
@@ -21,43 +21,13 @@ export interface SourceDefinition {
   ) => RegionCluster;
 }
 
-export interface RegionCluster {
+export interface RegionCluster extends Host {
   /** Name of the EKS cluster, or the kubeconfig's context. */
   name: pulumi.Output<string> | string;
   /** The same as in the options, for resources of the user's program. */
   providers: { kubernetes: kubernetes.Provider; aws?: aws.Provider };
-  /** For resources in the cluster, which are deleted with it. */
-  options: pulumi.ComponentResourceOptions;
-  /** For resources that also have a part outside the cluster, such as a load balancer. They must be deleted before it. */
-  withCloudObjects: pulumi.ComponentResourceOptions;
-  /** Resources that must exist before all others in the cluster. */
-  defaults: pulumi.Resource[];
   /** Without credentials. Only if the platform created the cluster. */
   kubeconfig?: pulumi.Output<string>;
-  /** AWS resources for managed stores. Only if the platform created the cluster. */
-  cloud?: RegionCloud;
-}
-
-export interface RegionCloud {
-  /** With the region's AWS provider. */
-  options: pulumi.ComponentResourceOptions;
-  /** AWS region. */
-  region: string;
-  /** IPv4 block of the VPC. */
-  cidrBlock: string;
-  vpcId: pulumi.Output<string>;
-  /** One in each zone, without a route to the internet. */
-  dataSubnetIds: pulumi.Output<string>[];
-  /** Name of the EKS cluster. */
-  clusterName: pulumi.Output<string>;
-  /** Settings of each dedicated service's nodes, by its name. */
-  dedicatedNodes: Cluster["dedicatedNodes"];
-  /** Retention of logs. Default: each component's own. */
-  logs?: LogKeeping;
-  /** Keys by class of data. Undefined if the configuration has none. */
-  keys?: DataKeys;
-  /** SNS topic for alarms that have none of their own; undefined where the configuration has no receiver. */
-  alarmTopicArn?: pulumi.Output<string>;
 }
 
 /**

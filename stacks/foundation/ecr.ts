@@ -2,15 +2,15 @@ import * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
 import { ImageRepositories } from "../../components";
 import { repositoryProblems } from "../../components/foundation/image-repositories";
+import type { RegionCloud } from "../../components/foundation/region-cloud";
 import { placed } from "../../components/shared/arguments";
-import type { ConfigurationError } from "../configuration/configuration-error";
 import { isAwaited } from "../../stack-file/images";
+import type { ConfigurationError } from "../configuration/configuration-error";
 import { isJob } from "../configuration/job-sections";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { deletionArgs } from "../protection";
 import { ownName, readOutputs } from "../references";
 import { ClusterSource, type PlatformSections, type RegionSection, Scope } from "../schema";
-import type { RegionCloud } from "./cluster";
 
 export interface EcrOutput {
   /** For `omega-platform build --registry`. Only of the first region, which has the repositories. */

@@ -1,21 +1,16 @@
 import * as pulumi from "@pulumi/pulumi";
 import { ExternalProtocol, ExternalStore, type StoreConnection, type StoreEndpoint } from "../../components";
+import type { RegionNamespaces } from "../../components/builder/namespaces";
+import type { RegionStores } from "../../components/builder/stores";
+import type { WorkloadExtensions } from "../../components/builder/workloads";
 import { maxProxyConnections } from "../../components/mesh/bulkheads";
 import { externalHostProblems } from "../../components/mesh/external-host";
 import { stackFileError } from "../configuration/configuration-error";
 import { hasMesh } from "../configuration/operator-needs";
 import type { PlatformConfig } from "../configuration/platform-config";
-import type { RegionNamespaces } from "../namespaces";
 import type { Workload } from "../schema";
-import type { RegionStores } from "../stores";
 import type { Link, LinkContext, LinkHost, Links, PlatformArgs } from "./link";
 import { linkUseErrors, programError, readLinks } from "./rules";
-
-/** The stores of a region, and the links as further ones. */
-export interface LinkedStores extends RegionStores {
-  /** Secret variables of a service's links. */
-  linkedSecretsOf(service: Workload): Record<string, pulumi.Input<string>>;
-}
 
 interface Place {
   context: LinkContext;
@@ -29,43 +24,43 @@ interface Place {
  *
  * @throws pulumi.RunError with all errors of the links, or of their use in the stack file
  */
-export function withLinks(
-  stores: RegionStores,
+export function buildLinks(
+  stores: Pick<RegionStores, "connectionsOf">,
   { links: given = {} }: PlatformArgs,
   config: PlatformConfig,
   { context, namespaces, options }: Place,
-): LinkedStores {
+): Required<Omit<WorkloadExtensions, "dependsOn">> {
   const links = readLinks(typeof given === "function" ? given(context) : given);
-  const errors = linkUseErrors(links, config, (service) => stores.connectionsOf(service));
+  const errors = linkUseErrors(links, config, ({ name }) => stores.connectionsOf(name));
   if (errors.length > 0) throw stackFileError(config.stack, errors);
+  const byName = new Map(config.services.map((service) => [service.name, service]));
+  const named = (...names: string[]): Workload[] => names.flatMap((name) => byName.get(name) ?? []);
   const entries = new Map<string, pulumi.Resource[]>();
-  for (const { namespaceName: namespace, services, prefix } of hasMesh(config) ? namespaces.homes : []) {
-    const made = hostsOf(services, links).map(
-      ({ link, index, host }) =>
-        new ExternalStore(`${prefix}link-${link}-${index}`, { namespace, endpoint: endpointOf(link, host) }, options),
-    );
-    for (const { name } of services) entries.set(name, made);
+  for (const { namespace: home, workloads, prefix } of hasMesh(config) ? namespaces.homes : []) {
+    const names = workloads.map(({ name }) => name);
+    const made = hostsOf(named(...names), links).map(({ link, index, host }) => {
+      const args = { namespace: home.namespaceName, endpoint: endpointOf(link, host) };
+      return new ExternalStore(`${prefix}link-${link}-${index}`, args, options);
+    });
+    for (const name of names) entries.set(name, made);
   }
   return {
-    ...stores,
-    connectionsOf: (service) => {
-      const hosts = hostsOf([service], links);
-      const all = [...stores.connectionsOf(service)];
-      for (const [name, link] of usedBy([service], links)) {
+    connectionsOf: (workload) => {
+      const hosts = hostsOf(named(workload), links);
+      const ofStores = stores.connectionsOf(workload);
+      const ofLinks: StoreConnection[] = [];
+      for (const [name, link] of usedBy(named(workload), links)) {
         const isNew = ([variable]: [string, unknown]) =>
-          all.every(({ environment }) => !Object.hasOwn(environment, variable));
+          [...ofStores, ...ofLinks].every(({ environment }) => !Object.hasOwn(environment, variable));
         const variables = Object.fromEntries(Object.entries(link.variables ?? {}).filter(isNew));
         const own = hosts.flatMap((each) => (each.link === name ? [each.host] : []));
-        all.push(connectionOf(name, { ...link, variables, hosts: own }));
+        ofLinks.push(connectionOf(name, { ...link, variables, hosts: own }));
       }
-      return all;
+      return ofLinks;
     },
-    requiredBy: (service) => [
-      ...stores.requiredBy(service),
-      ...(hostsOf([service], links).length === 0 ? [] : (entries.get(service.name) ?? [])),
-    ],
-    linkedSecretsOf: (service) =>
-      Object.fromEntries(usedBy([service], links).flatMap(([, { secrets = {} }]) => Object.entries(secrets))),
+    requiredBy: (workload) => (hostsOf(named(workload), links).length === 0 ? [] : (entries.get(workload) ?? [])),
+    secretsOf: (workload) =>
+      Object.fromEntries(usedBy(named(workload), links).flatMap(([, { secrets = {} }]) => Object.entries(secrets))),
   };
 }
 

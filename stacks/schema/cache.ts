@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { CacheEngine, CacheProfile } from "../../components";
+import { cacheUseDefaults } from "../../components/builder/cache";
 import { defaultEcpuPerSecond, ecpuBounds } from "../../components/cache/elasticache/engine";
 import { cacheBounds, cacheDefaults } from "../../components/cache/settings";
 import { snapshotMinutesBounds, snapshotVolumeBounds } from "../../components/cache/snapshots";
 import { defaultTiers, earlyRefreshBounds, tierBounds } from "../../components/cache/tiers";
-import { cacheUseDefaults } from "../../components/wiring/cache";
 import { argumentsOf, namespaceFor, storageClassName, whole, within } from "./common";
 
 const tier = (name: keyof typeof tierBounds) => whole(tierBounds[name]).default(defaultTiers[name]);

@@ -63,7 +63,17 @@ export function buildExternalSecret(
 }
 
 /** Keeps a service's earlier ExternalSecrets while its stable pods read them. An update doesn't wait for the end of a canary. */
-export function keepExternalSecrets(component: pulumi.Resource, service: Workload, sections: Sections): void {
+export function keepFormerSecrets(
+  sections: Sections & Pick<PlatformSections, "services">,
+  built: Readonly<Record<string, pulumi.Resource>>,
+): void {
+  for (const service of sections.services) {
+    const component = Object.hasOwn(built, service.name) ? built[service.name] : undefined;
+    if (component !== undefined) keepExternalSecrets(component, service, sections);
+  }
+}
+
+function keepExternalSecrets(component: pulumi.Resource, service: Workload, sections: Sections): void {
   const current = externalSecretOf(service, sections)?.name;
   const isFormer = (name: string) => name.startsWith(`${service.name}.external-`) && name !== current;
   const withoutParent = `urn:pulumi:${pulumi.getStack()}::${pulumi.getProject()}::`;

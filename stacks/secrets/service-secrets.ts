@@ -3,18 +3,18 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
 import { type AgenticServiceArgs, ClusterSecret } from "../../components";
+import type { RegionNamespaces } from "../../components/builder/namespaces";
+import { hasImmutableConfiguration } from "../../components/service/agentic-service-args";
+import type { SecretValues } from "../../components/service/secrets";
 import { isEncrypted, namedSecrets, secretKeysOf, type SetCommand } from "../../stack-file/secrets";
 import type { Stack } from "../../stack-file/stack";
 import { isRecord, keyPath } from "../../stack-file/values";
-import type { PlatformConfig } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import type { RegionNamespaces } from "../namespaces";
+import { namespaceOf } from "../configuration/isolation";
+import type { PlatformConfig } from "../configuration/platform-config";
+import { dataChanges } from "../patches/restarts";
 import type { PlatformSections, Workload } from "../schema";
 import { buildExternalSecret } from "./external-secrets";
-import { hasImmutableConfiguration } from "../../components/service/agentic-service-args";
-import type { SecretValues } from "../../components/service/secrets";
-import { namespaceOf } from "../configuration/isolation";
-import { dataChanges } from "../patches/restarts";
 
 const given = z.record(z.string(), z.record(z.string(), z.string().min(1)));
 
@@ -115,14 +115,17 @@ export function copiedSecretArgs(
 
 /** Creates the Secrets in each namespace with a service that needs them. New pods must wait for the result, or they would get old values. */
 export function buildServiceSecrets(
-  { serviceSecrets, expectedSecrets, database, secretStore }: PlatformConfig,
+  { services: all, serviceSecrets, expectedSecrets, database, secretStore }: PlatformConfig,
   { homes, shared }: RegionNamespaces,
   options: pulumi.ComponentResourceOptions,
 ): pulumi.Resource[] {
   const names = new Set<string>();
   const secrets: pulumi.Resource[] = [];
   const inCluster = { provider: shared.getProvider("kubernetes:core/v1:Secret"), dependsOn: options.dependsOn };
-  for (const { namespaceName: namespace, prefix, services } of homes) {
+  for (const { namespace: home, prefix, workloads } of homes) {
+    const namespace = home.namespaceName;
+    const here = new Set(workloads.map(({ name }) => name));
+    const services = all.filter(({ name }) => here.has(name));
     const needed = services.flatMap((service) => secretKeysOf(service, database));
     const wanted = new Set(needed.map(({ secretName }) => secretName));
     for (const [secretName, data] of Object.entries(serviceSecrets)) {

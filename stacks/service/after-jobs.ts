@@ -1,4 +1,4 @@
-import type { ServiceJobArgs } from "../../components";
+import type { JobModel } from "../../components/builder/model";
 import { isStopped } from "../../components/service/autoscaling";
 import { mostRolloutRounds, workerReadySeconds } from "../../components/service/availability";
 import { textDigest } from "../../components/service/configuration-digest";
@@ -9,7 +9,6 @@ import { isAwaited } from "../../stack-file/images";
 import { namespaceOf } from "../configuration/isolation";
 import { isAfterUpdate, isJob } from "../configuration/job-sections";
 import type { PlatformConfig } from "../configuration/platform-config";
-import type { RegionNamespaces } from "../namespaces";
 import { dataChanges } from "../patches/restarts";
 import type { Workload } from "../schema";
 import { basis, withCalls } from "./before-jobs";
@@ -57,18 +56,10 @@ function longestReleaseSeconds(service: Workload): number {
   return rollout + canary + Number(pod?.spec?.terminationGracePeriodSeconds ?? gracePeriodSeconds);
 }
 
-export function afterUpdateArgs(
-  name: string,
-  config: PlatformConfig,
-  namespaces: RegionNamespaces,
-): Pick<ServiceJobArgs, "after" | "waitSeconds"> {
+export function afterUpdateArgs(name: string, config: PlatformConfig): Pick<JobModel, "after" | "waitSeconds"> {
   const services = servicesOfJob(name, config);
   return {
-    after: services.map((service) => ({
-      name: service.name,
-      revision: revisionOf(service, config),
-      namespace: namespaces.of(service.name).namespaceName,
-    })),
+    after: services.map((service) => ({ name: service.name, revision: revisionOf(service, config) })),
     waitSeconds: Math.min(Math.max(0, ...services.map(longestReleaseSeconds)), jobBounds.waitSeconds[1]),
   };
 }

@@ -1,32 +1,20 @@
 import * as kubernetes from "@pulumi/kubernetes";
-import { ExternalProtocol, type StoreConnection } from "../../components";
-import { type ServiceContract } from "../../components/service/contract";
-import { callersOf } from "../../components/service/contract-graph";
-import { type Callee, libraryConnection } from "../../components/wiring/library";
+import { ExternalProtocol } from "../../components";
+import type { LibrarySettings } from "../../components/builder/model";
+import type { RegionNamespaces } from "../../components/builder/namespaces";
 import type { PlatformConfig } from "../configuration/platform-config";
-import { calledNamespace, type RegionNamespaces } from "../namespaces";
-import { foreignCallers } from "../teams/calls";
+import type { Workload } from "../schema";
 import { telemetryUrl } from "../teams/contracts";
 import { storageConnections, storageFiles } from "../tenancy/storage";
-import type { Workload } from "../schema";
 
 const tenantsName = "tenants";
 
 /** Settings that `omega-platform/runtime` reads in a service's container. */
-export function settingsOf(service: Workload, contract: ServiceContract, config: PlatformConfig): StoreConnection[] {
-  const connection = libraryConnection({
-    ...service,
-    contract,
-    callers: [...callersOf(service.name, config.services), ...foreignCallers(service, config)],
-    routes: routesTo(service, config),
-    calleeOf: (name) => calleeOf(name, config),
-    // A tier's pool has the entities of its service.
-    entities: config.entities.filter(({ owner }) => owner === (service.pool?.of ?? service.name)),
-    platformSettings: { ...flagsOf(service, config), ...telemetryOf(config) },
-    tenantsConfigMap: hasTenants(service, config) ? tenantsName : undefined,
-  });
-  return [connection, ...storageConnections(service, config)];
-}
+export const librarySettings = (service: Workload, config: PlatformConfig): LibrarySettings => ({
+  platformSettings: { ...flagsOf(service, config), ...telemetryOf(config) },
+  tenantsConfigMap: hasTenants(service, config) ? tenantsName : undefined,
+  connections: storageConnections(service, config),
+});
 
 /** The tenants are in a file of their own. Running pods see its changes, so nothing restarts for a new tenant. */
 export function buildTenantFiles(config: PlatformConfig, { shared, of }: RegionNamespaces): void {
@@ -58,19 +46,6 @@ function telemetryOf({ observability, relatedStacks }: PlatformConfig) {
     ...(url === undefined ? {} : { telemetryUrl: url }),
     ...(percent === undefined ? {} : { traceSamplingPercent: percent }),
   };
-}
-
-/** Routes that lead to the service, or to the one whose pool it is. */
-const routesTo = ({ name, pool }: Workload, { services }: PlatformConfig): Workload["routes"] =>
-  services.flatMap((each) =>
-    each.routes.filter(({ backends = [{ service: each.name }] }) =>
-      backends.some((to) => [name, pool?.of].includes(to.service)),
-    ),
-  );
-
-function calleeOf(name: string, config: PlatformConfig): Callee | undefined {
-  const found = [...config.services, ...config.foreign].find((each) => each.name === name);
-  return found && { ...found, namespace: calledNamespace(name, config) };
 }
 
 /** Address for flags, if the service may reach that host. */

@@ -2,6 +2,7 @@
 
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import type { ServicesNamespace } from "../../components/builder/namespaces";
 import { claimNameOf } from "../../components/service/files";
 import { unprivilegedId } from "../../components/service/pod";
 import type { PodPatch } from "../../components/service/pod-patch";
@@ -10,7 +11,6 @@ import { dataOptions, deletableAnnotations } from "../../components/shared/prote
 import { recordOf } from "../../stack-file/values";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { isDedicated } from "../configuration/isolation";
-import type { ServicesNamespace } from "../namespaces";
 import { protectsData } from "../protection";
 import type { PlatformSections, Workload } from "../schema";
 

@@ -1,18 +1,18 @@
+import type { StoreConnection } from "../../components";
 import { calledServices, callersOf } from "../../components/service/contract-graph";
 import { referencesIn } from "../../components/service/environment";
 import { variableNames } from "../../components/service/workload";
 import { placed } from "../../components/shared/arguments";
+import { suggestion } from "../../components/shared/suggestion";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import type { PlatformConfig } from "../configuration/platform-config";
-import { isRouted } from "../gateway";
 import { isServing } from "../configuration/job-sections";
 import { hasMesh } from "../configuration/operator-needs";
-import type { LinkedStores } from "../links/links";
+import type { PlatformConfig } from "../configuration/platform-config";
+import { sagaEnvironment } from "../events/sagas";
+import { isRouted } from "../gateway";
 import type { Workload } from "../schema";
 import { secretVariablesOf } from "../secrets/secret-variables";
-import { sagaEnvironment } from "../events/sagas";
 import { placedOnce } from "../tenancy/tier-pools";
-import { suggestion } from "../../components/shared/suggestion";
 
 /**
  * Valid settings that can't work.
@@ -21,7 +21,10 @@ import { suggestion } from "../../components/shared/suggestion";
  */
 export function serviceWarnings(
   config: PlatformConfig,
-  stores: Pick<LinkedStores, "connectionsOf" | "linkedSecretsOf">,
+  stores: {
+    connectionsOf: (service: Workload) => StoreConnection[];
+    linkedSecretsOf: (service: Workload) => Record<string, unknown>;
+  },
 ): string[] {
   const { services } = config;
   const found = services.flatMap((service, index) => {

@@ -1,61 +1,104 @@
-import type * as pulumi from "@pulumi/pulumi";
-import type { AgenticServiceArgs, WorkloadArgs } from "../../components";
-import { calledServices } from "../../components/service/contract-graph";
+import { dedicatedPlacement, requestFaults, type ServiceContract } from "../../components";
+import type { JobModel, Workload as WorkloadModel } from "../../components/builder/model";
+import { versionOfImage } from "../../components/service/image-version";
+import { isAwaited } from "../../stack-file/images";
 import { clusterCidrs } from "../configuration/egress";
-import type { RegionCloud } from "../foundation/cluster";
+import { hasDedicatedNodes, isDedicated, namespaceOf } from "../configuration/isolation";
+import { isAfterUpdate, isBeforeUpdate, isJob, scheduleOf } from "../configuration/job-sections";
 import type { PlatformConfig } from "../configuration/platform-config";
-import { placementArgs, type RegionNamespaces } from "../namespaces";
-import { hasMesh } from "../configuration/operator-needs";
-import { podRole } from "../foundation/pod-role";
 import { sagaEnvironment } from "../events/sagas";
-import type { Workload } from "../schema";
-import type { LinkedStores } from "../links/links";
+import { placementInPool } from "../foundation/node-pools";
+import { backendAnnotations } from "../ingress";
+import type { JobWorkload, Workload } from "../schema";
 import { secretArgs } from "../secrets/external-secrets";
 import { secretValuesOf } from "../secrets/secret-variables";
-import { serviceSecretsOf } from "../secrets/service-secrets";
-import { awaitedBy } from "./depends-on";
+import { copiedSecretArgs, serviceSecretsOf } from "../secrets/service-secrets";
+import { foreignCallers } from "../teams/calls";
+import { afterUpdateArgs, revisionForJobs } from "./after-jobs";
+import { servicesBeforeJobs } from "./before-jobs";
+import { librarySettings } from "./settings";
 import { podWithSharedVolumes, sharesVolumes } from "./shared-volumes";
 
-export interface ServiceContext {
-  namespaces: RegionNamespaces;
-  stores: LinkedStores;
-  cloud: RegionCloud | undefined;
-  sharedClaims: pulumi.Resource[];
+/** The part of a service that other services see. */
+export function contractOf(service: Workload): ServiceContract {
+  const { name, capabilities, owns, publishes, consumes, dependencies, externalHosts, health } = service;
+  const version = service.version ?? versionOfImage(service.image);
+  return { name, version, capabilities, owns, publishes, consumes, dependencies, externalHosts, health };
 }
 
-/**
- * Common arguments of services and jobs, with what must exist before their pods: their IAM role, and what they use of the stores. Pods
- * without it don't get ready, and Pulumi's engine handles few resources at a time: those that wait would keep the others from starting.
- */
-export function workloadArgs(
-  service: Workload,
-  config: PlatformConfig,
-  { namespaces, stores, cloud, sharedClaims }: ServiceContext,
-): WorkloadArgs & Pick<AgenticServiceArgs, "isolation"> & { before: pulumi.Resource[] } {
-  const { namespaceName, imagePullSecretName } = namespaces.of(service.name);
-  const { name, awsPolicies = [] } = service;
-  const configuration = { ...service.configuration, ...sagaEnvironment(config, name) };
-  const connections = stores.connectionsOf(service);
-  const role = cloud && podRole(name, namespaceName, connections, cloud, awsPolicies);
-  const mounted = { ...service, pod: podWithSharedVolumes(service) };
+/** The stack's services, pools and jobs, as the builder takes them. */
+export function workloadModels(config: PlatformConfig): WorkloadModel[] {
+  const beforeJobs = servicesBeforeJobs(config);
+  const { joined } = config.relatedStacks;
+  const granted = joined?.platform.teams[joined.team]?.clients ?? [];
+  return config.services.map((workload) => {
+    const { name, port, protocol, breaker, bulkhead, dependencies, replicas, cache, consumerLag, pool } = workload;
+    const common = commonSettings(workload, config);
+    return {
+      name,
+      namespace: namespaceOf(name, config),
+      port,
+      protocol,
+      breaker,
+      bulkhead,
+      dependencies,
+      replicas,
+      cache,
+      consumerLag,
+      contract: contractOf(workload),
+      settings: isJob(workload) ? common : { ...common, ...serviceSettings(workload, config) },
+      isDedicated: isDedicated(workload),
+      hasVolumes: (workload.volumes ?? []).length > 0 || sharesVolumes(workload),
+      // A tier's pool has the entities of its service.
+      entities: config.entities.filter(({ owner }) => owner === (pool?.of ?? name)),
+      foreignCallers: foreignCallers(workload, config),
+      foreignStores: granted.find(({ service }) => service === name)?.stores,
+      poolOf: pool?.of,
+      awsPolicies: workload.awsPolicies,
+      library: librarySettings(workload, config),
+      precedesJobs: beforeJobs.has(name),
+      job: isJob(workload) ? jobModel(workload, config) : undefined,
+    };
+  });
+}
+
+/** Most keys of a service or a job are arguments of its component, with the same names. */
+function commonSettings(workload: Workload, config: PlatformConfig): WorkloadModel["settings"] {
+  const configuration = { ...workload.configuration, ...sagaEnvironment(config, workload.name) };
+  const mounted = { ...workload, pod: podWithSharedVolumes(workload) };
+  const hasOwnNodes = isDedicated(workload) && hasDedicatedNodes(config);
   return {
     ...mounted,
     ...secretArgs(mounted, config),
-    namespace: namespaceName,
-    stores: connections,
-    dependsOn: awaitedBy(service, connections, config),
-    hasAwsRole: awsPolicies.length > 0,
-    inMesh: hasMesh(config),
     clusterCidrs: clusterCidrs(config),
     configuration: Object.keys(configuration).length === 0 ? undefined : configuration,
-    secretConfiguration: { ...stores.linkedSecretsOf(service), ...secretValuesOf(service, config.stack) },
-    restartTriggers: serviceSecretsOf(service, config),
-    ...placementArgs(service, calledServices(service), config, cloud),
-    imagePullSecretName,
-    before: [
-      ...stores.requiredBy(service),
-      ...(role === undefined ? [] : [role]),
-      ...(sharesVolumes(service) ? sharedClaims : []),
-    ],
+    secretConfiguration: secretValuesOf(workload, config.stack),
+    restartTriggers: serviceSecretsOf(workload, config),
+    placement: hasOwnNodes ? dedicatedPlacement(workload.name) : placementInPool(workload, config),
+  };
+}
+
+function serviceSettings(service: Workload, config: PlatformConfig): Partial<WorkloadModel["settings"]> {
+  const { chaos } = config;
+  const takesFaults = chaos?.enabled === true && chaos.targets.some((target) => target.service === service.name);
+  return {
+    ...copiedSecretArgs(service, config),
+    replicas: isAwaited(service.image) ? { min: 0, max: 0 } : service.replicas,
+    revision: revisionForJobs(service, config),
+    serviceAnnotations: backendAnnotations(service.name, config),
+    tier: service.pool?.tier,
+    faults: takesFaults ? requestFaults(chaos.faults) : undefined,
+  };
+}
+
+function jobModel({ name, image, job }: JobWorkload, config: PlatformConfig): JobModel {
+  return {
+    timeoutSeconds: job.timeoutSeconds,
+    retries: job.retries,
+    runsOnce: job.runs === "once",
+    schedule: scheduleOf(job),
+    isBeforeUpdate: isBeforeUpdate(job),
+    isSuspended: isAwaited(image),
+    ...(isAfterUpdate(job) ? afterUpdateArgs(name, config) : {}),
   };
 }

@@ -1,16 +1,15 @@
 import * as pulumi from "@pulumi/pulumi";
 import { monitoringNamespace } from "../../components";
+import type { RegionStores } from "../../components/builder/stores";
 import { filledBreaker } from "../../components/mesh/breaker";
 import { callPolicy } from "../../components/mesh/call-policy";
 import { collectorHost, otlpPort } from "../../components/shared/collector-address";
 import { clusterCidrs } from "../configuration/egress";
+import { namespaceOf, teamNamespace, hasDedicatedNodes } from "../configuration/isolation";
+import { isServing } from "../configuration/job-sections";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { Contracts, PlatformOutput, PublishedService } from "../configuration/stack-outputs";
 import { type PlatformSections, Scope, type Workload, type TeamSection } from "../schema";
-import { namespaceOf, teamNamespace, hasDedicatedNodes } from "../configuration/isolation";
-import { isServing } from "../configuration/job-sections";
-import type { RegionStores } from "../stores";
-import { clientsOf } from "../configuration/team-clients";
 
 /** @param regionStack name of the region's stack */
 export const stackOfTeam = ({ name, stack }: Pick<TeamSection, "name" | "stack">, regionStack: string): string =>
@@ -22,7 +21,6 @@ export function platformOutput(
   stores: Pick<RegionStores, "connectionsOf">,
 ): pulumi.Output<PlatformOutput> {
   const { environment, namespace, gateway, edge, observability } = config;
-  const clients = clientsOf(config);
   return pulumi.output({
     environment,
     region,
@@ -50,10 +48,7 @@ export function platformOutput(
             publishes,
             consumes,
             // A team's own mirror or policies may not allow the image.
-            stores: clients
-              .filter(({ name }) => name === service)
-              .flatMap(stores.connectionsOf)
-              .map(({ clientImage: _, ...store }) => store),
+            stores: stores.connectionsOf(service).map(({ clientImage: _, ...store }) => store),
           })),
         },
       ]),

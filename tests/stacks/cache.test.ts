@@ -1,10 +1,8 @@
-import * as pulumi from "@pulumi/pulumi";
-import { CacheEngine, InternalAuthority, MeshNamespace, type RedisAddress } from "../../components";
+import { CacheEngine, MeshNamespace, type RedisAddress } from "../../components";
 import { type PlannedResource, planProgram } from "../../cli/plan/plan";
-import { buildCaches } from "../../stacks/cache";
-import type { RegionCloud } from "../../stacks/foundation/cluster";
 import { validate } from "../../stacks/validation";
-import { firstConfig } from "./first-config";
+import { buildCache } from "../../components/builder/cache";
+import { siteOf } from "./site";
 
 const service = (name: string, given: object = {}) => ({
   ...{ name, version: "1.0.0", capabilities: ["search"] },
@@ -106,25 +104,16 @@ interface Built {
 async function build(input: object): Promise<Built> {
   const { sections, errors } = validate({ ...input }, []);
   expect(errors).toEqual([]);
-  const [region] = sections?.regions ?? [];
-  if (sections?.cache === undefined || region === undefined) throw new Error("no cache and no region");
-  const { cache, ...config } = { ...sections, cache: sections.cache };
+  if (sections?.cache === undefined) throw new Error("no cache");
+  const isOnAws = sections.cache.engine === CacheEngine.ElastiCache;
   let built: Omit<Built, "resources"> | undefined;
   const { resources } = await planProgram(
     async () => {
       const namespace = new MeshNamespace("gateway", { name: "gateway" });
-      const cloud: RegionCloud = {
-        ...{ options: {}, region: "us-east-1", cidrBlock: "10.0.0.0/16", vpcId: pulumi.output("vpc-1") },
-        dataSubnetIds: [pulumi.output("subnet-1"), pulumi.output("subnet-2")],
-        clusterName: pulumi.output("cluster"),
-        dedicatedNodes: {},
-      };
-      const caches = buildCaches(cache, firstConfig(config), region, {
-        ...{ authority: new InternalAuthority("stores"), inCluster: {}, withCloudObjects: {}, dependsOn: [] },
-        ...(cache.engine === CacheEngine.ElastiCache ? { cloud } : {}),
-      });
+      const site = siteOf(sections, isOnAws);
+      const caches = buildCache(site.model.cache!, site);
       built = {
-        connections: config.services.map((each) => caches.connectionOf(each)?.name),
+        connections: sections.services.map(({ cache }) => cache && caches.store?.connectionOf(cache).name),
         address: caches.rateLimitAddress({ name: "gateway", namespace, options: {} }),
       };
     },

@@ -1,6 +1,6 @@
 import { foreignCredentialPatches } from "../../../components/gateway/foreign-credentials";
 import { gatewayProblems } from "../../../components/gateway/gateway-problems";
-import { tokensOf } from "../../../components/wiring/edge";
+import { tokensOf } from "../../../components/builder/edge";
 
 const authentication = { issuer: "https://login.example.com", audiences: ["shop"], jwks: "{}" };
 const backends = [{ service: "web" }];

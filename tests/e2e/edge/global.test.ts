@@ -102,7 +102,7 @@ describe("what stands before the regions", () => {
   test("ends at a mistake inside an apply, and tells it", async () => {
     const mistake = '{ throw new (require("@pulumi/pulumi").RunError)("a mistake in an apply"); }';
     const undo = project.edit(
-      "components/wiring/edge.ts",
+      "components/builder/edge.ts",
       "assetsBucket: assets.bucketName,",
       `assetsBucket: assets.bucketName.apply((): string => ${mistake}),`,
     );

@@ -162,7 +162,6 @@ test.each([
   };
   expect(postgresInStack.argsOf({ ...database!, postgres }, inRegion, "eu")).toMatchObject({
     postgres: { backups: { folder: "new-eu" }, restore: { folder: whole } },
-    priorityClassName: "omega-critical",
   });
 });
 

@@ -1,8 +1,6 @@
-import * as pulumi from "@pulumi/pulumi";
-import { DatabaseEngine, Durability, ExternalProduct, InternalAuthority } from "../../../components";
+import { DatabaseEngine, Durability, ExternalProduct } from "../../../components";
 import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
-import type { RegionCloud } from "../../../stacks/foundation/cluster";
-import { buildDatabases } from "../../../stacks/database/database";
+import { databaseLayout } from "../../../stacks/database/database";
 import { emptyLayout } from "../../../stacks/configuration/previous";
 import { ClusterSource } from "../../../stacks/schema";
 import { databaseSchema, serviceDatabaseSchema } from "../../../stacks/schema/database";
@@ -10,6 +8,8 @@ import { shardLayout } from "../../../stacks/database/shard-layout";
 import { validate } from "../../../stacks/validation";
 import type { VitessClusterArgs } from "../../../components/database/vitess/vitess-cluster";
 import { firstConfig } from "../first-config";
+import { buildDatabase } from "../../../components/builder/database";
+import { siteOf } from "../site";
 
 const bucket = { bucket: "backups", region: "us-east-1" };
 const backups = { buckets: { "us-east": bucket, "eu-west": bucket } };
@@ -199,25 +199,18 @@ interface Built {
 /** A region's database as its stack makes it. */
 async function build(input: object): Promise<Built> {
   const { sections, errors } = validate({ ...input }, []);
-  const { database, regions } = sections ?? {};
-  const [region] = regions ?? [];
-  if (sections === undefined || database === undefined || region === undefined) throw new Error(JSON.stringify(errors));
+  if (sections?.database === undefined) throw new Error(JSON.stringify(errors));
   let layout: Built["layout"] = {};
   let connections: Built["connections"] = [];
   const { resources } = await planProgram(
     () => {
-      const cloud: RegionCloud = {
-        ...{ options: {}, region: "us-east-1", cidrBlock: "10.0.0.0/16", vpcId: pulumi.output("vpc-1") },
-        dataSubnetIds: [pulumi.output("subnet-1"), pulumi.output("subnet-2"), pulumi.output("subnet-3")],
-        clusterName: pulumi.output("cluster"),
-        dedicatedNodes: {},
-      };
-      const built = buildDatabases(database, firstConfig(sections), region, {
-        ...{ authority: new InternalAuthority("stores"), inCluster: {}, dependsOn: [] },
-        ...(sections.cluster.source === ClusterSource.Eks ? { cloud } : {}),
-      });
-      layout = { singleRegion: built.layout.singleRegion };
-      connections = sections.services.map((each) => built.connectionOf(each)?.name);
+      const site = siteOf(sections, sections.cluster.source === ClusterSource.Eks);
+      const built = site.model.databases.map((database) => buildDatabase(database, site));
+      layout = { singleRegion: databaseLayout(firstConfig(sections), built).singleRegion };
+      connections = sections.services.map(
+        ({ name }) =>
+          built.find(({ model }) => model.users.some((user) => user.name === name))?.connectionOf(name).name,
+      );
       return Promise.resolve();
     },
     "test",

@@ -2,10 +2,11 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { EventBusEngine } from "../../../components";
 import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
-import { buildEventArchive, type RegionArchive } from "../../../stacks/events/archive";
+import { buildEventArchive } from "../../../stacks/events/archive";
 import type { EventArchiveSection, EventsSection } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";
 import { plannedSections } from "../planned";
+import type { RegionArchive } from "../../../components/builder/events";
 
 const regions = [{ name: "us-east", aws: "us-east-1", cidrBlock: "10.0.0.0/16" }];
 const events = { topics: [{ name: "orders", events: ["order.*"], kind: "event-store" }] };

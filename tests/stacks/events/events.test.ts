@@ -1,11 +1,9 @@
-import * as pulumi from "@pulumi/pulumi";
-import { EventBusEngine, IssuerKind, type StoreConnection } from "../../../components";
+import { EventBusEngine, type StoreConnection } from "../../../components";
 import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
-import type { RegionCloud } from "../../../stacks/foundation/cluster";
-import { buildEvents, type Events } from "../../../stacks/events/events";
+import { buildEvents, type RegionEvents } from "../../../components/builder/events";
 import { type DataLayout, emptyLayout } from "../../../stacks/configuration/previous";
 import { validate } from "../../../stacks/validation";
-import { firstConfig } from "../first-config";
+import { siteOf } from "../site";
 
 const service = (name: string, given: object = {}) => ({
   ...{ name, version: "1.0.0", capabilities: ["search"] },
@@ -210,33 +208,19 @@ describe("partitions", () => {
 interface Built {
   resources: PlannedResource[];
   connections: (StoreConnection | undefined)[];
-  events: Events;
+  events: RegionEvents;
 }
 
 async function build(input: object): Promise<Built> {
   const { sections, errors } = validate({ ...input }, []);
   expect(errors).toEqual([]);
-  const [region] = sections?.regions ?? [];
-  if (sections?.events === undefined || region === undefined) throw new Error("no events and no region");
+  if (sections?.events === undefined) throw new Error("no events");
   const { events: section, services: all } = sections;
-  const config = firstConfig(sections);
   let built: Omit<Built, "resources"> | undefined;
   const { resources } = await planProgram(
     () => {
-      const cloud: RegionCloud = {
-        ...{ options: {}, region: "us-east-1", cidrBlock: "10.0.0.0/16", vpcId: pulumi.output("vpc-1") },
-        dataSubnetIds: ["1", "2", "3"].map((id) => pulumi.output(`subnet-${id}`)),
-        ...{ clusterName: pulumi.output("cluster"), dedicatedNodes: {} },
-      };
-      const events = buildEvents(section, config, region, {
-        ...{
-          inCluster: { dependsOn: [] },
-          issuer: { kind: IssuerKind.ClusterIssuer, name: "stores" },
-          protectData: true,
-        },
-        ...{ operators: [], prometheus: [] },
-        ...(section.engine === EventBusEngine.Msk ? { cloud } : {}),
-      });
+      const site = siteOf(sections, section.engine === EventBusEngine.Msk);
+      const events = buildEvents(site.model.events!, { ...site, operators: { ...site.operators, isMonitored: true } });
       built = { events, connections: all.map(({ name }) => events.connectionOf(name)) };
       return Promise.resolve({});
     },
@@ -296,7 +280,9 @@ describe("what is built", () => {
     async (engine) => {
       const archived = engine === "msk" ? { eventArchive: {} } : {};
       const built = await build({ ...prod, ...archived, events: { engine, topics: [{ ...orders, partitions: 12 }] } });
-      expect(built.events.partitions).toEqual({ orders: 12 });
+      expect(Object.fromEntries(built.events.topics.map(({ name, resource }) => [name, resource.partitions]))).toEqual({
+        orders: 12,
+      });
       expect(kinds(built, "EventClient").map(({ name }) => name)).toEqual(["order", "shipping"]);
       expect(built.connections.map((connection) => connection?.name)).toEqual(["events", "events", undefined]);
       expect(kinds(built, "EventSubscription").map(({ name }) => name)).toEqual(["orders-order", "orders-shipping"]);

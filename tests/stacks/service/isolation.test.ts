@@ -1,7 +1,9 @@
 import { DatabaseEngine, Isolation, Size } from "../../../components";
 import { databaseParts } from "../../../stacks/database/parts";
 import { dedicatedNamespace, namespaceOf } from "../../../stacks/configuration/isolation";
-import { callersFrom } from "../../../stacks/namespaces";
+import { Calls } from "../../../components/builder/calls";
+import { servicesModel } from "../../../stacks/model";
+import { firstConfig } from "../first-config";
 import { validate } from "../../../stacks/validation";
 import { parse } from "yaml";
 import { readFileSync } from "node:fs";
@@ -135,13 +137,23 @@ test("without a dedicated service there is one database, as before", () => {
 });
 
 test("callers of another namespace are named with theirs", () => {
-  const { services, namespace } = config();
-  const platform = { services, namespace };
-  expect(namespaceOf("payment", platform)).toBe(dedicatedNamespace("shop", "payment"));
-  expect(callersFrom("payment", [{ service: "order" }], platform)).toEqual([{ service: "order", namespace: "shop" }]);
-  expect(callersFrom("catalog", [{ service: "order" }], platform)).toEqual([{ service: "order" }]);
-  expect(callersFrom("catalog", [{ service: "payment" }], platform)).toEqual([
-    { service: "payment", namespace: "shop-payment" },
+  const image = "registry.example.com/shop:1.0.0";
+  const services = [
+    { name: "order", image, dependencies: [{ service: "payment" }, { service: "catalog" }] },
+    { name: "payment", image, isolation: "dedicated", dependencies: [{ service: "catalog" }] },
+    { name: "catalog", image },
+  ];
+  const { sections } = validate({ scope: "single", environment: "dev", regions: [{ name: "here" }], services }, []);
+  const model = servicesModel(firstConfig(sections!));
+  const calls = new Calls(model);
+  const callers = model.workloads.map((each) =>
+    calls.callersOf(each).map(({ service, namespace }) => ({ service, namespace })),
+  );
+  expect(namespaceOf("payment", sections!)).toBe(dedicatedNamespace("shop", "payment"));
+  expect(callers).toEqual([
+    [],
+    [{ service: "order", namespace: "shop" }],
+    [{ service: "order" }, { service: "payment", namespace: "shop-payment" }],
   ]);
 });
 

@@ -1,37 +1,23 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { type AcmeAuthority, CertificateIssuer } from "../certificates/certificate-issuer";
+import { CertificateIssuer } from "../certificates/certificate-issuer";
 import { CounterStore } from "../gateway/counter-store";
 import { Gateway } from "../gateway/gateway";
 import type { GatewayArgs } from "../gateway/gateway-args";
 import { isOpen } from "../gateway/internet";
 import { defaultGatewayName, gatewayWorkload } from "../gateway/proxy";
-import { RateLimiter, type RateLimiterArgs } from "../gateway/rate-limiter";
+import { RateLimiter } from "../gateway/rate-limiter";
 import { isLabel } from "../gateway/route-problems";
 import type { GatewayRoute } from "../gateway/routes";
 import { MeshNamespace } from "../mesh/mesh-namespace";
 import { textDigest } from "../service/configuration-digest";
 import type { ArgumentProblem } from "../shared/arguments";
 import { ClusterSecret } from "../shared/cluster-secret";
-import type { WiredCache } from "./cache";
+import type { LimiterPlace, RegionCache } from "./cache";
+import type { GatewayModel } from "./model";
+import { inCluster } from "./placement";
+import type { Site } from "./site";
 
-export interface GatewayWiring {
-  /** `hosts` are the visitors'. It also accepts `edgeHost`. */
-  args: Omit<GatewayArgs, "hosts" | "issuer"> & { namespace: string; hosts: string[] };
-  /** Start of the names that its parts have in the stack. */
-  prefix: string;
-  acme?: AcmeAuthority;
-  /** Value for the Secret that `acme.cloudflareToken` names. Default: somebody else creates it. */
-  cloudflareToken?: pulumi.Input<string>;
-  rateLimits?: Partial<Omit<RateLimiterArgs, "namespace" | "gateway">>;
-  /** The replicated cache, beside which the counters are kept. Default: a single `CounterStore`. */
-  caches?: Pick<WiredCache, "rateLimitAddress">;
-  /** Operators that must exist before. */
-  operators: pulumi.Resource[];
-  /** Options of the gateway itself, whose load balancer is outside the cluster. */
-  gatewayOptions?: pulumi.ComponentResourceOptions;
-}
-
-export interface WiredGateway {
+export interface RegionGateway {
   namespace: MeshNamespace;
   /** Undefined if a Secret has the certificate. */
   issuer: CertificateIssuer | undefined;
@@ -39,33 +25,43 @@ export interface WiredGateway {
   gateway: Gateway;
 }
 
-/** Creates a gateway with its namespace, certificates and rate limits. */
-export function wireGateway(
-  name: string,
-  wiring: GatewayWiring,
-  options: pulumi.ComponentResourceOptions,
-): WiredGateway {
-  const { args, gatewayOptions = options } = wiring;
-  const namespace = new MeshNamespace(args.namespace, { name: args.namespace }, options);
-  const inNamespace = { ...options, dependsOn: [namespace, ...wiring.operators] };
-  const issuer = createIssuer(wiring, namespace, inNamespace);
-  const rateLimiter = createRateLimiter(wiring, namespace, inNamespace);
-  const hosts = args.edgeHost === undefined ? args.hosts : [...args.hosts, args.edgeHost];
-  const dependsOn = [...inNamespace.dependsOn, ...(issuer === undefined ? [] : [issuer]), rateLimiter];
-  const gateway = new Gateway(
-    name,
-    { ...args, hosts, namespace: namespace.namespaceName, issuer: issuer?.reference },
-    { ...gatewayOptions, dependsOn },
-  );
-  return { namespace, issuer, rateLimiter, gateway };
+/**
+ * Creates a gateway with its namespace, certificates and rate limits.
+ *
+ * @param cache the replicated cache, beside which the counters are kept. Without one they are in a single `CounterStore`
+ */
+export function buildGateway(gateway: GatewayModel, site: Site, cache: RegionCache | undefined): RegionGateway {
+  const { model, placement, operators, namespaces } = site;
+  const { settings } = gateway;
+  const place = placement.of("gateway");
+  const { prefix = "" } = place;
+  const beforePods = inCluster(placement, place, [...operators.istio, ...operators.priorities]);
+  const namespace = new MeshNamespace(settings.namespace, { name: settings.namespace }, beforePods);
+  const inNamespace = inCluster(placement, place, [namespace, ...operators.gatewayApi, ...operators.certManager]);
+  const issuer = createIssuer(gateway, prefix, namespace, inNamespace);
+  const limiter = { name: settings.namespace, namespace, options: inNamespace };
+  const rateLimiter = createRateLimiter(gateway, prefix, limiter, cache);
+  const args = {
+    ...settings,
+    hosts: settings.edgeHost === undefined ? settings.hosts : [...settings.hosts, settings.edgeHost],
+    namespace: namespace.namespaceName,
+    issuer: issuer?.reference,
+    routes: model.routes,
+    routesNamespace: namespaces.shared.namespaceName,
+  };
+  const dependsOn = [inNamespace.dependsOn, issuer ?? [], rateLimiter].flat();
+  // Its load balancer would outlive the cluster, so it must be deleted first.
+  const options = { ...placement.cluster.withCloudObjects, ...place.options, dependsOn };
+  return { namespace, issuer, rateLimiter, gateway: new Gateway(place.name, args, options) };
 }
 
 function createIssuer(
-  { args, prefix, acme, cloudflareToken }: GatewayWiring,
+  { settings, acme, cloudflareToken }: GatewayModel,
+  prefix: string,
   { namespaceName: namespace }: MeshNamespace,
   options: pulumi.ComponentResourceOptions,
 ): CertificateIssuer | undefined {
-  if (args.certificateSecretName !== undefined) return undefined;
+  if (settings.certificateSecretName !== undefined) return undefined;
   if (acme?.cloudflareToken !== undefined && cloudflareToken !== undefined) {
     const { secretName, key } = acme.cloudflareToken;
     new ClusterSecret(
@@ -78,14 +74,16 @@ function createIssuer(
 }
 
 function createRateLimiter(
-  { args, prefix, rateLimits, caches }: GatewayWiring,
-  home: MeshNamespace,
-  options: pulumi.ComponentResourceOptions,
+  { rateLimits }: GatewayModel,
+  prefix: string,
+  limiter: LimiterPlace,
+  cache: RegionCache | undefined,
 ): RateLimiter {
-  const namespace = home.namespaceName;
+  const { options } = limiter;
+  const namespace = limiter.namespace.namespaceName;
   const redis =
     rateLimits?.redis ??
-    caches?.rateLimitAddress({ name: args.namespace, namespace: home, options }) ??
+    cache?.rateLimitAddress(limiter) ??
     new CounterStore(`${prefix}counter-store`, { namespace }, options).redis;
   const gateway = gatewayWorkload(defaultGatewayName);
   return new RateLimiter(`${prefix}rate-limiter`, { ...rateLimits, namespace, gateway, redis }, options);

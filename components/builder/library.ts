@@ -1,7 +1,7 @@
-import { type EntityDefinition, unpublishedEvents } from "../entities/entity";
+import { unpublishedEvents } from "../entities/entity";
 import { entityTable } from "../entities/expansion";
 import { defaultRouteTimeoutMilliseconds, type GatewayRoute } from "../gateway/routes";
-import { type BreakerArgs, filledBreaker } from "../mesh/breaker";
+import { filledBreaker } from "../mesh/breaker";
 import { type Bulkhead, bulkheadLimits, Protocol } from "../mesh/bulkheads";
 import { callPolicy, type CallPolicyArgs } from "../mesh/call-policy";
 import { ExternalProtocol } from "../mesh/external-host";
@@ -10,54 +10,31 @@ import { dependencyDeadline, healthPaths, metricsPath, type ServiceContract } fr
 import { terminationDrainSeconds } from "../service/pod";
 import { noPort } from "../service/ports";
 import type { StoreConnection } from "../shared/store-connection";
-
-/** What a caller must know of the service that it calls. */
-export interface Callee {
-  namespace: string;
-  port: number;
-  protocol: Protocol;
-  breaker: Required<BreakerArgs>;
-}
-
-/** A service with all of its relations. */
-export interface LibraryWiring {
-  contract: ServiceContract;
-  bulkhead: Bulkhead;
-  port: number;
-  targetPort?: number;
-  /** Services that call it. */
-  callers: Caller[];
-  /** Routes that lead to it. */
-  routes: readonly Pick<GatewayRoute, "timeoutMilliseconds">[];
-  calleeOf: (name: string) => Callee | undefined;
-  /** Entities that it owns. */
-  entities: readonly Pick<EntityDefinition, "name" | "publishes">[];
-  platformSettings?: { flagsUrl?: string; telemetryUrl?: string; traceSamplingPercent?: number };
-  /** ConfigMap with the tenants that share its tables. */
-  tenantsConfigMap?: string;
-}
+import type { Calls } from "./calls";
+import type { Workload } from "./model";
 
 /**
  * Settings that `omega-platform/runtime` reads in a service's container: limits, called services, entities, and a file with the
  * tenants. They are in the Deployment itself, like a store's connection, so no service needs a ConfigMap for them.
  */
-export function libraryConnection(service: LibraryWiring): StoreConnection {
-  const { contract, port, entities, tenantsConfigMap } = service;
+export function libraryConnection(service: Workload, calls: Calls): StoreConnection {
+  const { contract, port, entities } = service;
+  const { tenantsConfigMap, platformSettings } = service.library ?? {};
   const unpublished = entities.flatMap(unpublishedEvents);
   const settings = {
     name: contract.name,
     version: contract.version,
     bulkhead: service.bulkhead,
-    port: port === noPort ? undefined : (service.targetPort ?? port),
+    port: port === noPort ? undefined : (service.settings.targetPort ?? port),
     healthPort: contract.health?.port,
     health: healthPaths(contract),
     metricsPath: metricsPath(contract),
     drainSeconds: terminationDrainSeconds,
-    accepts: acceptedBy(service),
-    calls: [...callsOf(service), ...externalCallsOf(contract)],
+    accepts: acceptedBy(service.bulkhead, calls.callersOf(service), calls.routesTo(service)),
+    calls: [...callsOf(contract, calls), ...externalCallsOf(contract)],
     entities: Object.fromEntries(entities.map((entity) => [entity.name, entityTable(entity).name])),
     unpublishedEvents: unpublished.length === 0 ? undefined : unpublished,
-    ...service.platformSettings,
+    ...platformSettings,
   };
   return {
     name: "service",
@@ -73,7 +50,7 @@ export function libraryConnection(service: LibraryWiring): StoreConnection {
 }
 
 /** For each class of requests: its concurrency limit, and the longest timeout of its callers. */
-function acceptedBy({ bulkhead, callers, routes }: LibraryWiring): Record<string, object> {
+function acceptedBy(bulkhead: Bulkhead, callers: Caller[], routes: readonly GatewayRoute[]): Record<string, object> {
   const routed = routes.map(({ timeoutMilliseconds = defaultRouteTimeoutMilliseconds }) => timeoutMilliseconds);
   const timesOf = (reaching: Bulkhead): number[] => [
     ...callers.flatMap(({ calls = [] }) => calls.filter((call) => call.bulkhead === reaching).map(timeOf)),
@@ -90,14 +67,14 @@ function acceptedBy({ bulkhead, callers, routes }: LibraryWiring): Record<string
 const timeOf = (call: CallPolicyArgs): number => callPolicy(call).timeoutMilliseconds;
 
 /** Each dependency, with its address and those of its fallbacks. */
-function callsOf({ contract, calleeOf }: LibraryWiring): object[] {
+function callsOf(contract: ServiceContract, calls: Calls): object[] {
   const urlOf = (name: string): string => {
-    const callee = calleeOf(name);
+    const callee = calls.calleeOf(name);
     return `http://${name}.${callee?.namespace}.svc.cluster.local:${callee?.port}`;
   };
   return contract.dependencies.flatMap((dependency) => {
     const { service, bulkhead, fallbacks = [] } = dependency;
-    const called = calleeOf(service);
+    const called = calls.calleeOf(service);
     if (called === undefined || called.protocol === Protocol.Tcp || called.port === noPort) return [];
     return {
       service,

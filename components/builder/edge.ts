@@ -1,35 +1,19 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { AssetStore, type PublicHost } from "../edge/asset-store";
-import { type BalancedRegion, EdgeLoadBalancer, type EdgeLoadBalancerArgs } from "../edge/edge-load-balancer";
-import { EdgeWorker, type EdgeWorkerArgs } from "../edge/edge-worker";
-import { EdgeZone, type EdgeZoneArgs } from "../edge/edge-zone";
-import { type ClientCertificate, OriginTrust } from "../edge/origin-trust";
+import { EdgeLoadBalancer } from "../edge/edge-load-balancer";
+import { EdgeWorker } from "../edge/edge-worker";
+import { EdgeZone } from "../edge/edge-zone";
+import { OriginTrust } from "../edge/origin-trust";
 import { originHost } from "../edge/region";
 import { RetryQueue } from "../edge/retry-queue";
 import type { TokenSettings } from "../edge/worker/bindings";
-import { FlagStore, type FlagStoreArgs } from "../flags/flag-store";
+import { FlagStore } from "../flags/flag-store";
 import { claimDefaults, type TokenAuthentication } from "../gateway/authentication";
-import { TenantDirectory, type TenantDirectoryArgs } from "../tenancy/tenant-directory";
+import { TenantDirectory } from "../tenancy/tenant-directory";
+import type { EdgeModel } from "./model";
+import type { Place } from "./placement";
 
-/** Arguments of the Worker that come from the edge's other parts. */
-type FromParts = "accountId" | "scriptName" | "retries" | "tenantsNamespaceId" | "flagsNamespaceId" | "assetsBucket";
-
-export interface EdgeWiring extends Pick<EdgeLoadBalancerArgs, "accountId" | "healthPath" | "notificationEmail"> {
-  /** Start of the names that its stores have in the stack. */
-  prefix: string;
-  /** Start of the names in the Cloudflare account. */
-  environment: string;
-  protectData: boolean;
-  /** The Worker's regions, with the addresses of their gateways. */
-  regions: BalancedRegion[];
-  worker: Omit<EdgeWorkerArgs, FromParts>;
-  zoneRules: Omit<EdgeZoneArgs, "zone" | "originHosts">;
-  client?: pulumi.Input<ClientCertificate>;
-  tenants: Omit<TenantDirectoryArgs, "accountId" | "zone">;
-  flags: Omit<FlagStoreArgs, "accountId">;
-}
-
-export interface WiredEdge {
+export interface RegionEdge {
   zone: EdgeZone;
   originTrust: OriginTrust;
   loadBalancer: EdgeLoadBalancer;
@@ -40,32 +24,42 @@ export interface WiredEdge {
   retries: RetryQueue;
 }
 
-/** Creates everything in front of the gateways: the zone's rules, the records that lead to them, and the Worker with its stores. */
-export function wireEdge(name: string, wiring: EdgeWiring, options: pulumi.ComponentResourceOptions): WiredEdge {
-  const { accountId, prefix, environment, protectData, regions, zoneRules, healthPath, notificationEmail } = wiring;
-  const { zone, hosts, flagsHost } = wiring.worker;
+/**
+ * Creates everything in front of the gateways: the zone's rules, the records that lead to them, and the Worker with its stores.
+ *
+ * @param addressOf returns the DNS name or IP address of a region's gateway
+ */
+export function buildEdge(
+  edge: EdgeModel,
+  place: Place,
+  addressOf: (region: string) => pulumi.Input<string>,
+): RegionEdge {
+  const { name, prefix = "", options = {} } = place;
+  const { accountId, environment, protectData, zoneRules, healthPath, notificationEmail } = edge;
+  const regions = edge.regions.map((region) => ({ ...region, address: addressOf(region.name) }));
+  const { zone, hosts, flagsHost } = edge.worker;
   const { assetsHost, plan } = zoneRules;
-  const takesCustomDomains = wiring.tenants.tenants.some(({ customDomains = [] }) => customDomains.length > 0);
+  const takesCustomDomains = edge.tenants.tenants.some(({ customDomains = [] }) => customDomains.length > 0);
   const originHosts = regions.map((region) => originHost(region.name, zone));
   const machineHosts = flagsHost === undefined ? [] : [flagsHost];
   const edgeZone = new EdgeZone(name, { ...zoneRules, zone, originHosts, machineHosts, takesCustomDomains }, options);
   const expiryNotification = notificationEmail === undefined ? undefined : { accountId, email: notificationEmail };
-  const originTrust = new OriginTrust(name, { zone, client: wiring.client, expiryNotification }, options);
+  const originTrust = new OriginTrust(name, { zone, client: edge.client, expiryNotification }, options);
   // The zone's rules must exist before requests can come in.
   const guarded = { ...options, dependsOn: [edgeZone, originTrust] };
   const balanced = { accountId, zone, plan, hosts: [...hosts], healthPath, regions, notificationEmail };
   const loadBalancer = new EdgeLoadBalancer(name, balanced, guarded);
 
   const store = { accountId, protectData };
-  const assets = wireAssets(wiring, options, assetsHost === undefined ? undefined : { zone, host: assetsHost });
-  const directory = { ...wiring.tenants, ...store, zone, title: `${environment}-tenants` };
+  const assets = buildAssets(edge, place, assetsHost === undefined ? undefined : { zone, host: assetsHost });
+  const directory = { ...edge.tenants, ...store, zone, title: `${environment}-tenants` };
   const tenants = new TenantDirectory(`${prefix}tenants`, directory, guarded);
-  const flags = new FlagStore(`${prefix}flags`, { ...wiring.flags, ...store, title: `${environment}-flags` }, options);
+  const flags = new FlagStore(`${prefix}flags`, { ...edge.flags, ...store, title: `${environment}-flags` }, options);
   const retries = new RetryQueue(`${prefix}retries`, { ...store, queueName: `${environment}-retries` }, options);
   const worker = new EdgeWorker(
     name,
     {
-      ...wiring.worker,
+      ...edge.worker,
       accountId,
       scriptName: `${environment}-edge`,
       retries,
@@ -73,7 +67,7 @@ export function wireEdge(name: string, wiring: EdgeWiring, options: pulumi.Compo
       flagsNamespaceId: flags.namespaceId,
       assetsBucket: assets.bucketName,
       takesCustomDomains,
-      tenantDomain: wiring.tenants.domain,
+      tenantDomain: edge.tenants.domain,
     },
     guarded,
   );
@@ -81,14 +75,9 @@ export function wireEdge(name: string, wiring: EdgeWiring, options: pulumi.Compo
 }
 
 /** The bucket of static assets, which platforms without an edge have too. */
-export function wireAssets(
-  {
-    accountId,
-    prefix,
-    environment,
-    protectData,
-  }: Pick<EdgeWiring, "accountId" | "prefix" | "environment" | "protectData">,
-  options: pulumi.ComponentResourceOptions,
+export function buildAssets(
+  { accountId, environment, protectData }: Pick<EdgeModel, "accountId" | "environment" | "protectData">,
+  { prefix = "", options }: Place,
   publicHost?: PublicHost,
 ): AssetStore {
   const args = { accountId, bucketName: `${environment}-assets`, protectData, publicHost };

@@ -7,12 +7,16 @@ import type { RegionalCacheArgs } from "../cache/settings";
 import { CacheProfile } from "../cache/tiers";
 import { DataNamespace } from "../data/data-namespace";
 import type { InternalAuthority } from "../data/internal-authority";
+import type { RegionCloud } from "../foundation/region-cloud";
 import { limiterName, type RedisAddress, redisConnections, redisPort } from "../gateway/rate-limiter-pod";
 import { ExternalStore } from "../mesh/external-store";
 import type { MeshNamespace } from "../mesh/mesh-namespace";
 import { TcpBoundary } from "../mesh/tcp-boundary";
 import type { Replicas } from "../service/autoscaling";
 import type { ArgumentProblem } from "../shared/arguments";
+import { type CacheModel, namespacesElsewhere, storeClients } from "./model";
+import { inCluster, type Place, type Placement } from "./placement";
+import type { StoreSite } from "./site";
 
 export const cacheUseDefaults: CacheUse = { profile: CacheProfile.Private, connectionsPerReplica: 10 };
 
@@ -34,19 +38,6 @@ export function connectionProblems(
     : [];
 }
 
-export interface CacheWiring {
-  args: Omit<RegionalCacheArgs, "clients"> & { namespace: string; clients: string[]; protectData: boolean };
-  /** Name of the store for a gateway's rate limits. */
-  countersName: string;
-  authority: InternalAuthority;
-  /** Labels of its namespace. */
-  labels?: Record<string, string>;
-  /** Resources that must exist before: the services' namespace, and operators. */
-  dependsOn: pulumi.Resource[];
-  /** Where ElastiCache runs the store of this name. */
-  placementOf?: (name: string) => CachePlacement | undefined;
-}
-
 /** Namespace of a gateway's rate limiter. */
 export interface LimiterPlace {
   /** The namespace's own name. */
@@ -55,11 +46,11 @@ export interface LimiterPlace {
   options: pulumi.ComponentResourceOptions;
 }
 
-export interface WiredCache {
+export interface RegionCache {
   /** Undefined on ElastiCache. */
   namespace: DataNamespace | undefined;
   /** Undefined if no service uses it. */
-  cache: RegionalCache | undefined;
+  store: RegionalCache | undefined;
   /**
    * Creates a store for a gateway's rate limits. It isn't the services' cache, which evicts keys when it is full, and whose users
    * could reset the counters.
@@ -68,54 +59,92 @@ export interface WiredCache {
 }
 
 /** Creates the services' cache in a namespace of its own. */
-export function wireCache(name: string, wiring: CacheWiring, options: pulumi.ComponentResourceOptions): WiredCache {
-  const { args, countersName, authority, labels } = wiring;
-  const { engine, replicas, protectData, tiers, monitoring } = args;
+export function buildCache(cache: CacheModel, site: StoreSite): RegionCache {
+  const { model, placement, operators, namespaces, authority } = site;
+  const { settings, countersName, isMonitored = operators.isMonitored } = cache;
+  const { engine, replicas, protectData, tiers } = settings;
   const isInCluster = engine === CacheEngine.Dragonfly;
+  const place = placement.of("cache");
+  const options = isInCluster ? inCluster(placement, place) : outsideCluster(placement, place);
   const namespaceArgs = {
-    name: args.namespace,
-    labels,
+    name: settings.namespace,
+    labels: model.labels,
     metricsPorts: [adminPort],
     protectData,
     retainOnDelete: protectData,
   };
-  const namespace = isInCluster ? new DataNamespace(args.namespace, namespaceArgs, options) : undefined;
-  const createStore = (store: string, own: RegionalCacheArgs, after: pulumi.Resource[]): RegionalCache => {
+  const namespace = isInCluster ? new DataNamespace(settings.namespace, namespaceArgs, options) : undefined;
+  const monitoring = isMonitored ? { runbooksUrl: model.runbooksUrl } : undefined;
+  const before = [
+    ...(namespace === undefined ? [] : [namespace, authority]),
+    namespaces.shared,
+    ...operators.dragonfly,
+    ...operators.certManager,
+    ...operators.prometheus,
+  ];
+  const createStore = (name: string, own: RegionalCacheArgs, after: pulumi.Resource[]): RegionalCache => {
     const located: RegionalCacheArgs = isInCluster
-      ? { ...own, namespace: args.namespace, issuer: authority.reference }
-      : { ...own, namespace: undefined, placement: wiring.placementOf?.(store) };
-    const dependsOn = [...(namespace === undefined ? [] : [namespace, authority]), ...wiring.dependsOn, ...after];
-    return new RegionalCache(store, located, pulumi.mergeOptions(options, { dependsOn }));
+      ? { ...own, monitoring, namespace: settings.namespace, issuer: authority.reference }
+      : { ...own, monitoring, namespace: undefined, placement: placementOf(name, cache, placement.cluster.cloud) };
+    return new RegionalCache(name, located, pulumi.mergeOptions(options, { dependsOn: [...before, ...after] }));
   };
-  const rateLimitAddress = (place: LimiterPlace): RedisAddress => {
+  const rateLimitAddress = (limiter: LimiterPlace): RedisAddress => {
     const counters: RegionalCacheArgs = {
       engine,
       replicas,
       protectData,
       tiers,
-      monitoring,
-      clientsNamespace: place.name,
+      clientsNamespace: limiter.name,
       clients: [limiterName],
       // Enough for millions of counters, which live for a minute.
       gibibytes: 1,
       evictionPolicy: isInCluster ? EvictionPolicy.Never : undefined,
     };
-    const address = createStore(countersName, counters, [place.namespace]).rateLimitAddress();
-    reachCounters(address, place, wiring);
+    const address = createStore(countersName, counters, [limiter.namespace]).rateLimitAddress();
+    reachCounters(address, limiter, cache, authority);
     return address;
   };
-  const cache = args.clients.length === 0 ? undefined : createStore(name, args, []);
-  return { namespace, cache, rateLimitAddress };
+  const users = storeClients(model).filter((client) => client.cache !== undefined);
+  const args = {
+    ...settings,
+    clientsNamespace: model.namespace,
+    clients: users.map(({ name }) => name),
+    clientNamespaces: namespacesElsewhere(users, model.namespace),
+  };
+  const store = users.length === 0 ? undefined : createStore(cache.name, args, []);
+  return { namespace, store, rateLimitAddress };
+}
+
+/** AWS' resources outlive the cluster, but the Secrets for them are deleted with it. */
+function outsideCluster({ cluster }: Placement, place: Place): pulumi.ComponentResourceOptions {
+  const { deletedWith, transformations = [] } = cluster.options;
+  const withCluster: pulumi.ResourceTransformation = ({ type, props, opts }) =>
+    type.startsWith("kubernetes:") ? { props, opts: { ...opts, deletedWith } } : undefined;
+  const own = deletedWith === undefined ? {} : { transformations: [...transformations, withCluster] };
+  return pulumi.mergeOptions(cluster.withCloudObjects, { ...cluster.cloud?.options, ...place.options, ...own });
+}
+
+/** Where ElastiCache runs the store of this name. */
+function placementOf(
+  name: string,
+  { elastiCache }: CacheModel,
+  cloud: RegionCloud | undefined,
+): CachePlacement | undefined {
+  if (elastiCache === undefined || cloud === undefined) return undefined;
+  const { prefix, ecpuPerSecond } = elastiCache;
+  const { vpcId, cidrBlock, dataSubnetIds: subnetIds, alarmTopicArn } = cloud;
+  return { identifier: `${prefix}${name}`, vpcId, cidrBlock, subnetIds, ecpuPerSecond, alarmTopicArn };
 }
 
 /** The rate limiter's end of its connection. */
 function reachCounters(
   address: RedisAddress,
   place: LimiterPlace,
-  { args, authority, countersName }: CacheWiring,
+  { settings, countersName }: CacheModel,
+  authority: InternalAuthority,
 ): void {
   const namespace = place.namespace.namespaceName;
-  if (args.engine === CacheEngine.Dragonfly) {
+  if (settings.engine === CacheEngine.Dragonfly) {
     authority.trustIn(place.name, namespace);
   } else {
     const endpoint = { host: address.host, port: redisPort(address), startsWithTls: true };

@@ -2,18 +2,18 @@ import type * as pulumi from "@pulumi/pulumi";
 import { ExternalHost, type ExternalHostArgs, externalHostName } from "../mesh/external-host";
 import type { Caller } from "../mesh/routing";
 import type { ServiceContract } from "../service/contract";
+import { inCluster } from "./placement";
+import type { Site } from "./site";
 
 type CallingService = Pick<ServiceContract, "name" | "externalHosts">;
 
-/** Registers the hosts that a namespace's services call with the mesh. */
-export function wireExternalHosts(
-  prefix: string,
-  namespace: pulumi.Input<string>,
-  services: readonly CallingService[],
-  options: pulumi.ComponentResourceOptions,
-): ExternalHost[] {
-  return [...externalHosts(services)].map(
-    ([name, external]) => new ExternalHost(`${prefix}${name}`, { namespace, ...external }, options),
+/** Registers each host with the mesh, once in every namespace whose workloads call it, because others don't see it. */
+export function buildExternalHosts({ placement, namespaces }: Site, dependsOn: pulumi.Resource[]): ExternalHost[] {
+  const options = inCluster(placement, placement.of("namespace"), dependsOn);
+  return namespaces.homes.flatMap(({ namespace: { namespaceName: namespace }, workloads, prefix }) =>
+    [...externalHosts(workloads.map(({ contract }) => contract))].map(
+      ([name, external]) => new ExternalHost(`${prefix}${name}`, { namespace, ...external }, options),
+    ),
   );
 }
 

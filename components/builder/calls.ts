@@ -1,0 +1,73 @@
+import { gatewayCaller } from "../gateway/gateway";
+import { allBackends, type GatewayRoute } from "../gateway/routes";
+import type { Caller } from "../mesh/routing";
+import { calledServices, callersOf } from "../service/contract-graph";
+import { noPort } from "../service/ports";
+import { append } from "../shared/grouping";
+import type { StoreConnection } from "../shared/store-connection";
+import type { Callee, RegionModel, Workload } from "./model";
+
+type Callable = Pick<RegionModel, "namespace" | "workloads" | "foreign" | "routes" | "gatewayNamespace">;
+
+/** Both ends of a region's calls and routes. */
+export class Calls {
+  private readonly callees: Map<string, Callee>;
+  private readonly routesByBackend = new Map<string, GatewayRoute[]>();
+  /** Services that get requests from a route, also as the pool of a tier. */
+  private readonly routed: Set<string>;
+
+  constructor(private readonly model: Callable) {
+    const { workloads, foreign, routes } = model;
+    this.callees = new Map([...(foreign?.callees ?? []), ...workloads].map((callee) => [callee.name, callee]));
+    for (const route of routes) {
+      for (const { service } of route.backends) append(this.routesByBackend, service, route);
+    }
+    this.routed = new Set(routes.flatMap((route) => allBackends(route).map(({ service }) => service)));
+  }
+
+  calleeOf(name: string): Callee | undefined {
+    return this.callees.get(name);
+  }
+
+  /** The services and jobs that call it, with their settings. */
+  callersOf({ name, namespace, foreignCallers = [] }: Workload): Caller[] {
+    const own = callersOf(name, this.model.workloads).map((caller) => {
+      const home = this.namespaceOf(caller.service);
+      return home === namespace ? caller : { ...caller, namespace: home };
+    });
+    return [...own, ...foreignCallers];
+  }
+
+  /** Its callers, and the gateway if a route leads to it. */
+  admittedBy(service: Workload): Caller[] {
+    const { gatewayNamespace } = this.model;
+    const isBehindGateway = gatewayNamespace !== undefined && this.routed.has(service.name);
+    return [...this.callersOf(service), ...(isBehindGateway ? [gatewayCaller(gatewayNamespace)] : [])];
+  }
+
+  /** Routes that lead to the service, or to the one whose pool it is. */
+  routesTo({ name, poolOf = name }: Pick<Workload, "name" | "poolOf">): GatewayRoute[] {
+    return [...new Set([name, poolOf])].flatMap((backend) => this.routesByBackend.get(backend) ?? []);
+  }
+
+  /** By name, the namespaces of the services that it calls in other ones. Undefined if it calls none there. */
+  namespacesCalledBy(workload: Workload): Record<string, string> | undefined {
+    const elsewhere = calledServices(workload)
+      .map((name) => [name, this.namespaceOf(name)] as const)
+      .filter(([, namespace]) => namespace !== workload.namespace);
+    return elsewhere.length === 0 ? undefined : Object.fromEntries(elsewhere);
+  }
+
+  /** The stores and addresses that its pods wait for. A store that it doesn't use is left out, because a job may have copied the name. */
+  awaitedBy({ name: own, settings }: Workload, stores: readonly StoreConnection[]): string[] | undefined {
+    return settings.dependsOn?.flatMap((name) => {
+      if (stores.some((store) => store.name === name)) return name;
+      const service = this.model.workloads.find((each) => each.name === name && name !== own && each.port !== noPort);
+      return service === undefined ? [] : `${name}.${service.namespace}.svc.cluster.local:${service.port}`;
+    });
+  }
+
+  private namespaceOf(service: string): string {
+    return this.callees.get(service)?.namespace ?? this.model.namespace;
+  }
+}

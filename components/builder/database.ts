@@ -1,0 +1,158 @@
+import * as kubernetes from "@pulumi/kubernetes";
+import * as pulumi from "@pulumi/pulumi";
+import { DataNamespace } from "../data/data-namespace";
+import { buildAurora } from "../database/aurora/on-aws";
+import { type BucketKey, unusualPort } from "../database/backups";
+import type { ShardedDatabaseArgs } from "../database/database-args";
+import type { DatabaseClient, Keyspace } from "../database/engine";
+import { engineFacts } from "../database/engines";
+import { defaultConnections } from "../database/pools";
+import { buildRds } from "../database/postgres/rds/on-aws";
+import type { DatabaseShape } from "../database/problems";
+import { ShardedDatabase } from "../database/sharded-database";
+import type { TableDefinition } from "../database/tables";
+import { buildVitessOnAws } from "../database/vitess/on-aws";
+import type { VitessSettings } from "../database/vitess/settings";
+import { eventTables } from "../entities/event-tables";
+import type { RegionCloud } from "../foundation/region-cloud";
+import { addressesWithout, linkLocal } from "../service/network-policy";
+import { ClusterSecret } from "../shared/cluster-secret";
+import { derived } from "../shared/inputs";
+import type { StoreConnection } from "../shared/store-connection";
+import { type DatabaseModel, type DatabaseUser, namespacesElsewhere, storeClients } from "./model";
+import { criticalPriority } from "./operators";
+import { cloudAt, inCluster } from "./placement";
+import type { StoreSite } from "./site";
+
+type ChosenEngine = Parameters<typeof engineFacts>[0];
+
+/** Connections of each replica of the services that declare no number. */
+export function defaultPool(engine: ChosenEngine, users: readonly DatabaseUser[]): number {
+  const { connectionBudget = 0, usualConnections } = engineFacts(engine);
+  const demands = users.map(({ replicas, database }) => ({ ...database, replicas: replicas.max }));
+  return defaultConnections(connectionBudget, demands, usualConnections);
+}
+
+/** An account for each service, with a pool that fits when all have their most replicas. */
+function databaseClients(engine: ChosenEngine, users: readonly DatabaseUser[]): DatabaseClient[] {
+  const pool = defaultPool(engine, users);
+  return users.map(({ name, replicas, bulkhead, database }) => ({
+    ...database,
+    connectionsPerReplica: database.connectionsPerReplica ?? pool,
+    service: name,
+    replicas: replicas.max,
+    bulkhead,
+  }));
+}
+
+/** The database's arguments as far as they are known before anything is created. */
+export function databaseShape(database: DatabaseModel): DatabaseShape {
+  const { settings, users } = database;
+  const keyspaces = settings.keyspaces.map((keyspace) => ({ ...keyspace, tables: tablesOf(keyspace, database) }));
+  return { ...settings, keyspaces, clients: databaseClients(settings, users) };
+}
+
+/** The declared tables, and those that the library needs. */
+function tablesOf({ name, tables }: Keyspace, database: DatabaseModel): TableDefinition[] {
+  const { users, hasEventTables, furtherTables } = database;
+  const hasEvents = users.some((user) => user.database.keyspace === name && user.usesEvents === true);
+  const forEvents = hasEventTables && hasEvents ? eventTables : [];
+  const undeclared = forEvents.filter((needed) => !tables.some((table) => table.name === needed.name));
+  return [...tables, ...undeclared, ...(Object.hasOwn(furtherTables, name) ? (furtherTables[name] ?? []) : [])];
+}
+
+export interface RegionDatabase {
+  model: DatabaseModel;
+  shape: DatabaseShape;
+  namespace: DataNamespace;
+  component: ShardedDatabase;
+  /** The service must be one of its users. */
+  connectionOf(service: string): StoreConnection;
+}
+
+/** Creates a database in the namespace that its engine needs. */
+export function buildDatabase(database: DatabaseModel, site: StoreSite): RegionDatabase {
+  const { model, placement, operators, namespaces, authority } = site;
+  const { name, clientsNamespace, bucketKey } = database;
+  const { protectData, labels, runbooksUrl } = model;
+  const shape = databaseShape(database);
+  const place = placement.ofDatabase(database);
+  const cloud = cloudAt(placement, place);
+  const { hasData, ...allowed } = engineFacts({ engine: shape.engine }, cloud !== undefined).namespace;
+  const retainOnDelete = protectData && hasData;
+  const namespaceArgs = { name: database.namespace, labels, protectData, retainOnDelete, metricsPorts: [], ...allowed };
+  const namespace = new DataNamespace(database.namespace, namespaceArgs, inCluster(placement, place));
+  const users = new Map(database.users.map((user) => [user.name, user]));
+  const clients = storeClients(model).filter((client) => users.has(client.name));
+  const common: ShardedDatabaseArgs = {
+    ...shape,
+    namespace: database.namespace,
+    clientsNamespace,
+    clientNamespaces: namespacesElsewhere(clients, model.namespace),
+    protectData,
+    isMonitored: operators.isMonitored,
+    priorityClassName: criticalPriority(model),
+    runbooksUrl,
+    issuer: authority.reference,
+    vitess: shape.vitess && reachBucket(name, shape.vitess, bucketKey, namespace),
+  };
+  const ofAws = cloud && buildOnAws(database, common, namespace, cloud);
+  const { certManager, prometheus, cloudNativePg, barmanCloud } = operators;
+  const before = [namespace, authority, namespaces.resources, certManager, prometheus, cloudNativePg, barmanCloud];
+  const options = inCluster(placement, place, [...before, ofAws?.server ?? []].flat());
+  const component = new ShardedDatabase(name, { ...common, ...ofAws?.args }, options);
+  const connectionOf = (service: string): StoreConnection =>
+    forUser(component.connectionOf(service), users.get(service));
+  return { model: database, shape, namespace, component, connectionOf };
+}
+
+/** Creates what the engine needs from AWS. Returns the arguments that follow from that. */
+function buildOnAws(
+  { name, namespace, aurora, rds }: DatabaseModel,
+  args: ShardedDatabaseArgs,
+  component: DataNamespace,
+  cloud: RegionCloud,
+): { args: Partial<ShardedDatabaseArgs>; server?: pulumi.Resource } {
+  if (aurora !== undefined) {
+    const connectionBudget = derived(args.size, (size) => engineFacts({ ...args, size }).connectionBudget ?? 0);
+    const server = buildAurora(name, { ...aurora, size: args.size, connectionBudget }, namespace, cloud);
+    return { args: { aurora: server.connection }, server };
+  }
+  if (rds !== undefined) {
+    const server = buildRds(name, rds, cloud);
+    return { args: { rds: server.connection }, server };
+  }
+  return {
+    args: { vitess: args.vitess && buildVitessOnAws(name, args.vitess, { name: namespace, component }, cloud) },
+  };
+}
+
+function forUser(connection: StoreConnection, user: DatabaseUser | undefined): StoreConnection {
+  const { DATABASE_POOL_BY_TIER: byTier, ...common } = connection.environment;
+  const isDivided = byTier !== undefined && user?.hasOneTier !== true;
+  const environment = { ...common, ...(isDivided ? { DATABASE_POOL_BY_TIER: byTier } : {}), ...user?.environment };
+  return { ...connection, environment };
+}
+
+/** Opens the port of the backups' endpoint, and stores the bucket's key. Returns the settings with that key's Secret. */
+function reachBucket(
+  name: string,
+  vitess: VitessSettings,
+  key: BucketKey | undefined,
+  parent: DataNamespace,
+): VitessSettings {
+  const namespace = parent.namespaceName;
+  const port = unusualPort(vitess.backups);
+  if (port !== undefined) {
+    // Some network plugins never match a pod by its address, and the store may be in the cluster.
+    const to = [...addressesWithout(linkLocal), { namespaceSelector: {} }];
+    const spec = { podSelector: {}, policyTypes: ["Egress"], egress: [{ to, ports: [{ port, protocol: "TCP" }] }] };
+    const metadata = { name: `${name}-bucket`, namespace };
+    new kubernetes.networking.v1.NetworkPolicy(metadata.name, { metadata, spec }, { parent });
+  }
+  if (key === undefined) return vitess;
+  const secretName = `${name}-bucket-key`;
+  const file = pulumi.interpolate`[default]\naws_access_key_id = ${key.accessKeyId}\naws_secret_access_key = ${key.secretAccessKey}\n`;
+  new ClusterSecret(secretName, { namespace, secretName, data: { credentials: file } }, { parent });
+  return { ...vitess, backups: { ...vitess.backups, credentials: { name: secretName, key: "credentials" } } };
+}

@@ -1,0 +1,273 @@
+/** What a region consists of, as plain data. A stack file and a program's classes both translate into this. It isn't exported. */
+
+import type * as pulumi from "@pulumi/pulumi";
+import type { CacheUse } from "../cache/regional-cache";
+import type { RegionalCacheArgs } from "../cache/settings";
+import type { TierSettings } from "../cache/tiers";
+import type { AcmeAuthority } from "../certificates/certificate-issuer";
+import type { AuroraSettings } from "../database/aurora/on-aws";
+import type { BucketKey } from "../database/backups";
+import type { DatabaseClient } from "../database/engine";
+import type { RdsSettings } from "../database/postgres/rds/on-aws";
+import type { DatabaseShape } from "../database/problems";
+import type { TableDefinition } from "../database/tables";
+import type { BalancedRegion, EdgeLoadBalancerArgs } from "../edge/edge-load-balancer";
+import type { EdgeWorkerArgs } from "../edge/edge-worker";
+import type { EdgeZoneArgs } from "../edge/edge-zone";
+import type { ClientCertificate } from "../edge/origin-trust";
+import type { EntityDefinition } from "../entities/entity";
+import type { EventBusArgs } from "../events/event-bus";
+import type { EventMirrorArgs } from "../events/event-mirror";
+import type { EventContract } from "../events/event-plan";
+import type { TopicDeclaration } from "../events/topics";
+import type { FlagStoreArgs } from "../flags/flag-store";
+import type { OperatorsArgs } from "../foundation/operators";
+import type { Operator } from "../foundation/operators/charts";
+import type { TokenAuthentication } from "../gateway/authentication";
+import type { GatewayArgs } from "../gateway/gateway-args";
+import type { RateLimiterArgs } from "../gateway/rate-limiter";
+import type { GatewayRoute } from "../gateway/routes";
+import type { BreakerArgs } from "../mesh/breaker";
+import type { Bulkhead, Protocol } from "../mesh/bulkheads";
+import type { MeshNamespaceArgs } from "../mesh/mesh-namespace";
+import type { Caller } from "../mesh/routing";
+import type { AgenticServiceArgs } from "../service/agentic-service-args";
+import type { ConsumerLag, Replicas } from "../service/autoscaling";
+import type { ServiceContract } from "../service/contract";
+import type { ServiceNode } from "../service/contract-graph";
+import type { ServiceJobArgs } from "../service/service-job";
+import type { Size } from "../service/size";
+import type { StoreConnection } from "../shared/store-connection";
+import type { TenantDirectoryArgs } from "../tenancy/tenant-directory";
+
+export interface RegionModel {
+  /** Name of the namespace of all services that have no other. */
+  namespace: string;
+  namespaceSettings: Omit<MeshNamespaceArgs, "name" | "retainOnDelete" | "inMesh" | "allowsBaseline">;
+  /** Labels of the namespaces of services and stores. */
+  labels?: Record<string, string>;
+  /** Whether the services have Istio's sidecars. */
+  inMesh: boolean;
+  protectData: boolean;
+  /** Whether Prometheus watches the stores. Default: only if something needs Prometheus anyway. */
+  isMonitored?: boolean;
+  /** Address at which docs/runbooks.md is served. */
+  runbooksUrl?: string;
+  operators: OperatorsModel;
+  /** Services and jobs. */
+  workloads: Workload[];
+  /** Services of other stacks that use this region's stores. Default none. */
+  guests?: StoreClient[];
+  /** Services that the workloads may call, and that others create. Default none. */
+  foreign?: { callees: (Callee & { name: string })[]; nodes: ServiceNode[] };
+  /** Routes to the services, whoever serves them. */
+  routes: GatewayRoute[];
+  /** Namespace of the platform's gateway that serves the routes. Undefined: an ingress controller serves them, or nothing. */
+  gatewayNamespace?: string;
+  databases: DatabaseModel[];
+  cache?: CacheModel;
+  events?: EventsModel;
+  gateway?: GatewayModel;
+  edge?: EdgeModel;
+}
+
+export interface OperatorsModel extends Pick<OperatorsArgs, "highlyAvailable" | "metrics"> {
+  /** False for what the cluster has already. */
+  mayInstall: (name: Operator | "istio" | "priorityClasses") => boolean;
+  /** Operators beside those that the model's parts need. */
+  further: Operator[];
+  /** Whether the component `Operators` exists even if it installs nothing. */
+  existsEmpty: boolean;
+  /** Whether pods have priorities. These hold for the whole cluster, so its other pods may be evicted. */
+  hasPriorities: boolean;
+  /** Whether Istio also closes the namespaces of other applications. */
+  closesCluster: boolean;
+  /** Namespace of the collector that gets the mesh's traces. */
+  observabilityNamespace?: string;
+}
+
+/** What a caller must know of the service that it calls. */
+export interface Callee {
+  namespace: string;
+  port: number;
+  protocol: Protocol;
+  breaker: Required<BreakerArgs>;
+}
+
+/** What the cache and the event bus must know of a service. */
+export interface StoreClient {
+  name: string;
+  /** Name of its pods' namespace. */
+  namespace: string;
+  replicas: Replicas;
+  cache?: CacheUse;
+  consumerLag?: Pick<ConsumerLag, "messagesPerReplica" | "pollingSeconds" | "cooldownSeconds">;
+}
+
+/** Arguments of a service or a job that the builder derives from relations. */
+type Derived =
+  | "namespace"
+  | "inMesh"
+  | "contract"
+  | "callers"
+  | "stores"
+  | "consumerLag"
+  | "isAutoscaled"
+  | "protectData"
+  | "imagePullSecretName"
+  | "dependencyNamespaces";
+
+/** A service, or a job. To stores and networks a job is a service that nobody calls. */
+export interface Workload extends StoreClient, Callee, ServiceNode {
+  contract: ServiceContract;
+  /** Arguments that its component gets as they are. `dependsOn` may name its stores, and services. */
+  settings: Omit<AgenticServiceArgs, Derived>;
+  /** Whether it has a namespace of its own, and on AWS nodes of its own. */
+  isDedicated?: boolean;
+  /** Whether its pods mount a volume with data, their own or a shared one. */
+  hasVolumes: boolean;
+  /** Entities that it owns. */
+  entities: readonly Pick<EntityDefinition, "name" | "publishes">[];
+  /** Services of other stacks that may call it. Default none. */
+  foreignCallers?: Caller[];
+  /** Stores that another stack provides. Default none. */
+  foreignStores?: StoreConnection[];
+  /** The service whose requests it answers for one tier of tenants. */
+  poolOf?: string;
+  /** ARNs of IAM policies for its pods. Default none. */
+  awsPolicies?: string[];
+  library?: LibrarySettings;
+  /** Whether the jobs before an update call it, and so wait for it. Other services wait for these jobs. Default false. */
+  precedesJobs?: boolean;
+  /** Undefined for a service. */
+  job?: JobModel;
+}
+
+/** What the library needs beside the service's relations. */
+export interface LibrarySettings {
+  platformSettings?: { flagsUrl?: string; telemetryUrl?: string; traceSamplingPercent?: number };
+  /** ConfigMap with the tenants that share its tables. */
+  tenantsConfigMap?: string;
+  /** Further variables and files. They come after the library's own. */
+  connections?: StoreConnection[];
+}
+
+export interface JobModel extends Pick<
+  ServiceJobArgs,
+  "timeoutSeconds" | "retries" | "runsOnce" | "schedule" | "waitSeconds"
+> {
+  isBeforeUpdate: boolean;
+  /** Services whose old pods must be gone before it starts. */
+  after?: { name: string; revision: string }[];
+  /** True: its stores know it, but it doesn't run yet. Default false. */
+  isSuspended?: boolean;
+}
+
+/** A service that uses a database. */
+export interface DatabaseUser {
+  name: string;
+  replicas: Replicas;
+  bulkhead: Bulkhead;
+  database: Omit<DatabaseClient, "service" | "replicas" | "bulkhead">;
+  /** Whether it publishes or consumes events, and so needs an outbox and an inbox. Default false. */
+  usesEvents?: boolean;
+  /** Whether it serves the tenants of one tier, so that its pool isn't divided by tiers. Default false. */
+  hasOneTier?: boolean;
+  /** Further variables of its connection. Default none. */
+  environment?: Record<string, string>;
+}
+
+export interface DatabaseModel {
+  name: string;
+  namespace: string;
+  /** Name of the namespace that its users are in, unless they name another one. */
+  clientsNamespace: string;
+  settings: Omit<DatabaseShape, "clients" | "size"> & { size?: Size };
+  users: DatabaseUser[];
+  /** Tables that follow from other declarations, such as entities, by keyspace. */
+  furtherTables: Readonly<Record<string, readonly TableDefinition[]>>;
+  /** Whether a keyspace gets the tables of outbox and inbox if one of its users has events. */
+  hasEventTables: boolean;
+  /** Key for the bucket of Vitess' backups. */
+  bucketKey?: BucketKey;
+  /** Engine aurora only. */
+  aurora?: AuroraSettings;
+  /** Engine postgres on AWS only. */
+  rds?: RdsSettings;
+}
+
+export interface CacheModel {
+  name: string;
+  /** Name of the store for a gateway's rate limits. */
+  countersName: string;
+  settings: Pick<RegionalCacheArgs, "engine" | "replicas" | "gibibytes" | "snapshots"> & {
+    tiers?: TierSettings;
+    namespace: string;
+    protectData: boolean;
+  };
+  /** Whether it has monitors and alerts. Default: if the region is monitored. */
+  isMonitored?: boolean;
+  /** ElastiCache only. The prefix and a store's name are its identifier at AWS. */
+  elastiCache?: { prefix: string; ecpuPerSecond?: number };
+}
+
+export interface EventsModel {
+  name: string;
+  settings: Pick<
+    EventBusArgs,
+    "engine" | "kafkaVersion" | "brokers" | "quotas" | "recovery" | "isShared" | "regions" | "alarmTopicArn"
+  > & { namespace: string };
+  topics: TopicDeclaration[];
+  /** What each client publishes and consumes. */
+  contracts: EventContract[];
+  /** Pods that may connect, and whose accounts others create. Default none. */
+  furtherClients?: string[];
+  /** Image of the job for dead letters. */
+  redriveImage?: pulumi.Input<string>;
+  /** Other regions whose topics it replicates. */
+  mirror?: Omit<EventMirrorArgs, "bus">;
+}
+
+export interface GatewayModel {
+  /** `hosts` are the public host names. It also accepts `edgeHost`. */
+  settings: Omit<GatewayArgs, "hosts" | "issuer" | "routes" | "routesNamespace" | "authentication" | "rawPaths"> & {
+    authentication?: TokenAuthentication;
+    rawPaths?: string[];
+    namespace: string;
+    hosts: string[];
+  };
+  acme?: AcmeAuthority;
+  /** Value for the Secret that `acme.cloudflareToken` names. Default: somebody else creates it. */
+  cloudflareToken?: pulumi.Input<string>;
+  rateLimits?: Partial<Omit<RateLimiterArgs, "namespace" | "gateway">>;
+}
+
+/** Arguments of the Worker that come from the edge's other parts. */
+type FromParts = "accountId" | "scriptName" | "retries" | "tenantsNamespaceId" | "flagsNamespaceId" | "assetsBucket";
+
+export interface EdgeModel extends Pick<EdgeLoadBalancerArgs, "accountId" | "healthPath" | "notificationEmail"> {
+  /** Start of the names in the Cloudflare account. */
+  environment: string;
+  protectData: boolean;
+  regions: Omit<BalancedRegion, "address">[];
+  worker: Omit<EdgeWorkerArgs, FromParts>;
+  zoneRules: Omit<EdgeZoneArgs, "zone" | "originHosts">;
+  client?: pulumi.Input<ClientCertificate>;
+  tenants: Omit<TenantDirectoryArgs, "accountId" | "zone">;
+  flags: Omit<FlagStoreArgs, "accountId">;
+}
+
+/** The workloads, and the services of other stacks that use the stores. */
+export const storeClients = ({ workloads, guests = [] }: Pick<RegionModel, "workloads" | "guests">): StoreClient[] => [
+  ...workloads,
+  ...guests,
+];
+
+/** By name, the namespaces of those clients that aren't in the region's shared one. Undefined if all are. */
+export function namespacesElsewhere(
+  clients: readonly Pick<StoreClient, "name" | "namespace">[],
+  shared: string,
+): Record<string, string> | undefined {
+  const elsewhere = clients.filter(({ namespace }) => namespace !== shared);
+  return elsewhere.length === 0 ? undefined : Object.fromEntries(elsewhere.map((each) => [each.name, each.namespace]));
+}

@@ -1,0 +1,53 @@
+/** The one builder. Stack files (`stacks/platform.ts`) and the classes (`components/connected/`) both call `buildRegion`. */
+
+import type * as pulumi from "@pulumi/pulumi";
+import type { EdgeWorkerArgs } from "../edge/edge-worker";
+import type { AgenticService } from "../service/agentic-service";
+import { buildEdge, type RegionEdge } from "./edge";
+import { buildGateway, type RegionGateway } from "./gateway";
+import type { RegionModel } from "./model";
+import { buildNamespaces, type ServicesNamespace } from "./namespaces";
+import { buildOperators } from "./operators";
+import type { Placement } from "./placement";
+import type { Site } from "./site";
+import { buildStores, type RegionStores, type StoreExtensions } from "./stores";
+import { buildWorkloads, type WorkloadExtensions } from "./workloads";
+
+/** Where a stack file adds what only it has: teams, previews, tenants, links, secrets and the archive. */
+export interface Extensions extends StoreExtensions {
+  /** Namespaces by name that the builder must not create. */
+  namespaces?: (istio: pulumi.Resource[]) => ReadonlyMap<string, ServicesNamespace>;
+  beforeWorkloads?: (site: Site, stores: RegionStores) => WorkloadExtensions;
+  edgeWorker?: Pick<EdgeWorkerArgs, "databaseConfigurationId" | "regionDatabaseIds">;
+}
+
+export interface Region extends Site {
+  stores: RegionStores;
+  /** By name, without jobs. */
+  services: Record<string, AgenticService>;
+  gateway?: RegionGateway;
+  edge?: RegionEdge;
+}
+
+/** Creates everything in one region, with both ends of each relation. */
+export function buildRegion(model: RegionModel, placement: Placement & Extensions): Region {
+  const operators = buildOperators(model, placement);
+  const given = placement.namespaces?.(operators.istio) ?? new Map();
+  const namespaces = buildNamespaces(model, placement, operators.istio, given);
+  const site = { model, placement, operators, namespaces };
+  const stores = buildStores(site, placement);
+  const services = buildWorkloads(site, stores, placement.beforeWorkloads?.(site, stores) ?? {});
+  const gateway = model.gateway && buildGateway(model.gateway, site, stores.cache);
+  const edge = gateway && buildOwnEdge(model, placement, gateway);
+  return { ...site, stores, services, gateway, edge };
+}
+
+function buildOwnEdge(
+  { edge }: RegionModel,
+  placement: Placement & Extensions,
+  { gateway }: RegionGateway,
+): RegionEdge | undefined {
+  if (edge === undefined) return undefined;
+  const worker = { ...edge.worker, ...placement.edgeWorker };
+  return buildEdge({ ...edge, worker }, placement.of("edge"), () => gateway.address);
+}

@@ -1,0 +1,101 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { InternalAuthority } from "../data/internal-authority";
+import { podRole } from "../foundation/region-cloud";
+import { ExternalStore } from "../mesh/external-store";
+import type { StoreConnection } from "../shared/store-connection";
+import { buildCache, type RegionCache } from "./cache";
+import { buildDatabase, type RegionDatabase } from "./database";
+import { buildEvents, type RegionArchive, type RegionEvents } from "./events";
+import { type StoreClient, storeClients, type Workload } from "./model";
+import { inCluster } from "./placement";
+import type { Site } from "./site";
+
+/** All stores of a region, and how its services use them. */
+export interface RegionStores {
+  databases: RegionDatabase[];
+  cache?: RegionCache;
+  events?: RegionEvents;
+  /** Database, cache and event bus, in this order whatever order the service names them in. */
+  connectionsOf(client: string): StoreConnection[];
+  /** Its database with the tables, its topics, and its account on the event bus. It starts without its cache. */
+  requiredBy(client: string): pulumi.Resource[];
+}
+
+/** What only a stack file gives its stores. */
+export interface StoreExtensions {
+  /** Resources that the certificate authority of this name needs. */
+  beforeAuthority?: (name: string) => pulumi.Resource[];
+  archive?: RegionArchive;
+}
+
+export function buildStores(site: Site, extensions: StoreExtensions): RegionStores {
+  const { model, placement } = site;
+  const { databases, cache, events } = buildEach(site, extensions);
+  const databaseOf = new Map(databases.flatMap((each) => each.model.users.map(({ name }) => [name, each] as const)));
+  const connectionsOf = ({ name, cache: use }: StoreClient): StoreConnection[] =>
+    [
+      databaseOf.get(name)?.connectionOf(name),
+      use && cache?.store?.connectionOf(use),
+      events?.connectionOf(name),
+    ].filter((connection) => connection !== undefined);
+  const own = new Map(storeClients(model).map((client) => [client.name, connectionsOf(client)]));
+  const foreign = new Map(model.workloads.map(({ name, foreignStores = [] }) => [name, foreignStores]));
+  // The region's own databases register their hosts themselves.
+  const unregistered = ({ name, foreignStores = [] }: Workload): StoreConnection[] => [
+    ...(own.get(name) ?? []).filter((store) => store.name !== "database"),
+    ...foreignStores,
+  ];
+  registerHosts(site, unregistered);
+  const { cloud } = placement.cluster;
+  // The workloads' roles are created with the workloads.
+  for (const { name, namespace } of model.guests ?? []) {
+    if (cloud !== undefined) podRole(name, namespace, own.get(name) ?? [], cloud);
+  }
+  return {
+    databases,
+    cache,
+    events,
+    connectionsOf: (client) => [...(own.get(client) ?? []), ...(foreign.get(client) ?? [])],
+    requiredBy: (client) => [databaseOf.get(client)?.component ?? [], events?.requiredBy(client) ?? []].flat(),
+  };
+}
+
+function buildEach(site: Site, extensions: StoreExtensions): Pick<RegionStores, "databases" | "cache" | "events"> {
+  const { databases, cache, events } = site.model;
+  if (databases.length === 0 && cache === undefined && events === undefined) return { databases: [] };
+  const forStores = { ...site, authority: buildAuthority(site, extensions) };
+  return {
+    cache: cache && buildCache(cache, forStores),
+    databases: databases.map((database) => buildDatabase(database, forStores)),
+    events: events && buildEvents(events, forStores, extensions.archive),
+  };
+}
+
+/** Creates the stores' certificate authority. Each namespace with a workload or a guest trusts it. */
+function buildAuthority(
+  { model, placement, operators, namespaces }: Site,
+  { beforeAuthority }: StoreExtensions,
+): InternalAuthority {
+  const place = placement.of("authority");
+  const dependsOn = [...operators.certManager, ...(beforeAuthority?.(place.name) ?? [])];
+  const authority = new InternalAuthority(place.name, {}, inCluster(placement, place, dependsOn));
+  const inhabited = new Set([model.namespace, ...storeClients(model).map(({ namespace }) => namespace)]);
+  for (const [name, { namespaceName }] of namespaces.all) {
+    if (inhabited.has(name)) authority.trustIn(name, namespaceName);
+  }
+  return authority;
+}
+
+/** Registers each host outside the cluster with the mesh, once in every namespace. */
+function registerHosts({ placement, namespaces }: Site, storesOf: (workload: Workload) => StoreConnection[]): void {
+  const options = inCluster(placement, placement.of("namespace"), namespaces.resources);
+  for (const { namespace: home, workloads, prefix } of namespaces.homes) {
+    const stores = new Map(workloads.flatMap(storesOf).map((store) => [store.name, store]));
+    for (const { name, endpoints } of stores.values()) {
+      endpoints.forEach((endpoint, index) => {
+        if (endpoint.pods !== undefined) return;
+        new ExternalStore(`${prefix}${name}-${index}`, { namespace: home.namespaceName, endpoint }, options);
+      });
+    }
+  }
+}

@@ -1,0 +1,167 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { podRole } from "../foundation/region-cloud";
+import { ReleaseAnalysis } from "../observability/release-analysis";
+import { AgenticService } from "../service/agentic-service";
+import { calledServices } from "../service/contract-graph";
+import { ContractRegistry } from "../service/contract-registry";
+import { splitExternalHosts } from "../service/outside";
+import { ServiceJob } from "../service/service-job";
+import type { WorkloadArgs } from "../service/workload";
+import type { StoreConnection } from "../shared/store-connection";
+import { Calls } from "./calls";
+import { buildExternalHosts } from "./external-hosts";
+import { libraryConnection } from "./library";
+import type { JobModel, Workload } from "./model";
+import { isAutoscaled } from "./operator-needs";
+import { cloudAt, inCluster } from "./placement";
+import type { Site } from "./site";
+import type { RegionStores } from "./stores";
+
+/** What only a stack file gives its workloads. */
+export interface WorkloadExtensions {
+  /** What must exist before any workload. */
+  dependsOn?: pulumi.Resource[];
+  /** What must exist before this one. */
+  requiredBy?: (workload: string) => pulumi.Resource[];
+  /** Connections after those of its stores. Their hosts are known to the mesh already. */
+  connectionsOf?: (workload: string) => StoreConnection[];
+  /** Secret variables. The workload's own win. */
+  secretsOf?: (workload: string) => Record<string, pulumi.Input<string>>;
+}
+
+interface WorkloadSite extends Site {
+  stores: RegionStores;
+  extensions: WorkloadExtensions;
+  calls: Calls;
+}
+
+/** Creates services and jobs in the order of a release, the external hosts that they call, and their contracts. */
+export function buildWorkloads(
+  base: Site,
+  stores: RegionStores,
+  extensions: WorkloadExtensions,
+): Record<string, AgenticService> {
+  const { model, operators, namespaces } = base;
+  const site = { ...base, stores, extensions, calls: new Calls(model) };
+  // A pod must start after its namespace's policies, or it would be outside the mesh.
+  const ready = [
+    ...namespaces.resources,
+    ...operators.priorities,
+    ...operators.keda,
+    ...buildReleaseAnalysis(site),
+    ...(extensions.dependsOn ?? []),
+  ];
+  const hosts = buildExternalHosts(site, ready);
+  const services = new Map<string, AgenticService>();
+  const buildServices = (precedeJobs: boolean, dependsOn: pulumi.Resource[]): void => {
+    for (const service of model.workloads) {
+      const { name, job, precedesJobs = false } = service;
+      if (job === undefined && precedesJobs === precedeJobs) services.set(name, buildService(service, site, dependsOn));
+    }
+  };
+  // A job without its hosts, stores and services would fail, and stop the update.
+  const buildJobs = (areBeforeUpdate: boolean): ServiceJob[] =>
+    model.workloads.flatMap(({ job, ...workload }) => {
+      if (job === undefined || job.isSuspended === true || job.isBeforeUpdate !== areBeforeUpdate) return [];
+      return buildJob(workload, job, site, [...ready, ...hosts, ...services.values()]);
+    });
+  buildServices(true, ready);
+  const migrations = buildJobs(true);
+  buildServices(false, [...ready, ...migrations]);
+  buildJobs(false);
+  buildContracts(site, ready);
+  return Object.fromEntries(services);
+}
+
+function buildReleaseAnalysis({ model, placement, operators }: Site): pulumi.Resource[] {
+  if (model.workloads.every(({ settings }) => settings.release === undefined)) return [];
+  const place = placement.of("namespace");
+  const options = inCluster(placement, place, operators.argoRollouts);
+  return [new ReleaseAnalysis(`${place.prefix ?? ""}release-analysis`, {}, options)];
+}
+
+function buildService(service: Workload, site: WorkloadSite, dependsOn: pulumi.Resource[]): AgenticService {
+  const { model, placement, stores, calls } = site;
+  const { name, contract, consumerLag, library } = service;
+  const { args, before } = commonParts(service, site);
+  const lag = consumerLag && stores.events?.lagOf(name);
+  const place = placement.ofWorkload(name);
+  return new AgenticService(
+    place.name,
+    {
+      replicas: service.replicas,
+      ...args,
+      contract,
+      callers: calls.admittedBy(service),
+      stores: [...args.stores, libraryConnection(service, calls), ...(library?.connections ?? [])],
+      isAutoscaled: isAutoscaled(service),
+      consumerLag: lag && { ...lag, ...consumerLag },
+      protectData: model.protectData,
+    },
+    inCluster(placement, place, [...dependsOn, ...before]),
+  );
+}
+
+function buildJob(workload: Workload, job: JobModel, site: WorkloadSite, dependsOn: pulumi.Resource[]): ServiceJob {
+  const { placement, namespaces } = site;
+  const { timeoutSeconds, retries, runsOnce, schedule, waitSeconds } = job;
+  const { args, before } = commonParts(workload, site);
+  const { called, connections } = splitExternalHosts(workload.contract.externalHosts ?? []);
+  const place = placement.ofWorkload(workload.name);
+  return new ServiceJob(
+    place.name,
+    {
+      ...args,
+      jobName: workload.name,
+      timeoutSeconds,
+      retries,
+      runsOnce,
+      schedule,
+      waitSeconds,
+      after: job.after?.map((service) => ({ ...service, namespace: namespaces.of(service.name).namespaceName })),
+      dependencies: calledServices(workload),
+      externalHosts: [...new Set(called.map(({ host }) => host))],
+      stores: [...args.stores, ...connections],
+    },
+    inCluster(placement, place, [...dependsOn, ...before]),
+  );
+}
+
+/**
+ * Common arguments of services and jobs, with what must exist before their pods: their IAM role, and what they use of the stores. Pods
+ * without it don't get ready, and Pulumi's engine handles few resources at a time: those that wait would keep the others from starting.
+ */
+function commonParts(
+  workload: Workload,
+  { model, placement, namespaces, stores, extensions, calls }: WorkloadSite,
+): { args: WorkloadArgs & { stores: StoreConnection[] }; before: pulumi.Resource[] } {
+  const { name, settings, awsPolicies = [] } = workload;
+  const { namespaceName, imagePullSecretName } = namespaces.of(name);
+  const connections = [...stores.connectionsOf(name), ...(extensions.connectionsOf?.(name) ?? [])];
+  const cloud = cloudAt(placement, placement.ofWorkload(name));
+  const role = cloud && podRole(name, namespaceName, connections, cloud, awsPolicies);
+  const args = {
+    ...settings,
+    namespace: namespaceName,
+    inMesh: model.inMesh,
+    imagePullSecretName,
+    stores: connections,
+    dependsOn: calls.awaitedBy(workload, connections),
+    dependencyNamespaces: calls.namespacesCalledBy(workload),
+    hasAwsRole: awsPolicies.length > 0,
+    secretConfiguration: { ...extensions.secretsOf?.(name), ...settings.secretConfiguration },
+  };
+  const before = [stores.requiredBy(name), role ?? [], extensions.requiredBy?.(name) ?? []].flat();
+  return { args, before };
+}
+
+/** They say who calls whom, which is known only with a mesh. */
+function buildContracts({ model, placement, namespaces }: Site, dependsOn: pulumi.Resource[]): void {
+  if (!model.inMesh) return;
+  const place = placement.of("contracts");
+  const services = model.workloads.flatMap(({ job, name, bulkhead, dependencies, contract, replicas }) =>
+    job === undefined ? { name, bulkhead, dependencies, contract, replicas } : [],
+  );
+  const args = { namespace: namespaces.shared.namespaceName, services, others: model.foreign?.nodes };
+  new ContractRegistry(place.name, args, inCluster(placement, place, dependsOn));
+}

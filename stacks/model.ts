@@ -1,0 +1,77 @@
+/** Translates a stack file into the builder's model. */
+
+import * as pulumi from "@pulumi/pulumi";
+import type { RegionModel } from "../components/builder/model";
+import { previewLabel } from "../components/gateway/previews";
+import { stackLabel } from "../components/kubernetes/names";
+import { cacheModel } from "./cache";
+import { namespaceOf, regionLabels } from "./configuration/isolation";
+import { hasMesh, isMonitored, operatorsModel } from "./configuration/operator-needs";
+import type { PlatformConfig } from "./configuration/platform-config";
+import { prefixedName } from "./configuration/small-stack";
+import { clientsOf, withClients } from "./configuration/team-clients";
+import { databaseModels } from "./database/database";
+import { edgeModel } from "./edge/edge";
+import { entityTables } from "./entities";
+import { eventsModel } from "./events/events";
+import { registryNodes } from "./events/schema-registry";
+import { gatewayModel, routesOf } from "./gateway";
+import { protectsData } from "./protection";
+import { type RegionSection, Scope } from "./schema";
+import { workloadModels } from "./service/workloads";
+import { foreignNodes } from "./teams/calls";
+
+/** The services of a stack. That is all of a stack that joins a region. */
+export function servicesModel(config: PlatformConfig): RegionModel {
+  const { relatedStacks } = config;
+  const gateway = config.gateway ?? relatedStacks.joined?.platform.gateway ?? relatedStacks.parent?.previews?.gateway;
+  return {
+    namespace: config.namespace,
+    namespaceSettings: {},
+    inMesh: hasMesh(config),
+    protectData: protectsData(config),
+    operators: operatorsModel(config),
+    workloads: workloadModels(config),
+    foreign: { callees: config.foreign, nodes: [...foreignNodes(config, relatedStacks), ...registryNodes(config)] },
+    routes: routesOf(config.services),
+    gatewayNamespace: config.ingress === undefined ? gateway?.namespace : undefined,
+    databases: [],
+  };
+}
+
+/** The services with their namespaces, their stores, the gateway, and the edge of a stack with one region. */
+export function regionModel(config: PlatformConfig, region: RegionSection): RegionModel {
+  const { database, cache, events, gateway, edge, cloudflareAccountId: accountId } = config;
+  const labels = regionLabels(config.environment, region.name);
+  const used = withClients(config);
+  const hasOwnEdge = edge !== undefined && accountId !== undefined && config.scope !== Scope.Region;
+  return {
+    ...servicesModel(config),
+    labels,
+    namespaceSettings: namespaceSettings(config, labels),
+    isMonitored: isMonitored(config),
+    runbooksUrl: config.observability?.runbooksUrl,
+    guests: clientsOf(config).map((client) => ({ ...client, namespace: namespaceOf(client.name, used) })),
+    databases: database === undefined ? [] : databaseModels(database, used, region, entityTables(used)),
+    cache: cache && cacheModel(cache, config, region),
+    events: events && eventsModel(events, used, region),
+    gateway: gateway && gatewayModel(gateway, config, region),
+    edge: hasOwnEdge ? edgeModel(edge, config, accountId) : undefined,
+  };
+}
+
+function namespaceSettings(config: PlatformConfig, labels: Record<string, string>): RegionModel["namespaceSettings"] {
+  const owner = prefixedName(config.namespacePrefix, pulumi.getStack());
+  const gateway = config.relatedStacks.parent?.previews?.gateway;
+  return {
+    createNamespace: config.createNamespace,
+    labels: {
+      ...labels,
+      ...(owner === undefined ? {} : { [stackLabel]: owner }),
+      ...(gateway === undefined ? {} : { [previewLabel]: gateway.namespace }),
+    },
+    networkPolicy: config.networkPolicy,
+    allowsExperiments: config.chaos?.enabled === true,
+    imageRegistry: config.imageRegistry,
+  };
+}
