@@ -15,6 +15,7 @@ const inherited = [
   "entities",
   "sagas",
   "allowClusterChange",
+  "allowDataRenames",
   "strictPreviews",
   "strictNames",
   "namespacePrefix",

@@ -1,12 +1,12 @@
 import { CacheEngine, IssuerKind } from "../components";
 import { connectionProblems } from "../components/builder/cache";
+import { snapshotVolumeProblems } from "../components/builder/guards/layout";
+import type { StoreVolumes } from "../components/builder/history/volumes";
 import type { CacheModel } from "../components/builder/model";
 import { cacheProblems } from "../components/cache/settings";
-import { replicaSize } from "../components/cache/size";
 import { placed } from "../components/shared/arguments";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import type { PlatformConfig } from "./configuration/platform-config";
-import { keepStorageClass, type StoreVolumes } from "./configuration/stored-volumes";
 import { type CacheSection, ClusterSource, type PlatformSections, type RegionSection, Scope } from "./schema";
 
 /** A longer one would leave no room for suffixes in the names of AWS users and groups. */
@@ -43,28 +43,7 @@ export function cacheErrors(sections: PlatformSections, stored: StoreVolumes | u
     });
   }
   errors.push(...connectionProblems("cache", services));
-  return stored?.namespace === cache.namespace ? [...errors, ...volumeErrors(cache, stored)] : errors;
-}
-
-/** Dragonfly's operator drops every change of the volumes, and stays ready. */
-function volumeErrors({ engine, gibibytes, snapshots }: CacheSection, stored: StoreVolumes): ConfigurationError[] {
-  if (engine !== CacheEngine.Dragonfly || snapshots === undefined) return [];
-  const errors: ConfigurationError[] = [];
-  const needed = replicaSize(gibibytes).volumeGibibytes;
-  if (snapshots.gibibytes === undefined && needed > stored.gibibytes) {
-    const reason = `is ${gibibytes}, which needs ${needed} GiB for snapshots, but Dragonfly's operator would leave the volumes at ${stored.gibibytes}`;
-    errors.push({
-      path: "cache.gibibytes",
-      reason: `${reason}: enlarge them as docs/components/cache.md#snapshots says, and set snapshots.gibibytes to their size`,
-    });
-  }
-  if (snapshots.storageClassName !== stored.storageClassName) {
-    errors.push({
-      path: "cache.snapshots.storageClassName",
-      reason: `can't change once the volumes exist. Dragonfly's operator would ignore it: ${keepStorageClass(stored)}`,
-    });
-  }
-  return errors;
+  return [...errors, ...placed("cache", snapshotVolumeProblems(stored, cache))];
 }
 
 const cacheName = "cache";

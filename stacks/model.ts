@@ -30,6 +30,8 @@ export function servicesModel(config: PlatformConfig): RegionModel {
     namespaceSettings: {},
     inMesh: hasMesh(config),
     protectData: protectsData(config),
+    // A preview's data goes with its pull request.
+    allowDataRenames: config.preview === true ? true : config.allowDataRenames,
     operators: operatorsModel(config),
     workloads: workloadModels(config),
     foreign: { callees: config.foreign, nodes: [...foreignNodes(config, relatedStacks), ...registryNodes(config)] },

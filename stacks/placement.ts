@@ -9,6 +9,7 @@ import { buildHyperdrives, edgePlace } from "./edge/edge";
 import { eventDeclarations } from "./entities";
 import { buildEventArchive } from "./events/archive";
 import type { RegionCluster } from "./foundation/cluster";
+import { regionCluster } from "./foundation/sources";
 import type { PlatformArgs } from "./links/link";
 import { deletionArgs } from "./protection";
 import { type RegionSection, Scope } from "./schema";
@@ -31,13 +32,13 @@ export function stackPlacement({ scope, namespace }: PlatformConfig, cluster: Ho
   };
 }
 
-/** The placement of a stack that has its own region, with what only a stack file adds to it. */
+/** Creates or finds the cluster of a stack that has its own region. Returns the placement, with what only a stack file adds to it. */
 export function regionPlacement(
   config: PlatformConfig,
   region: RegionSection,
-  cluster: RegionCluster,
   args: PlatformArgs,
-): Placement & Extensions {
+): Placement & Extensions & { cluster: RegionCluster } {
+  const cluster = regionCluster(config, region);
   const { cloud, providers } = cluster;
   const { events, eventArchive } = config;
   const placement = stackPlacement(config, cluster);
@@ -45,6 +46,7 @@ export function regionPlacement(
   const bus = events && { ...events, topics: eventDeclarations(config).topics };
   return {
     ...withEdge(placement, config),
+    cluster,
     namespaces: (istio) => buildTeamSpaces(config, region, cloud, inCluster(placement, {}, istio)),
     beforeAuthority: (name) => (config.preview === true ? [authoritySecret(name, providers.kubernetes)] : []),
     archive: bus && eventArchive && buildEventArchive(eventArchive, bus, cloud, deletionArgs(config)),

@@ -1,5 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
+import { historyOfStack, lastState } from "../components/builder/history/history";
 import { buildRegion, type Region } from "../components/builder/region";
+import { StoredState } from "../components/shared/stored-state";
 import { refuseChangedValues } from "./configuration/changed-values";
 import type { PlatformConfig } from "./configuration/platform-config";
 import { previousLayout } from "./configuration/previous";
@@ -9,7 +11,6 @@ import { buildPurges } from "./edge/purges";
 import { addErrorHooks } from "./error-hooks";
 import { checkCluster } from "./foundation/cluster-identity";
 import { refuseStoppedServices } from "./foundation/ecr";
-import { regionCluster } from "./foundation/sources";
 import { buildGlobal, type GatewayAddresses, gatewayAddresses } from "./global";
 import type { LinkContext, PlatformArgs, PlatformProviders } from "./links/link";
 import { regionModel, servicesModel } from "./model";
@@ -18,6 +19,7 @@ import { regionPlacement } from "./placement";
 import { findParent } from "./previews/parent";
 import { currentStack, readConfiguration } from "./read";
 import { finishRegion, type RegionOutputs } from "./region";
+import { stackReporter } from "./reporter";
 import { type RegionSection, Scope } from "./schema";
 import { keepFormerSecrets } from "./secrets/external-secrets";
 import { finishTeamStack, type TeamOutputs, teamPlacement } from "./team-stack";
@@ -63,18 +65,20 @@ export async function platform(directory: string, args: PlatformArgs = {}): Prom
   const config = readConfiguration(stack, await previousLayout(), relatedStacks);
   await refuseStoppedServices(config);
   const identity = await checkCluster(config);
-  return Object.assign(buildPlatform(config, await gatewayAddresses(config), args), identity);
+  return Object.assign(buildPlatform(config, await gatewayAddresses(config), args, await lastState()), identity);
 }
 
 /**
  * Builds a stack by its scope: a whole platform, one region, the shared stack, or a team's services.
  *
  * @param addresses of the regions' gateways, for the shared stack
+ * @param state the stack's resources before this update
  */
 export function buildPlatform(
   config: PlatformConfig,
   addresses: GatewayAddresses = {},
   args: PlatformArgs = {},
+  state = new StoredState([]),
 ): Platform {
   // Its file has the patches for the regions that inherit from it.
   if (config.scope === Scope.Global) return withProviders(buildGlobal(config, addresses), {});
@@ -85,7 +89,7 @@ export function buildPlatform(
   };
   const affected = pulumi.runtime.isDryRun() ? affectedBy(config, config.relatedStacks) : [];
   addErrorHooks();
-  const outputs = withPatches(config, () => buildInRegion(config, { links }));
+  const outputs = withPatches(config, () => buildInRegion(config, { links }, state));
   return withProviders({ ...outputs, ...(affected.length === 0 ? {} : { affected }) }, providers);
 }
 
@@ -96,19 +100,29 @@ function withProviders(outputs: PlatformOutputs, providers: Partial<PlatformProv
 }
 
 /** Translates the stack file, has the builder create the region, and adds what only stack files have. */
-function buildInRegion(config: PlatformConfig, args: PlatformArgs): Outputs {
+function buildInRegion(config: PlatformConfig, args: PlatformArgs, state: StoredState): Outputs {
+  const { previous } = config;
   const { joined } = config.relatedStacks;
+  const history = historyOfStack(state, { namespace: previous.namespace, layout: previous });
   if (joined !== undefined) {
-    const team = buildRegion(servicesModel(config), teamPlacement(config, joined, args));
+    const reporter = stackReporter(config, joined.platform.region);
+    const team = buildRegion(servicesModel(config), {
+      history,
+      reporter,
+      place: () => teamPlacement(config, joined, args),
+    });
     keepFormerSecrets(config, team.services);
     return finishTeamStack(config, joined, team);
   }
   const region = ownRegion(config);
-  const model = regionModel(config, region);
-  const cluster = regionCluster(config, region);
-  const built = buildRegion(model, regionPlacement(config, region, cluster, args));
+  const reporter = stackReporter(config, region.name);
+  const built = buildRegion(regionModel(config, region), {
+    history,
+    reporter,
+    place: () => regionPlacement(config, region, args),
+  });
   keepFormerSecrets(config, built.services);
-  const outputs = { ...finishRegion(config, region, cluster, built), ...edgeOutputs(config, built) };
+  const outputs = { ...finishRegion(config, region, built.placement.cluster, built), ...edgeOutputs(config, built) };
   const releaseStore = outputs.releaseStore ?? config.relatedStacks.releaseStore;
   if (releaseStore === undefined) return outputs;
   buildPurges(config, built.services, releaseStore, { region: region.name, cachedPaths: cachedPathsOf(config) });

@@ -49,6 +49,8 @@ export interface RegionModel {
   /** Whether the services have Istio's sidecars. */
   inMesh: boolean;
   protectData: boolean;
+  /** Whether a name that identifies data may change. Default: with a warning, unless the update would delete protected data. */
+  allowDataRenames?: boolean;
   /** Whether Prometheus watches the stores. Default: only if something needs Prometheus anyway. */
   isMonitored?: boolean;
   /** Address at which docs/runbooks.md is served. */

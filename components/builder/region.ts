@@ -5,6 +5,8 @@ import type { EdgeWorkerArgs } from "../edge/edge-worker";
 import type { AgenticService } from "../service/agentic-service";
 import { buildEdge, type RegionEdge } from "./edge";
 import { buildGateway, type RegionGateway } from "./gateway";
+import { guarded, type Reporter } from "./guards/guards";
+import type { History } from "./history/history";
 import type { RegionModel } from "./model";
 import { buildNamespaces, type ServicesNamespace } from "./namespaces";
 import { buildOperators } from "./operators";
@@ -29,8 +31,25 @@ export interface Region extends Site {
   edge?: RegionEdge;
 }
 
-/** Creates everything in one region, with both ends of each relation. */
-export function buildRegion(model: RegionModel, placement: Placement & Extensions): Region {
+/** What a stack file or a program gives the builder beside the model. */
+export interface FrontEnd<Placed> {
+  history: History;
+  reporter: Reporter;
+  /** It is called after the guards, so it may create resources, such as the cluster. */
+  place: () => Placed;
+}
+
+/**
+ * Creates everything in one region, with both ends of each relation.
+ *
+ * @throws the reporter's refusal if the update isn't safe for data. Then nothing is registered
+ */
+export function buildRegion<Placed extends Placement & Extensions>(
+  wanted: RegionModel,
+  { history, reporter, place }: FrontEnd<Placed>,
+): Region & { placement: Placed } {
+  const model = guarded(wanted, history, reporter);
+  const placement = place();
   const operators = buildOperators(model, placement);
   const given = placement.namespaces?.(operators.istio) ?? new Map();
   const namespaces = buildNamespaces(model, placement, operators.istio, given);

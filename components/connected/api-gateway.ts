@@ -16,6 +16,7 @@ import type { MeshNamespace } from "../mesh/mesh-namespace";
 import { noPort } from "../service/ports";
 import type { ArgumentProblem } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
+import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import { present } from "./present";
 import { futureIssuer, inMesh, nameProblems, relationsOf } from "./relations";
@@ -86,7 +87,7 @@ export interface GatewayAcme extends Pick<AcmeAuthority, "email" | "server"> {
  *   routes: [{ path: "/", service: web, isPublic: true }],
  * });
  */
-export class ApiGateway extends pulumi.ComponentResource {
+export class ApiGateway extends MeshComponent {
   /** DNS name or IP address of its load balancer. Without an `Edge`, point the hosts' DNS records at it. */
   readonly address: pulumi.Output<string>;
   /** Its namespace, e.g. for the Secret of `certificateSecretName`. */

@@ -18,6 +18,7 @@ import type { Size } from "../service/size";
 import { applyDefaults, type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
 import type { DeclaredService } from "./declarations";
+import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import { present } from "./present";
 import { inMesh, nameProblems, relationsOf } from "./relations";
@@ -93,7 +94,7 @@ export interface DatabaseBackups extends Omit<
  * });
  * new Service("web", { mesh, image: "registry.example.com/web:1.0.0", uses: [database.with({ entities: ["order"] })] });
  */
-export class Database extends pulumi.ComponentResource {
+export class Database extends MeshComponent {
   /** Host for writes. */
   readonly writerHost: pulumi.Output<string>;
   /** Its namespace. */

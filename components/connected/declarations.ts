@@ -40,7 +40,10 @@ export interface DeclaredDatabase extends DeclaredPart<DatabaseModel> {
 }
 
 /** The part of the model that the mesh's own arguments decide. */
-export type MeshModel = Pick<RegionModel, "namespace" | "namespaceSettings" | "inMesh" | "protectData" | "operators">;
+export type MeshModel = Pick<
+  RegionModel,
+  "namespace" | "namespaceSettings" | "inMesh" | "protectData" | "allowDataRenames" | "operators"
+>;
 
 export class Declarations {
   readonly services: DeclaredService[] = [];

@@ -21,6 +21,7 @@ import type { PlatformZone } from "../shared/platform-zone";
 import type { Tenant } from "../tenancy/tenant";
 import type { TenantDirectory } from "../tenancy/tenant-directory";
 import type { ApiGateway } from "./api-gateway";
+import { MeshComponent } from "./member";
 import { present } from "./present";
 import { relationsOf } from "./relations";
 
@@ -87,7 +88,7 @@ export interface EdgeArgs
  *   location: { latitude: 53, longitude: -8 },
  * });
  */
-export class Edge extends pulumi.ComponentResource {
+export class Edge extends MeshComponent {
   /** Id of the Worker's new version, for the next update's `canary`. */
   readonly versionId: pulumi.Output<string>;
   /** The Worker and its routes. */

@@ -11,6 +11,7 @@ import type { TopicDeclaration } from "../events/topics";
 import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
 import type { DeclaredService } from "./declarations";
+import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import { present } from "./present";
 import { futureIssuer, inMesh, nameProblems, relationsOf } from "./relations";
@@ -40,7 +41,7 @@ export interface EventStreamArgs
  * new Service("web", { mesh, image: "registry.example.com/web:1.0.0", uses: [events.with({ publishes: ["order.*"] })] });
  * new Service("mail", { mesh, image: "registry.example.com/mail:1.0.0", uses: [events.with({ consumes: ["order.created"] })] });
  */
-export class EventStream extends pulumi.ComponentResource {
+export class EventStream extends MeshComponent {
   /** Its namespace. */
   readonly namespace: pulumi.Output<DataNamespace>;
   /** The brokers. */

@@ -6,6 +6,7 @@ import type { MeshNamespace, MeshNamespaceArgs } from "../mesh/mesh-namespace";
 import { calledServices, contractGraphProblems } from "../service/contract-graph";
 import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
 import type { MeshModel } from "./declarations";
+import { MeshComponent } from "./member";
 import { present } from "./present";
 import { nameProblems, Relations } from "./relations";
 
@@ -23,6 +24,11 @@ export interface MeshArgs extends Pick<MeshNamespaceArgs, "labels" | "imageRegis
   isMonitored?: boolean;
   /** Whether an update that would delete a database, a topic, a volume or a store of the edge is refused. Default true. */
   protectData?: boolean;
+  /**
+   * false: refuses an update that changes a name by which data is found, such as that of a keyspace, a namespace, a topic or a
+   * consumer. true: allows it. Default: it gets a warning, and is refused only if it would delete dead letters while data is protected.
+   */
+  allowDataRenames?: boolean;
 }
 
 /** Arguments of a component that belongs to a mesh. */
@@ -45,7 +51,7 @@ export interface MemberArgs {
  * const stock = new Service("stock", { mesh, image: "registry.example.com/stock:1.0.0" });
  * new Service("web", { mesh, image: "registry.example.com/web:1.0.0", uses: [stock] });
  */
-export class Mesh extends pulumi.ComponentResource {
+export class Mesh extends MeshComponent {
   /** Name of the services' namespace, for resources of your own. */
   readonly namespaceName: pulumi.Output<string>;
   /** The namespace, with the policies that deny everything else. */
@@ -79,6 +85,7 @@ function meshModel(name: string, args: MeshArgs): MeshModel {
     namespaceSettings: { labels, imageRegistry },
     inMesh: true,
     protectData,
+    allowDataRenames: args.allowDataRenames,
     operators: {
       highlyAvailable,
       mayInstall: (key) => choices[key] ?? choices.install ?? true,

@@ -1,12 +1,16 @@
 import * as pulumi from "@pulumi/pulumi";
 import { Calls } from "../builder/calls";
+import { lastState } from "../builder/history/history";
 import type { RegionModel } from "../builder/model";
 import { buildRegion, type Region } from "../builder/region";
 import { IssuerKind, type IssuerReference } from "../certificates/certificates";
 import { dnsLabel } from "../kubernetes/names";
 import type { ArgumentProblem } from "../shared/arguments";
 import { Declarations } from "./declarations";
+import { programHistory } from "./history";
+import { connections } from "./member";
 import { programPlacement } from "./placement";
+import { programReporter, unprefixedError } from "./reporter";
 
 export interface Member {
   /** E.g. `Service "web"`. */
@@ -38,6 +42,10 @@ export class Relations extends Declarations {
     }
     this.members.set(resource, member);
     memberships.set(resource, this);
+    connections.set(
+      resource,
+      this.built.catch(() => undefined),
+    );
     // An Output would look into the region's objects for further Outputs, but not into a function.
     const region = pulumi.output(this.built.then((built) => () => built));
     return (pick) => region.apply((get) => pick(get()));
@@ -49,7 +57,7 @@ export class Relations extends Declarations {
     return isOwn ? [] : [{ path, reason: "belongs to another Mesh: give both the same one" }];
   }
 
-  private connect(): Region {
+  private async connect(): Promise<Region> {
     this.isClosed = true;
     const model = this.model();
     const calls = new Calls(model);
@@ -58,8 +66,9 @@ export class Relations extends Declarations {
       problemsOf(model, calls).map(({ path, reason }) => `${title}: ${path}: ${reason}`),
     );
     const errors = [...conflictsOf(members), ...problems];
-    if (errors.length > 0) throw unprefixedError(["The components can't be connected:", ...errors].join("\n  "));
-    return buildRegion(model, programPlacement(this));
+    if (errors.length > 0) throw unprefixedError("The components can't be connected:", errors);
+    const history = programHistory(this, await lastState());
+    return buildRegion(model, { history, reporter: programReporter(this), place: () => programPlacement(this) });
   }
 }
 
@@ -91,11 +100,6 @@ export function nameProblems(names: Record<string, string>): ArgumentProblem[] {
   return Object.entries(names)
     .filter(([, name]) => !dnsLabel.test(name))
     .map(([path, name]) => ({ path, reason: `"${name}" must be up to 63 lower-case letters, digits and dashes` }));
-}
-
-/** Every output fails with this error, and Pulumi would put a prefix before its message for each of them. */
-function unprefixedError(message: string): pulumi.RunError {
-  return Object.defineProperty(new pulumi.RunError(message), "message", { get: () => message, set: () => {} });
 }
 
 function conflictsOf(members: readonly Member[]): string[] {

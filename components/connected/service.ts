@@ -19,6 +19,7 @@ import type { ArgumentProblem } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
 import type { Database } from "./database";
 import type { Declared, DeclaredService } from "./declarations";
+import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import { present } from "./present";
 import { inMesh, relationsOf } from "./relations";
@@ -108,7 +109,7 @@ export interface ServiceUse extends Omit<CallPolicyArgs, "bulkhead">, Pick<Servi
  *   configuration: { STOCK_URL: stock.url },
  * });
  */
-export class Service extends pulumi.ComponentResource {
+export class Service extends MeshComponent {
   /** Its name in the mesh, and that of its ServiceAccount. */
   readonly serviceName: string;
   /** Fully qualified name in the cluster's DNS. */
@@ -138,7 +139,7 @@ export class Service extends pulumi.ComponentResource {
     this.port = workload.port;
     this.url = `http://${this.host}:${this.port}`;
     this.agenticService = output(({ services }) => present(services[name]));
-    this.registerOutputs({ host: this.host });
+    this.registerOutputs({ host: this.host, mesh: relations.mesh.resourceName });
   }
 
   /** The service with a caller's own settings, for its `uses`. */

@@ -7,6 +7,7 @@ import type { TierSettings } from "../cache/tiers";
 import type { DataNamespace } from "../data/data-namespace";
 import { applyDefaults } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
+import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import { futureIssuer, inMesh, nameProblems, relationsOf } from "./relations";
 import type { Use } from "./uses";
@@ -36,7 +37,7 @@ export interface TieredCacheArgs
  * });
  * new Service("web", { mesh, image: "registry.example.com/web:1.0.0", uses: [cache.with({ profile: "shared" })] });
  */
-export class TieredCache extends pulumi.ComponentResource {
+export class TieredCache extends MeshComponent {
   /** Its namespace. */
   readonly namespace: pulumi.Output<DataNamespace | undefined>;
   /** The region's store. Undefined while no service uses it. */

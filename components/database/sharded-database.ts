@@ -15,6 +15,7 @@ import { caFile, type DatabaseEngineAccess, type EngineArgs, type WithInputs } f
 import { engineDefinitions, isEngine } from "./engines";
 import { poolVariables } from "./pools";
 import { databaseProblems } from "./problems";
+import { reshardingsOf, shardLayout } from "./shard-layout";
 import { KeyspaceIsolation } from "./tenancy";
 
 type Sources = "namespace" | "external.port" | "external.password.key" | "aurora.cidrBlock" | "rds.cidrBlock";
@@ -88,7 +89,14 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
     this.writerEndpoint = asResult(access.writer);
     this.readerEndpoint = asResult(access.reader);
     this.administration = asResult(access.administration);
-    this.registerOutputs({ writerHost: access.writer.host, readerHost: access.reader.host });
+    const { keyspaces, clients } = this.filled;
+    this.registerOutputs({
+      writerHost: access.writer.host,
+      readerHost: access.reader.host,
+      // For the guards and the order of the next update.
+      layout: { shards: shardLayout(keyspaces), reshardings: reshardingsOf(this.filled, this) },
+      accounts: clients.map(({ service, keyspace, consistency }) => ({ service, keyspace, consistency })),
+    });
   }
 
   /** Connection for a service's `stores`. The service must be one of the clients. */

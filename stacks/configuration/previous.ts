@@ -1,8 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
-import { ReshardStep, TenantIsolation } from "../../components";
-import { ownName, readOutputs } from "../references";
+import { TenantIsolation } from "../../components";
+import { type ReshardingOutputs, type ShardLayout, shardLayoutIn } from "../../components/database/shard-layout";
 import { storedResources } from "../../components/shared/stored-resources";
+import { textAt } from "../../components/shared/stored-state";
+import { ownName, readOutputs } from "../references";
 import { type StoredVolumes, storedVolumes } from "./stored-volumes";
 
 /** Steps of a tenant that leaves. */
@@ -25,22 +27,12 @@ export interface TenantPlace {
   keptAt?: string;
 }
 
-/** A resharding that updates take step by step. */
-export interface Resharding {
-  /** Missing if the update went on after the step had failed. */
-  step?: ReshardStep;
-  /** Digest of the keyspace's tables and databases, which must not change while rows move. */
-  content: string;
-}
-
 /** How data is divided. No store can remove a part that is in use. */
-export interface DataLayout {
+export interface DataLayout extends ShardLayout {
+  /** Namespace of the services. */
+  namespace?: string;
   /** Partitions by topic. */
   partitions: Record<string, number>;
-  /** Shards by keyspace. */
-  shards: Record<string, number>;
-  /** By keyspace. Missing if no keyspace has `reshardStep`. */
-  reshardings?: Record<string, Resharding>;
   /** Databases that were created for one region, and can't replicate to others later. Missing if there are none. */
   singleRegion?: string[];
   /** Tenants with data, by id. */
@@ -59,12 +51,9 @@ const place = z.object({
   stage: z.enum(TenantStage),
   keptAt: z.string().exactOptional(),
 });
-const resharding = z.object({ step: z.enum(ReshardStep).optional().catch(undefined), content: z.string() });
 const layoutSchema = z
   .object({
     partitions: counts,
-    shards: counts,
-    reshardings: z.record(z.string(), resharding).exactOptional(),
     singleRegion: z.array(z.string()).exactOptional(),
     tenants: z.record(z.string(), place).catch({}),
   })
@@ -76,8 +65,8 @@ export const layoutOutput = "layout";
 /**
  * The layout as an output. Tenants that leave are known only after their jobs, and without tenants there is no entry for them.
  */
-export interface LayoutOutput extends Omit<DataLayout, "tenants" | "reshardings" | "volumes"> {
-  reshardings?: Record<string, { step: pulumi.Input<ReshardStep>; content: string }>;
+export interface LayoutOutput extends Omit<DataLayout, "tenants" | "reshardings" | "volumes" | "namespace"> {
+  reshardings?: ReshardingOutputs;
   tenants?: Record<string, pulumi.Input<TenantPlace>>;
 }
 
@@ -89,5 +78,12 @@ export interface LayoutOutput extends Omit<DataLayout, "tenants" | "reshardings"
 export async function previousLayout(): Promise<DataLayout> {
   const outputs = await readOutputs(ownName());
   if (outputs === undefined) return emptyLayout;
-  return { ...layoutSchema.parse(outputs[layoutOutput]), volumes: storedVolumes(await storedResources()) };
+  const recorded = outputs[layoutOutput];
+  const volumes = storedVolumes(await storedResources());
+  return {
+    ...layoutSchema.parse(recorded),
+    ...shardLayoutIn(recorded),
+    namespace: textAt(outputs, "namespace"),
+    volumes,
+  };
 }

@@ -1,9 +1,10 @@
 import type { TableDefinition } from "../../components";
 import { databaseShape, defaultPool, type RegionDatabase } from "../../components/builder/database";
+import { shardChangeProblems } from "../../components/builder/guards/layout";
 import type { DatabaseModel } from "../../components/builder/model";
 import { excessOf } from "../../components/database/pools";
 import { databaseProblems } from "../../components/database/problems";
-import { reshardErrors } from "../../components/database/shards";
+import { reshardingsOf, shardLayout } from "../../components/database/shard-layout";
 import { tierLimits } from "../../components/gateway/rate-limits";
 import { bulkheads } from "../../components/mesh/bulkheads";
 import { isSingle } from "../../components/service/autoscaling";
@@ -28,7 +29,6 @@ import { allowancesOf } from "../tenancy/tier-pools";
 import type { EngineSections } from "./engine";
 import { stackEngineOf } from "./engines";
 import { type DatabasePart, databaseParts } from "./parts";
-import { contentErrors, keyspacesOf, reshardingsOf, shardLayout } from "./shard-layout";
 
 type DatabaseService = Pick<Workload, "name" | "isolation" | "ofTeam" | "replicas" | "bulkhead" | "database" | "pool">;
 
@@ -96,11 +96,10 @@ export function databaseErrors(
     const places = placesOf(part, services);
     return judged.flatMap(({ name }) => {
       const shape = databaseShape(modelOf(part, sections, name, tables));
-      const problems = [...databaseProblems(shape), ...contentErrors(previous, shape)];
+      const problems = [...databaseProblems(shape), ...shardChangeProblems(previous, shape)];
       return placed({ ...places, ...engine.placesOf?.(name) }, problems);
     });
   });
-  errors.push(...placed("database", reshardErrors(keyspacesOf(previous), database.keyspaces)));
   errors.push(...(engine.errors?.(database, sections) ?? []), ...replicationErrors(database, sections, previous));
   const words = errors.map((error) => JSON.stringify(error));
   return errors.filter((_, index) => words.indexOf(words[index] ?? "") === index);
@@ -224,7 +223,7 @@ export function databaseLayout(
     .filter((part) => stackEngineOf(section).isGlobal?.(part.section.keyspaces, config) === false)
     .map(({ name }) => name);
   return {
-    shards: shardLayout(section),
+    shards: shardLayout(section.keyspaces),
     ...(reshardings.length === 0 ? {} : { reshardings: Object.fromEntries(reshardings) }),
     ...(singleRegion.length === 0 ? {} : { singleRegion }),
   };

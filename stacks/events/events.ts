@@ -1,10 +1,10 @@
 import { type EventBusArgs, EventBusEngine, type EventPlan, IssuerKind, registryContract } from "../../components";
+import { partitionProblems } from "../../components/builder/guards/layout";
 import type { EventsModel } from "../../components/builder/model";
 import { eventBusProblems } from "../../components/events/event-bus";
 import { eventPlan, eventProblems } from "../../components/events/event-plan";
 import { connectionWarning } from "../../components/events/msk/connections";
 import { operatorName } from "../../components/events/operator-rights";
-import { partitionsFor } from "../../components/events/topics";
 import { listPlaces, placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformConfig } from "../configuration/platform-config";
@@ -63,17 +63,7 @@ export function eventsErrors(sections: PlatformSections, previous: DataLayout): 
       report(`services[${index}].name`, `"${name}" is reserved for the replication of topics between regions`);
     }
   });
-  topics.forEach((topic, index) => {
-    const partitions = partitionsFor(topic);
-    const before = previous.partitions[topic.name] ?? 0;
-    if (partitions >= before) return;
-    const reason = `gives "${topic.name}" ${partitions} partitions, but it already has ${before}, and Kafka can't remove any`;
-    errors.push(
-      ...placed(places, [
-        { path: `topics[${index}].partitions`, reason: `${reason}: set partitions to at least ${before}` },
-      ]),
-    );
-  });
+  errors.push(...placed(places, partitionProblems(previous.partitions, topics)));
   return [...errors, ...strimziErrors(sections, previous.volumes?.brokers), ...regionErrors(events, sections)];
 }
 

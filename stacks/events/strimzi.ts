@@ -1,9 +1,11 @@
 import { EventBusEngine } from "../../components";
+import { brokerVolumeProblems } from "../../components/builder/guards/layout";
+import type { StoreVolumes } from "../../components/builder/history/volumes";
 import { supportedKafkaVersions } from "../../components/events/strimzi/cluster";
 import { charts } from "../../components/foundation/operators/charts";
+import { placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { installs } from "../configuration/operator-needs";
-import { keepStorageClass, type StoreVolumes } from "../configuration/stored-volumes";
 import { type EventsSection, type PlatformSections, Scope } from "../schema";
 
 /**
@@ -15,7 +17,7 @@ export function strimziErrors(sections: PlatformSections, stored: StoreVolumes |
   const { events, scope } = sections;
   if (events?.engine !== EventBusEngine.Strimzi) return [];
   const errors = versionErrors(events, sections);
-  if (stored?.namespace === events.namespace) errors.push(...volumeErrors(events, stored));
+  errors.push(...placed("events", brokerVolumeProblems(stored, events)));
   if (events.brokers.requireThreeZones && scope === Scope.Services) {
     const reason = "needs the scope single or region: with the scope services, zones are only preferred";
     errors.push({ path: "events.brokers.requireThreeZones", reason });
@@ -31,23 +33,4 @@ function versionErrors({ kafkaVersion }: EventsSection, sections: PlatformSectio
   if (supportedKafkaVersions.includes(kafkaVersion)) return [];
   const reason = `is ${kafkaVersion}, which Strimzi ${version} doesn't run: choose one of ${supportedKafkaVersions.join(", ")}`;
   return [{ path: "events.kafkaVersion", reason }];
-}
-
-function volumeErrors({ brokers }: EventsSection, stored: StoreVolumes): ConfigurationError[] {
-  const errors: ConfigurationError[] = [];
-  const ignored = "Strimzi would ignore this and every later change of the volumes";
-  if (brokers.gibibytes < stored.gibibytes) {
-    const reason = `is ${brokers.gibibytes}, but the volumes have ${stored.gibibytes} GiB and can't shrink`;
-    errors.push({
-      path: "events.brokers.gibibytes",
-      reason: `${reason}. ${ignored}: set it to at least ${stored.gibibytes}`,
-    });
-  }
-  if (brokers.storageClassName !== stored.storageClassName) {
-    errors.push({
-      path: "events.brokers.storageClassName",
-      reason: `can't change once the volumes exist. ${ignored}: ${keepStorageClass(stored)}`,
-    });
-  }
-  return errors;
 }

@@ -1,6 +1,7 @@
 import { z } from "zod";
-import { clusterNames } from "../../components/foundation/cluster-problems";
 import type { TenantTier } from "../../components";
+import { clusterNames } from "../../components/foundation/cluster-problems";
+import { stackReference } from "../references";
 import { cacheSchema } from "./cache";
 import { chaosSchema } from "./chaos";
 import { argumentsOf, dnsLabel, servicesDefaults } from "./common";
@@ -9,21 +10,20 @@ import { edgeSchema } from "./edge";
 import { entitiesSchema } from "./entities";
 import { eventArchiveSchema } from "./event-archive";
 import { eventsSchema } from "./events";
+import { secretStoreSchema } from "./external-secrets";
 import { flagsSchema } from "./flags";
 import { costSchema, foundationSchema, networkSchema, nodePoolsSchema } from "./foundation";
 import { gatewaySchema } from "./gateway";
 import { ecrSchema, imagesSchema } from "./images";
-import { secretStoreSchema } from "./external-secrets";
 import { ingressSchema } from "./ingress";
-import { assessmentSections } from "./load";
 import { type JobRun, jobsSchema } from "./jobs";
+import { assessmentSections } from "./load";
 import { observabilitySchema } from "./observability";
 import { operatorsSchema } from "./operators";
 import { chartsSchema, patchesSchema } from "./patches";
 import { sagasSchema } from "./sagas";
 import { schemaRegistrySchema } from "./schema-registry";
 import { serviceSchema } from "./service";
-import { stackReference } from "../references";
 import { teamsSchema } from "./teams";
 import { tenancySchema, tenantsSchema } from "./tenants";
 
@@ -260,6 +260,12 @@ export const sections = {
     .optional()
     .describe(
       "true: updates may delete databases, topics, buckets and volumes. Works from the update after the one that sets it. Default: false. With scope single they may be deleted by default, but backups on AWS, the event archive, the trail and images are emptied only with true",
+    ),
+  allowDataRenames: z
+    .boolean()
+    .optional()
+    .describe(
+      "false: refuses an update that changes a name by which data is found, such as that of a keyspace, a namespace, a topic or a consumer. true: allows it. Default: it gets a warning, and is refused only if it would delete dead letters while data is protected",
     ),
   allowClusterChange: z
     .boolean()

@@ -18,6 +18,7 @@ const ownSections = [
   "acceptChangedValues",
   "allowClusterChange",
   "allowDataDeletion",
+  "allowDataRenames",
   "patches",
   "load",
   "decision",

@@ -5,6 +5,8 @@ main: index.ts
 config:
   # Refuses a stack that has the host or the environment of another one.
   omega:strictNames: { value: true }
+  # Refuses an update that would leave data behind under an old name, e.g. that of a keyspace.
+  omega:allowDataRenames: { value: false }
   # Roles begin with the stack's name, so that the deploying role can be limited to them: allow it role/dev-* for the stack dev.
   pulumi:autonaming:
     value:

@@ -7,6 +7,8 @@ config:
   omega:namespacePrefix: { value: "${PROJECT}" }
   # Refuses a stack that has the host or the namespace of another one.
   omega:strictNames: { value: true }
+  # Refuses an update that would leave data behind under an old name, e.g. that of a keyspace.
+  omega:allowDataRenames: { value: false }
 template:
   description: An application with PostgreSQL, in a Kubernetes cluster that you have
   quickstart: |

@@ -2,6 +2,9 @@ name: ${PROJECT}
 description: ${DESCRIPTION}
 runtime: nodejs
 main: index.ts
+config:
+  # Refuses an update that would leave data behind under an old name, e.g. that of a volume.
+  omega:allowDataRenames: { value: false }
 template:
   description: Services of one team, in a region that another project has made
   quickstart: |

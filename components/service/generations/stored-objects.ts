@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { isRecord } from "../../shared/records";
 import type { StoredResources } from "../../shared/stored-resources";
+import { revealed } from "../../shared/stored-state";
 
 /** What pods read of a ConfigMap or Secret. */
 export interface Content {
@@ -42,15 +43,6 @@ export function storedObjects(
 }
 
 const isObject = (value: unknown): value is StoredObject => isRecord(value) && isRecord(value.metadata);
-
-/** The value without the wrappers that the engine puts around secrets. */
-function revealed(value: unknown): unknown {
-  const plain: unknown = pulumi.runtime.unwrapRpcSecret(value);
-  if (plain !== value) return revealed(plain);
-  if (Array.isArray(value)) return value.map(revealed);
-  if (!isRecord(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, revealed(inner)]));
-}
 
 /** Registers an object of an earlier update as it is, so that this update doesn't delete it. */
 export function keep(object: StoredObject, options: pulumi.CustomResourceOptions): pulumi.Resource {

@@ -4,7 +4,7 @@ import { databaseLayout } from "../../../stacks/database/database";
 import { emptyLayout } from "../../../stacks/configuration/previous";
 import { ClusterSource } from "../../../stacks/schema";
 import { databaseSchema, serviceDatabaseSchema } from "../../../stacks/schema/database";
-import { shardLayout } from "../../../stacks/database/shard-layout";
+import { shardLayout } from "../../../components/database/shard-layout";
 import { validate } from "../../../stacks/validation";
 import type { VitessClusterArgs } from "../../../components/database/vitess/vitess-cluster";
 import { firstConfig } from "../first-config";
@@ -155,7 +155,7 @@ test.each<[string, string[], string[]]>([
 
 test("a resharding goes by the layout of the update before", () => {
   const layoutOf = (change: Record<string, unknown>) =>
-    shardLayout(databaseSchema.parse({ ...vitess, keyspaces: [{ ...keyspace, ...change }] }));
+    shardLayout(databaseSchema.parse({ ...vitess, keyspaces: [{ ...keyspace, ...change }] }).keyspaces);
   const next = (change: Record<string, unknown>, before: Record<string, number>) =>
     errorsOf({ ...vitess, keyspaces: [{ ...keyspace, ...change }] }, [], {}, before);
   expect(next({ shards: 4, reshardTo: 8 }, layoutOf({ shards: 4 }))).toEqual([]);

@@ -1,0 +1,75 @@
+/** Compares a region with its last update, before anything is registered. */
+
+import { type ArgumentProblem, placed } from "../../shared/arguments";
+import { derived } from "../../shared/inputs";
+import { databaseShape } from "../database";
+import { formerLayout } from "../history/database";
+import { formerPartitions } from "../history/events";
+import type { History } from "../history/history";
+import { brokerVolumes, snapshotVolumes } from "../history/volumes";
+import type { CacheModel, EventsModel, RegionModel } from "../model";
+import { brokerVolumeProblems, partitionProblems, shardChangeProblems, snapshotVolumeProblems } from "./layout";
+import { type Rename, renames } from "./renames";
+
+/** Tells the user, in a front end's own terms. Paths begin at the model, e.g. `databases[0].keyspaces[1].shards`. */
+export interface Reporter {
+  refusal(problems: readonly ArgumentProblem[]): Error;
+  warn(problems: readonly ArgumentProblem[]): void;
+}
+
+/**
+ * Returns the model to build. A setting that is an Output is checked when it has a value, and its store waits for that.
+ *
+ * @throws the reporter's refusal, with each change that is unsafe
+ */
+export function guarded(model: RegionModel, history: History, reporter: Reporter): RegionModel {
+  const problems = model.databases.flatMap((database, index) =>
+    placed(`databases[${index}]`, shardChangeProblems(formerLayout(database, history), databaseShape(database))),
+  );
+  let isReported = false;
+  const report = (found: ArgumentProblem[]): void => {
+    if (isReported && found.length > 0) throw reporter.refusal(found);
+    problems.push(...found);
+  };
+  const events = model.events && guardedEvents(model.events, history, report);
+  const cache = model.cache && guardedCache(model.cache, history, report);
+  const found = renames(model, history);
+  const refused = found.filter((rename) => isRefused(rename, model));
+  const consent = "To go on all the same, set allowDataRenames to true for one update";
+  problems.push(...refused.map(({ path, reason }) => ({ path, reason: `${reason}. ${consent}` })));
+  isReported = true;
+  if (problems.length > 0) throw reporter.refusal(problems);
+  if (found.length > 0) reporter.warn(found);
+  return { ...model, events, cache };
+}
+
+const isRefused = ({ deletesData = false }: Rename, { allowDataRenames, protectData }: RegionModel): boolean =>
+  !(allowDataRenames ?? !(deletesData && protectData));
+
+type Report = (problems: ArgumentProblem[]) => void;
+
+function guardedEvents(events: EventsModel, history: History, report: Report): EventsModel {
+  const { settings } = events;
+  report(placed("events", partitionProblems(formerPartitions(history), events.topics)));
+  const stored = brokerVolumes(history.of("events"), events.name);
+  if (stored === undefined) return events;
+  const given = settings.brokers?.storageClassName;
+  const checked = derived(given, (storageClassName) => {
+    const brokers = { ...settings.brokers, storageClassName };
+    report(placed("events", brokerVolumeProblems(stored, { ...settings, brokers })));
+    return storageClassName ?? "";
+  });
+  const brokers = { ...settings.brokers, storageClassName: checked };
+  return given === undefined ? events : { ...events, settings: { ...settings, brokers } };
+}
+
+function guardedCache(cache: CacheModel, history: History, report: Report): CacheModel {
+  const { settings } = cache;
+  const stored = snapshotVolumes(history.of("cache"), cache.name);
+  if (stored === undefined || settings.snapshots === undefined) return cache;
+  const snapshots = derived({ gibibytes: settings.gibibytes, snapshots: settings.snapshots }, (known) => {
+    report(placed("cache", snapshotVolumeProblems(stored, { ...settings, ...known })));
+    return known.snapshots;
+  });
+  return { ...cache, settings: { ...settings, snapshots } };
+}

@@ -1,0 +1,25 @@
+import { type StoredResource, textAt, valueAt } from "../../shared/stored-state";
+import type { History } from "./history";
+
+/** Strimzi's and MSK's topics directly below components of this kind. */
+function topicsBelow(parent: string, history: History): StoredResource[] {
+  const state = history.of("events");
+  const topics = [...state.ofKind("KafkaTopic"), ...state.ofKind("Topic")];
+  return topics.filter(({ types }) => types.split("$").at(-2) === `omega:index:${parent}`);
+}
+
+const nameOf = ({ outputs }: StoredResource): string =>
+  textAt(outputs, "metadata", "name") ?? textAt(outputs, "name") ?? "";
+
+/** By topic, without those for retries and dead letters. */
+export function formerPartitions(history: History): Record<string, number> {
+  if (history.layout !== undefined) return history.layout.partitions;
+  const topics = topicsBelow("EventTopic", history);
+  return Object.fromEntries(
+    topics.map((topic) => [nameOf(topic), Number(valueAt(topic.outputs, "spec", "partitions") ?? 0)]),
+  );
+}
+
+/** Names of the topics for retries and dead letters. */
+export const formerSubscriptionTopics = (history: History): string[] =>
+  topicsBelow("EventSubscription", history).map(nameOf);

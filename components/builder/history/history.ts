@@ -1,0 +1,32 @@
+import type { ShardLayout } from "../../database/shard-layout";
+import { storedResources } from "../../shared/stored-resources";
+import { StoredState } from "../../shared/stored-state";
+import { hasEngine } from "../../updates/engine";
+import type { DatabaseModel } from "../model";
+
+/** What the last update left of a region. The guards compare with it, and it decides the order of an update. */
+export interface History {
+  /** All resources of the stack, which may have other regions too. */
+  stack: StoredState;
+  /** The region's services with their children. It may have other resources too, but no service of another region. */
+  workloads: StoredState;
+  /** The children of a part. It may have other resources too, but none of another region's part. */
+  of(part: "cache" | "events" | "gateway" | "edge" | DatabaseModel): StoredState;
+  /** The services' namespace. Undefined before the region's first update. */
+  namespace: string | undefined;
+  /** How all databases and topics were divided, if the front end keeps a record of that. Default: as their resources say. */
+  layout?: ShardLayout & { partitions: Record<string, number> };
+}
+
+/** The stack's resources before this update. Empty in a plan and under mocks, which have no state. */
+export async function lastState(): Promise<StoredState> {
+  return StoredState.of(hasEngine() ? await storedResources() : {});
+}
+
+/** The history of a stack's only region. */
+export const historyOfStack = (stack: StoredState, record: Pick<History, "namespace" | "layout">): History => ({
+  ...record,
+  stack,
+  workloads: stack,
+  of: () => stack,
+});
