@@ -16,6 +16,7 @@ const inherited = [
   "sagas",
   "allowClusterChange",
   "allowDataRenames",
+  "revokeAfterRollout",
   "strictPreviews",
   "strictNames",
   "namespacePrefix",

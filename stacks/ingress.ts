@@ -1,7 +1,7 @@
 /** Routes through an ingress controller or a Gateway that the cluster has. */
 
 import * as kubernetes from "@pulumi/kubernetes";
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
 import { solverLabels, solverPort } from "../components/certificates/certificates";
 import { type GatewayRoute, httpRouteRules, isStream, routeBounds, routeHosts } from "../components/gateway/routes";
 import { inNamespace } from "../components/service/network-policy";
@@ -22,14 +22,15 @@ interface Place {
 export function buildIngress(
   sections: Sections,
   namespace: pulumi.Output<string>,
-  options: pulumi.CustomResourceOptions,
+  given: pulumi.CustomResourceOptions,
 ): void {
   const { ingress, services, networkPolicy } = sections;
   const routes = routesOf(services);
   if (ingress === undefined || routes.length === 0) return;
-  const place = { namespace, options };
   // In an open namespace a policy would cut off all other callers.
-  if (networkPolicy?.enabled === true) admitProxy(ingress, services, place);
+  const policies = networkPolicy?.enabled === true ? admitProxy(ingress, services, { namespace, options: given }) : [];
+  const options = pulumi.mergeOptions(given, { dependsOn: policies });
+  const place = { namespace, options };
   if (ingress.gateway !== undefined) {
     for (const route of routes) createHttpRoute(ingress, route, place);
     return;
@@ -43,7 +44,12 @@ export function buildIngress(
 /** Google's global load balancers and all its health checks connect from these. */
 const googleRanges = ["35.191.0.0/16", "130.211.0.0/22"];
 
-function admitProxy(ingress: Section, services: Sections["services"], { namespace, options }: Place): void {
+function admitProxy(
+  ingress: Section,
+  services: Sections["services"],
+  { namespace, options }: Place,
+): pulumi.Resource[] {
+  const policies: pulumi.Resource[] = [];
   const ranges = controllerOf(ingress) === "gke" ? googleRanges : [];
   const from = [inNamespace(ingress.namespace), ...ranges.map((cidr) => ({ ipBlock: { cidr } }))];
   const admit = (name: string, matchLabels: Record<string, string>, port: number, annotations?: Annotations): void => {
@@ -53,13 +59,14 @@ function admitProxy(ingress: Section, services: Sections["services"], { namespac
       ingress: [{ from, ports: [{ port, protocol: "TCP" }] }],
     };
     const metadata = { name: `${name}.from-ingress`, namespace, annotations };
-    new kubernetes.networking.v1.NetworkPolicy(`ingress-to-${name}`, { metadata, spec }, options);
+    policies.push(new kubernetes.networking.v1.NetworkPolicy(`ingress-to-${name}`, { metadata, spec }, options));
   };
   for (const { name, port, targetPort = port } of services) {
     if (isRouted(name, services)) admit(name, { "app.kubernetes.io/name": name }, targetPort);
   }
   const external = { "omega-policies/external": "cert-manager starts these pods for its HTTP-01 challenges" };
   if (certificateSecretOf(ingress) !== undefined) admit("acme.solver", solverLabels, solverPort, external);
+  return policies;
 }
 
 const issuerAnnotations = ["cert-manager.io/cluster-issuer", "cert-manager.io/issuer"];

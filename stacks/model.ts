@@ -32,6 +32,7 @@ export function servicesModel(config: PlatformConfig): RegionModel {
     protectData: protectsData(config),
     // A preview's data goes with its pull request.
     allowDataRenames: config.preview === true ? true : config.allowDataRenames,
+    revokeAfterRollout: config.revokeAfterRollout,
     operators: operatorsModel(config),
     workloads: workloadModels(config),
     foreign: { callees: config.foreign, nodes: [...foreignNodes(config, relatedStacks), ...registryNodes(config)] },

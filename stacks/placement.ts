@@ -1,7 +1,7 @@
 /** Where a stack file has the builder's parts: at the top of the stack, under fixed names. */
 
 import * as kubernetes from "@pulumi/kubernetes";
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
 import { type Host, inCluster, type Placement } from "../components/builder/placement";
 import type { Extensions } from "../components/builder/region";
 import type { PlatformConfig } from "./configuration/platform-config";
@@ -29,6 +29,7 @@ export function stackPlacement({ scope, namespace }: PlatformConfig, cluster: Ho
     of: (part) => ({ name: names[part] ?? part }),
     ofDatabase: ({ name }) => ({ name }),
     ofWorkload: (name) => ({ name }),
+    intercept: (transformation) => pulumi.runtime.registerStackTransformation(transformation),
   };
 }
 

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { UserError } from "../shared/errors";
 import { workloadNamed } from "./deployed";
-import type { Health, HealthRow } from "./health";
+import type { Health } from "../../components/kubernetes/rollouts";
+import type { HealthRow } from "./health";
 import { storeRows, storeTable } from "./store-status";
 import { storesIn } from "./stores";
 import type { Target } from "./targets";

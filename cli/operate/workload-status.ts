@@ -2,7 +2,8 @@ import { endOf, type Live, type LiveObject, ofKind, type Pod } from "../../compo
 import { scaleToZeroAnnotation } from "../../components/kubernetes/names";
 import { isLiving, isReady, joined, podNotes } from "../../components/kubernetes/reasons";
 import { belongsTo, metadataOf, selectorOf, type Workload } from "./deployed";
-import { deploymentHealth, type Health, type HealthRow, isForbidden, type Rollout, rolloutHealth } from "./health";
+import { deploymentHealth, type Health, type Rollout, rolloutHealth } from "../../components/kubernetes/rollouts";
+import { type HealthRow, isForbidden } from "./health";
 import { age, table } from "./table";
 import type { Target } from "./targets";
 

@@ -105,13 +105,14 @@ export function buildCache(cache: CacheModel, site: StoreSite): RegionCache {
     return address;
   };
   const users = storeClients(model).filter((client) => client.cache !== undefined);
+  const clients = [...users.map(({ name }) => name), ...(cache.formerClients ?? [])];
   const args = {
     ...settings,
     clientsNamespace: model.namespace,
-    clients: users.map(({ name }) => name),
+    clients,
     clientNamespaces: namespacesElsewhere(users, model.namespace),
   };
-  const store = users.length === 0 ? undefined : createStore(cache.name, args, []);
+  const store = clients.length === 0 ? undefined : createStore(cache.name, args, []);
   return { namespace, store, rateLimitAddress };
 }
 

@@ -15,6 +15,7 @@ import { buildVitessOnAws } from "../database/vitess/on-aws";
 import type { VitessSettings } from "../database/vitess/settings";
 import { eventTables } from "../entities/event-tables";
 import type { RegionCloud } from "../foundation/region-cloud";
+import { Bulkhead } from "../mesh/bulkheads";
 import { addressesWithout, linkLocal } from "../service/network-policy";
 import { ClusterSecret } from "../shared/cluster-secret";
 import { derived } from "../shared/inputs";
@@ -86,6 +87,7 @@ export function buildDatabase(database: DatabaseModel, site: StoreSite): RegionD
   const clients = storeClients(model).filter((client) => users.has(client.name));
   const common: ShardedDatabaseArgs = {
     ...shape,
+    clients: [...shape.clients, ...(database.formerClients ?? []).map(withoutPool)],
     namespace: database.namespace,
     clientsNamespace,
     clientNamespaces: namespacesElsewhere(clients, model.namespace),
@@ -105,6 +107,14 @@ export function buildDatabase(database: DatabaseModel, site: StoreSite): RegionD
     forUser(component.connectionOf(service), users.get(service));
   return { model: database, shape, namespace, component, connectionOf };
 }
+
+/** Its pods end, so they don't count for the database's connections. */
+const withoutPool = (client: Pick<DatabaseClient, "service" | "keyspace" | "consistency">): DatabaseClient => ({
+  ...client,
+  replicas: 0,
+  connectionsPerReplica: 1,
+  bulkhead: Bulkhead.Standard,
+});
 
 /** Creates what the engine needs from AWS. Returns the arguments that follow from that. */
 function buildOnAws(

@@ -98,7 +98,7 @@ export function buildEvents(events: EventsModel, site: StoreSite, archive?: Regi
       const account = accounts.get(service);
       // A topic's component also has its retry and dead-letter topics.
       const used = clients.get(service)?.topics.flatMap(({ topic }) => topicsByName.get(topic) ?? []) ?? [];
-      return account === undefined ? [] : [account, ...used];
+      return account === undefined ? [] : [account, account.user ?? [], used].flat();
     },
     lagOf: (service) => {
       const client = clients.get(service);

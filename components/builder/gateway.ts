@@ -14,6 +14,7 @@ import type { ArgumentProblem } from "../shared/arguments";
 import { ClusterSecret } from "../shared/cluster-secret";
 import type { LimiterPlace, RegionCache } from "./cache";
 import type { GatewayModel } from "./model";
+import type { UpdateOrder } from "./order/update-order";
 import { inCluster } from "./placement";
 import type { Site } from "./site";
 
@@ -25,12 +26,19 @@ export interface RegionGateway {
   gateway: Gateway;
 }
 
-/**
- * Creates a gateway with its namespace, certificates and rate limits.
- *
- * @param cache the replicated cache, beside which the counters are kept. Without one they are in a single `CounterStore`
- */
-export function buildGateway(gateway: GatewayModel, site: Site, cache: RegionCache | undefined): RegionGateway {
+interface GatewayRelations {
+  /** The replicated cache, beside which the counters are kept. Without one they are in a single `CounterStore`. */
+  cache: RegionCache | undefined;
+  services: ReadonlyMap<string, pulumi.Resource>;
+  order: UpdateOrder;
+}
+
+/** Creates a gateway with its namespace, certificates and rate limits. */
+export function buildGateway(
+  gateway: GatewayModel,
+  site: Site,
+  { cache, services, order }: GatewayRelations,
+): RegionGateway {
   const { model, placement, operators, namespaces } = site;
   const { settings } = gateway;
   const place = placement.of("gateway");
@@ -51,8 +59,16 @@ export function buildGateway(gateway: GatewayModel, site: Site, cache: RegionCac
   };
   const dependsOn = [inNamespace.dependsOn, issuer ?? [], rateLimiter].flat();
   // Its load balancer would outlive the cluster, so it must be deleted first.
-  const options = { ...placement.cluster.withCloudObjects, ...place.options, dependsOn };
-  return { namespace, issuer, rateLimiter, gateway: new Gateway(place.name, args, options) };
+  const { withCloudObjects } = placement.cluster;
+  const transformations = [order.forGateway(place.name, services), ...(withCloudObjects.transformations ?? [])];
+  const component = new Gateway(place.name, args, {
+    ...withCloudObjects,
+    ...place.options,
+    dependsOn,
+    transformations,
+  });
+  order.afterGateway(place.name, component);
+  return { namespace, issuer, rateLimiter, gateway: component };
 }
 
 function createIssuer(

@@ -51,6 +51,8 @@ export interface RegionModel {
   protectData: boolean;
   /** Whether a name that identifies data may change. Default: with a warning, unless the update would delete protected data. */
   allowDataRenames?: boolean;
+  /** Whether rights and network paths are revoked only when the old pods are gone. Default true. */
+  revokeAfterRollout?: boolean;
   /** Whether Prometheus watches the stores. Default: only if something needs Prometheus anyway. */
   isMonitored?: boolean;
   /** Address at which docs/runbooks.md is served. */
@@ -190,6 +192,8 @@ export interface DatabaseModel {
   furtherTables: Readonly<Record<string, readonly TableDefinition[]>>;
   /** Whether a keyspace gets the tables of outbox and inbox if one of its users has events. */
   hasEventTables: boolean;
+  /** Services that leave it in this update, and keep their accounts until the next one. Default none. */
+  formerClients?: Pick<DatabaseClient, "service" | "keyspace" | "consistency">[];
   /** Key for the bucket of Vitess' backups. */
   bucketKey?: BucketKey;
   /** Engine aurora only. */
@@ -207,6 +211,8 @@ export interface CacheModel {
     namespace: string;
     protectData: boolean;
   };
+  /** Services that leave it in this update, and may connect until the next one. Default none. */
+  formerClients?: string[];
   /** Whether it has monitors and alerts. Default: if the region is monitored. */
   isMonitored?: boolean;
   /** ElastiCache only. The prefix and a store's name are its identifier at AWS. */
@@ -272,4 +278,10 @@ export function namespacesElsewhere(
 ): Record<string, string> | undefined {
   const elsewhere = clients.filter(({ namespace }) => namespace !== shared);
   return elsewhere.length === 0 ? undefined : Object.fromEntries(elsewhere.map((each) => [each.name, each.namespace]));
+}
+
+/** The namespaces of the region's workloads, stores and gateway. */
+export function namespacesOf({ namespace, workloads, databases, cache, events, gateway }: RegionModel): Set<string> {
+  const parts = [...workloads, ...databases, cache?.settings, events?.settings, gateway?.settings];
+  return new Set([namespace, ...parts.flatMap((part) => part?.namespace ?? [])]);
 }

@@ -34,6 +34,8 @@ export interface Placement {
   of(part: Single | Optional): Place;
   ofDatabase(database: DatabaseModel): Place;
   ofWorkload(name: string): Place;
+  /** Applies this to all parts that are created afterwards, and to their children, after the front end's own changes. */
+  intercept(transformation: pulumi.ResourceTransformation): void;
 }
 
 /** Options of a resource in the cluster, at this place and after these resources. */

@@ -10,6 +10,7 @@ import type { History } from "./history/history";
 import type { RegionModel } from "./model";
 import { buildNamespaces, type ServicesNamespace } from "./namespaces";
 import { buildOperators } from "./operators";
+import { UpdateOrder } from "./order/update-order";
 import type { Placement } from "./placement";
 import type { Site } from "./site";
 import { buildStores, type RegionStores, type StoreExtensions } from "./stores";
@@ -48,17 +49,20 @@ export function buildRegion<Placed extends Placement & Extensions>(
   wanted: RegionModel,
   { history, reporter, place }: FrontEnd<Placed>,
 ): Region & { placement: Placed } {
-  const model = guarded(wanted, history, reporter);
+  const safe = guarded(wanted, history, reporter);
   const placement = place();
+  const order = new UpdateOrder(safe, history, placement, reporter);
+  const { model } = order;
   const operators = buildOperators(model, placement);
   const given = placement.namespaces?.(operators.istio) ?? new Map();
   const namespaces = buildNamespaces(model, placement, operators.istio, given);
   const site = { model, placement, operators, namespaces };
   const stores = buildStores(site, placement);
-  const services = buildWorkloads(site, stores, placement.beforeWorkloads?.(site, stores) ?? {});
-  const gateway = model.gateway && buildGateway(model.gateway, site, stores.cache);
+  const services = buildWorkloads(site, stores, order, placement.beforeWorkloads?.(site, stores) ?? {});
+  const gateway = model.gateway && buildGateway(model.gateway, site, { cache: stores.cache, services, order });
   const edge = gateway && buildOwnEdge(model, placement, gateway);
-  return { ...site, stores, services, gateway, edge };
+  order.finish();
+  return { ...site, stores, services: Object.fromEntries(services), gateway, edge };
 }
 
 function buildOwnEdge(

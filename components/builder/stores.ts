@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { InternalAuthority } from "../data/internal-authority";
 import { podRole } from "../foundation/region-cloud";
 import { ExternalStore } from "../mesh/external-store";
+import { append } from "../shared/grouping";
 import type { StoreConnection } from "../shared/store-connection";
 import { buildCache, type RegionCache } from "./cache";
 import { buildDatabase, type RegionDatabase } from "./database";
@@ -17,7 +18,7 @@ export interface RegionStores {
   events?: RegionEvents;
   /** Database, cache and event bus, in this order whatever order the service names them in. */
   connectionsOf(client: string): StoreConnection[];
-  /** Its database with the tables, its topics, and its account on the event bus. It starts without its cache. */
+  /** Its database with the tables, its topics, its account on the event bus, and hosts outside the cluster. It can start without its cache. */
   requiredBy(client: string): pulumi.Resource[];
 }
 
@@ -45,7 +46,7 @@ export function buildStores(site: Site, extensions: StoreExtensions): RegionStor
     ...(own.get(name) ?? []).filter((store) => store.name !== "database"),
     ...foreignStores,
   ];
-  registerHosts(site, unregistered);
+  const hosts = registerHosts(site, unregistered);
   const { cloud } = placement.cluster;
   // The workloads' roles are created with the workloads.
   for (const { name, namespace } of model.guests ?? []) {
@@ -56,7 +57,8 @@ export function buildStores(site: Site, extensions: StoreExtensions): RegionStor
     cache,
     events,
     connectionsOf: (client) => [...(own.get(client) ?? []), ...(foreign.get(client) ?? [])],
-    requiredBy: (client) => [databaseOf.get(client)?.component ?? [], events?.requiredBy(client) ?? []].flat(),
+    requiredBy: (client) =>
+      [databaseOf.get(client)?.component ?? [], events?.requiredBy(client) ?? [], hosts.get(client) ?? []].flat(),
   };
 }
 
@@ -86,16 +88,33 @@ function buildAuthority(
   return authority;
 }
 
-/** Registers each host outside the cluster with the mesh, once in every namespace. */
-function registerHosts({ placement, namespaces }: Site, storesOf: (workload: Workload) => StoreConnection[]): void {
+/** Registers each host outside the cluster with the mesh, once in every namespace. Returns those of each workload. */
+function registerHosts(
+  { placement, namespaces }: Site,
+  storesOf: (workload: Workload) => StoreConnection[],
+): Map<string, pulumi.Resource[]> {
   const options = inCluster(placement, placement.of("namespace"), namespaces.resources);
+  const byWorkload = new Map<string, pulumi.Resource[]>();
   for (const { namespace: home, workloads, prefix } of namespaces.homes) {
     const stores = new Map(workloads.flatMap(storesOf).map((store) => [store.name, store]));
+    const byStore = new Map<string, pulumi.Resource[]>();
     for (const { name, endpoints } of stores.values()) {
       endpoints.forEach((endpoint, index) => {
         if (endpoint.pods !== undefined) return;
-        new ExternalStore(`${prefix}${name}-${index}`, { namespace: home.namespaceName, endpoint }, options);
+        const host = new ExternalStore(
+          `${prefix}${name}-${index}`,
+          { namespace: home.namespaceName, endpoint },
+          options,
+        );
+        append(byStore, name, host);
       });
     }
+    for (const workload of workloads) {
+      byWorkload.set(
+        workload.name,
+        storesOf(workload).flatMap(({ name }) => byStore.get(name) ?? []),
+      );
+    }
   }
+  return byWorkload;
 }

@@ -13,6 +13,7 @@ import { buildExternalHosts } from "./external-hosts";
 import { libraryConnection } from "./library";
 import type { JobModel, Workload } from "./model";
 import { isAutoscaled } from "./operator-needs";
+import type { UpdateOrder } from "./order/update-order";
 import { cloudAt, inCluster } from "./placement";
 import type { Site } from "./site";
 import type { RegionStores } from "./stores";
@@ -39,8 +40,9 @@ interface WorkloadSite extends Site {
 export function buildWorkloads(
   base: Site,
   stores: RegionStores,
+  order: UpdateOrder,
   extensions: WorkloadExtensions,
-): Record<string, AgenticService> {
+): Map<string, AgenticService> {
   const { model, operators, namespaces } = base;
   const site = { ...base, stores, extensions, calls: new Calls(model) };
   // A pod must start after its namespace's policies, or it would be outside the mesh.
@@ -54,10 +56,22 @@ export function buildWorkloads(
   const hosts = buildExternalHosts(site, ready);
   const services = new Map<string, AgenticService>();
   const buildServices = (precedeJobs: boolean, dependsOn: pulumi.Resource[]): void => {
-    for (const service of model.workloads) {
-      const { name, job, precedesJobs = false } = service;
-      if (job === undefined && precedesJobs === precedeJobs) services.set(name, buildService(service, site, dependsOn));
-    }
+    const batch = model.workloads.filter(
+      ({ job, precedesJobs = false }) => job === undefined && precedesJobs === precedeJobs,
+    );
+    const waiting = new Map(batch.map((service) => [service.name, service]));
+    const built = (name: string): pulumi.Resource[] => {
+      const service = waiting.get(name);
+      if (service !== undefined) {
+        waiting.delete(name);
+        const callees = order.newCalleesOf(service).flatMap(built);
+        const cache = order.isRunning && service.cache !== undefined ? (stores.cache?.store ?? []) : [];
+        const outside = (service.contract.externalHosts ?? []).length === 0 ? [] : hosts;
+        services.set(name, buildService(service, site, [dependsOn, callees, cache, outside].flat()));
+      }
+      return [services.get(name) ?? []].flat();
+    };
+    for (const { name } of batch) built(name);
   };
   // A job without its hosts, stores and services would fail, and stop the update.
   const buildJobs = (areBeforeUpdate: boolean): ServiceJob[] =>
@@ -70,7 +84,7 @@ export function buildWorkloads(
   buildServices(false, [...ready, ...migrations]);
   buildJobs(false);
   buildContracts(site, ready);
-  return Object.fromEntries(services);
+  return services;
 }
 
 function buildReleaseAnalysis({ model, placement, operators }: Site): pulumi.Resource[] {

@@ -42,7 +42,7 @@ export interface DeclaredDatabase extends DeclaredPart<DatabaseModel> {
 /** The part of the model that the mesh's own arguments decide. */
 export type MeshModel = Pick<
   RegionModel,
-  "namespace" | "namespaceSettings" | "inMesh" | "protectData" | "allowDataRenames" | "operators"
+  "namespace" | "namespaceSettings" | "inMesh" | "protectData" | "allowDataRenames" | "revokeAfterRollout" | "operators"
 >;
 
 export class Declarations {

@@ -29,6 +29,11 @@ export interface MeshArgs extends Pick<MeshNamespaceArgs, "labels" | "imageRegis
    * consumer. true: allows it. Default: it gets a warning, and is refused only if it would delete dead letters while data is protected.
    */
   allowDataRenames?: boolean;
+  /**
+   * Whether rights and network paths are revoked only when the old pods are gone. The update waits for that. false: they are revoked at
+   * once, e.g. from a compromised service. Default true.
+   */
+  revokeAfterRollout?: boolean;
 }
 
 /** Arguments of a component that belongs to a mesh. */
@@ -86,6 +91,7 @@ function meshModel(name: string, args: MeshArgs): MeshModel {
     inMesh: true,
     protectData,
     allowDataRenames: args.allowDataRenames,
+    revokeAfterRollout: args.revokeAfterRollout,
     operators: {
       highlyAvailable,
       mayInstall: (key) => choices[key] ?? choices.install ?? true,

@@ -1,5 +1,6 @@
 /** Where a program has the builder's parts: each below the object of its class, and named after it. */
 
+import type * as pulumi from "@pulumi/pulumi";
 import type { Place, Placement } from "../builder/placement";
 import type { Declarations, Declared } from "./declarations";
 import { present } from "./present";
@@ -13,9 +14,11 @@ const below = ({ resource, resourceName }: Declared, name = resourceName): Place
 export function programPlacement(declared: Declarations): Placement {
   const { mesh } = declared;
   const services = new Map(declared.services.map((service) => [service.workload.name, service]));
+  const transformations: pulumi.ResourceTransformation[] = [];
   return {
     // The members have the cluster's provider, and their children get it from them.
-    cluster: { options: {}, withCloudObjects: {}, defaults: [] },
+    cluster: { options: { transformations }, withCloudObjects: { transformations }, defaults: [] },
+    intercept: (transformation) => void transformations.push(transformation),
     of: (part) => {
       switch (part) {
         case "cache":

@@ -54,16 +54,21 @@ export class AgenticService extends pulumi.ComponentResource {
     const generations = new Generations(service);
     const parts = workloadParts(name, service, service.metadata, service.child, generations);
     this.serviceAccount = parts.serviceAccount;
-    // A Deployment with 0 replicas would never start again under an autoscaler, which leaves 0 alone.
-    if (!isStopped(service.replicas)) {
-      this.deployment = createDeployment(service, parts, this.service);
-      createRollout(service, this.deployment);
-      createAutoscaler(service, this.deployment);
-      createDisruptionBudget(service);
-    }
     if (service.inMesh) {
       this.networkPolicy = createNetworkPolicy(service);
       this.traffic = createTraffic(service);
+    }
+    // A Deployment with 0 replicas would never start again under an autoscaler, which leaves 0 alone.
+    if (!isStopped(service.replicas)) {
+      const before = [this.service, this.networkPolicy, this.traffic, this.traffic?.sidecar];
+      this.deployment = createDeployment(
+        service,
+        parts,
+        before.filter((each) => each !== undefined),
+      );
+      createRollout(service, this.deployment);
+      createAutoscaler(service, this.deployment);
+      createDisruptionBudget(service);
     }
     this.host = pulumi.interpolate`${service.metadata.name}.${args.namespace}.svc.cluster.local`;
     const kept = generations.keepUsed(this.serviceAccount, this.deployment);

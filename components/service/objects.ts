@@ -173,10 +173,11 @@ function podTemplate(service: ServiceObjects, pod: PodParts, settings: PodSettin
   };
 }
 
+/** @param dependsOn its address, and the policies that its pods need from their start */
 export function createDeployment(
   service: ServiceObjects,
   parts: WorkloadParts,
-  address: pulumi.Resource | undefined,
+  dependsOn: pulumi.Resource[],
 ): kubernetes.apps.v1.Deployment {
   const { name, selector, metadata, replicas, rolloutSeconds, minReadySeconds, child } = service;
   const probed = picked(service, "contract", "protocol", "ports");
@@ -211,7 +212,7 @@ export function createDeployment(
     },
     {
       ...child,
-      dependsOn: address === undefined ? [] : [address],
+      dependsOn,
       ignoreChanges,
       customTimeouts: { create: timeout, update: timeout },
       hooks: releaseNotice(service),

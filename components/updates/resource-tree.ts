@@ -16,3 +16,13 @@ export function typesBelow(parent: pulumi.Resource | undefined, type: string): s
   const above = typesOf(parent);
   return above === "" ? type : `${above}$${type}`;
 }
+
+/** Takes a new resource out of what `dependsOn` finds in its parent. Its URN stays. */
+export function hideFromParent(resource: pulumi.Resource, parent: pulumi.Resource | undefined): void {
+  if (parent === undefined) return;
+  // A transformation runs before the resource is added to its parent. `dependsOn` looks at the children several microtasks later.
+  queueMicrotask(() => {
+    const children: Set<pulumi.Resource> | undefined = Reflect.get(parent, "__childResources");
+    children?.delete(resource);
+  });
+}

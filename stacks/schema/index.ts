@@ -267,6 +267,13 @@ export const sections = {
     .describe(
       "false: refuses an update that changes a name by which data is found, such as that of a keyspace, a namespace, a topic or a consumer. true: allows it. Default: it gets a warning, and is refused only if it would delete dead letters while data is protected",
     ),
+  revokeAfterRollout: z
+    .boolean()
+    .exactOptional()
+    .meta({ default: true })
+    .describe(
+      "true: rights and network paths are revoked only when the old pods are gone, and the update waits for that, also for a canary. false: they are revoked at once, e.g. from a compromised service",
+    ),
   allowClusterChange: z
     .boolean()
     .optional()

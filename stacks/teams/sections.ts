@@ -19,6 +19,7 @@ const ownSections = [
   "allowClusterChange",
   "allowDataDeletion",
   "allowDataRenames",
+  "revokeAfterRollout",
   "patches",
   "load",
   "decision",

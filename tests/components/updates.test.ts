@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import fc from "fast-check";
-import { deploymentHealth } from "../../cli/operate/health";
+import { deploymentHealth } from "../../components/kubernetes/rollouts";
 import { isMet, parseExpectation } from "../../cli/rehearsal/providers/kubernetes/jsonpath";
 import { projectRoot } from "../../cli/shared/paths";
 import { AgenticService } from "../../components";

@@ -1,6 +1,6 @@
-import { rolloutHealth } from "../../../cli/operate/health";
-import { secondsOf } from "../../../cli/operate/status";
-import { workloadRows } from "../../../cli/operate/workload-status";
+import { rolloutHealth } from "../../components/kubernetes/rollouts";
+import { secondsOf } from "../../cli/operate/status";
+import { workloadRows } from "../../cli/operate/workload-status";
 
 test.each([
   ["Healthy", "7", "healthy"],
