@@ -8,6 +8,7 @@ import { placed } from "../components/shared/arguments";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import type { PlatformConfig } from "./configuration/platform-config";
 import { type CacheSection, ClusterSource, type PlatformSections, type RegionSection, Scope } from "./schema";
+import { defaultCountersName } from "./schema/cache";
 
 /** A longer one would leave no room for suffixes in the names of AWS users and groups. */
 const longestIdentifier = 32;
@@ -26,10 +27,16 @@ export function cacheErrors(sections: PlatformSections, stored: StoreVolumes | u
         : [{ path: `services[${index}].cache`, reason: "needs the section cache, which is missing" }],
     );
   }
-  const { gibibytes, snapshots } = cache;
+  const { gibibytes, snapshots, countersName = defaultCountersName } = cache;
   const errors = placed("cache", cacheProblems({ ...placeholderArgs, ...settingsOf(cache), gibibytes, snapshots }));
   if (cache.engine === CacheEngine.ElastiCache && cluster.source !== ClusterSource.Eks) {
     errors.push({ path: "cache.engine", reason: "is elasticache, which runs only on AWS: set cluster.source to eks" });
+  }
+  if ([cacheName, `${cacheName}-reader`].includes(countersName)) {
+    errors.push({
+      path: "cache.countersName",
+      reason: `"${countersName}" belongs to the services' cache: choose another name`,
+    });
   }
   if (scope === Scope.Region && cache.replicas < 2) {
     errors.push({ path: "cache.replicas", reason: `is ${cache.replicas}, must be at least 2 if scope is region` });
@@ -47,7 +54,6 @@ export function cacheErrors(sections: PlatformSections, stored: StoreVolumes | u
 }
 
 const cacheName = "cache";
-const countersName = "counters";
 
 const identifierOf = (environment: string, region: string, name: string) => `${environment}-${region}-${name}`;
 
@@ -66,7 +72,7 @@ const placeholderArgs = {
 };
 
 export function cacheModel(section: CacheSection, config: PlatformConfig, region: RegionSection): CacheModel {
-  const { namespace, gibibytes, snapshots, ecpuPerSecond } = section;
+  const { namespace, gibibytes, snapshots, ecpuPerSecond, countersName = defaultCountersName } = section;
   return {
     name: cacheName,
     countersName,

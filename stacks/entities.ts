@@ -1,4 +1,4 @@
-import type { EventContract, TopicDeclaration } from "../components";
+import type { EventContract, TableDefinition, TopicDeclaration } from "../components";
 import { type EntityExpansion, expandEntities, mergeContracts } from "../components/entities/expansion";
 import { entityProblems } from "../components/entities/problems";
 import { isDataSchema } from "../components/events/data-schema";
@@ -6,7 +6,6 @@ import { type EventSchema, numbered, packagedSchemas } from "../components/event
 import { placed } from "../components/shared/arguments";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { withClients } from "./configuration/team-clients";
-import type { FurtherTables } from "./database/database";
 import type { PlatformSections } from "./schema";
 
 type Sections = Pick<PlatformSections, "entities" | "events" | "services">;
@@ -28,7 +27,7 @@ export function entitySchemas(sections: Pick<Sections, "entities" | "events">): 
 }
 
 /** Tables of entities, by keyspace. */
-export function entityTables(sections: Pick<Sections, "entities" | "events">): FurtherTables {
+export function entityTables(sections: Pick<Sections, "entities" | "events">): Record<string, TableDefinition[]> {
   const { tables } = expand(sections);
   const keyspaces = [...new Set(tables.map(({ keyspace }) => keyspace))];
   return Object.fromEntries(

@@ -15,10 +15,11 @@ export function stackReporter(config: PlatformConfig, region: string): Reporter 
   const inFile = (problems: readonly ArgumentProblem[]): ArgumentProblem[] =>
     placedOnce(config.services, placed(placesOf(config, region), problems));
   return {
+    callsKey: "dependencies",
     refusal: (problems) => stackFileError(stack, inFile(problems)),
-    warn: (problems) => {
-      const lines = inFile(problems).map(lineOf);
-      void pulumi.log.warn(listOf(basename(stack.layers[0].file), "warning", lines));
+    warn: (problems, headline) => {
+      const list = listOf(basename(stack.layers[0].file), "warning", inFile(problems).map(lineOf));
+      void pulumi.log.warn(headline === undefined ? list : `${headline}\n${list}`);
     },
   };
 }

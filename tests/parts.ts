@@ -45,6 +45,11 @@ export const longParts: Record<string, LongPart> = {
     ],
     tools: ["pulumi-language-nodejs"],
   },
+  edits: {
+    covers:
+      "a guard, or the order of an update, in `components/builder`. Each edit runs on a stack file and on a program",
+    files: ["edits/"],
+  },
   stacks: {
     covers:
       "teams, tenants, the sample production, a component's arguments, `doctor`, or how a rehearsal starts and recovers",
@@ -283,7 +288,17 @@ export const longParts: Record<string, LongPart> = {
 /** `make test-long PART=<level>`. For a single change, run the parts that cover it. */
 export const levels: Record<string, string[]> = {
   /** What users do most, what can lose data, and what ages without a change. */
-  weekly: ["packages", "updates", "providers", "stores", "events", "shop", "versions", `upgrade-${releases.at(-1)}`],
+  weekly: [
+    "packages",
+    "updates",
+    "edits",
+    "providers",
+    "stores",
+    "events",
+    "shop",
+    "versions",
+    `upgrade-${releases.at(-1)}`,
+  ],
   release: Object.keys(longParts),
 };
 

@@ -15,6 +15,7 @@ import { Protocol } from "../mesh/bulkheads";
 import type { MeshNamespace } from "../mesh/mesh-namespace";
 import { noPort } from "../service/ports";
 import type { ArgumentProblem } from "../shared/arguments";
+import { copied } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
@@ -98,8 +99,9 @@ export class ApiGateway extends MeshComponent {
   readonly rateLimiter: pulumi.Output<RateLimiter>;
 
   constructor(name: string, args: WithLiterals<ApiGatewayArgs>, options?: pulumi.ComponentResourceOptions);
-  constructor(name: string, args: ApiGatewayArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:ApiGateway", name, {}, inMesh(args.mesh, options));
+  constructor(name: string, given: ApiGatewayArgs, options?: pulumi.ComponentResourceOptions) {
+    super("omega:index:ApiGateway", name, {}, inMesh(given.mesh, options));
+    const args = copied(given);
     const relations = relationsOf(args.mesh);
     const { namespace = `${relations.mesh.namespace}-${name}` } = args;
     const routes = routesOf(args);
@@ -109,7 +111,7 @@ export class ApiGateway extends MeshComponent {
       claims: [`the namespace ${namespace}`, `the name ${defaultGatewayName}`, "the mesh's only gateway"],
       problems: () => [...nameProblems({ name, namespace }), ...backendProblems(args), ...ownProblems(model(), routes)],
     });
-    relations.gateway = { resource: this, resourceName: name, model, routes };
+    relations.gateway = { resource: this, resourceName: name, model, namespace, routes };
     this.namespace = output(({ gateway }) => present(gateway).namespace);
     this.gateway = output(({ gateway }) => present(gateway).gateway);
     this.rateLimiter = output(({ gateway }) => present(gateway).rateLimiter);

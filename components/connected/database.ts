@@ -16,25 +16,24 @@ import { etcdMembers } from "../database/vitess/topology";
 import { entityTable } from "../entities/expansion";
 import type { Size } from "../service/size";
 import { applyDefaults, type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
+import { copied } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import type { DeclaredService } from "./declarations";
 import { MeshComponent } from "./member";
-import type { MemberArgs } from "./mesh";
+import type { StoreArgs } from "./mesh";
 import { present } from "./present";
 import { inMesh, nameProblems, relationsOf } from "./relations";
 import type { DatabaseUse, Use } from "./uses";
 
 export interface DatabaseArgs
   extends
-    MemberArgs,
+    StoreArgs,
     Pick<ShardedDatabaseArgs, "gibibytes" | "storageClassName" | "drillDays" | "recovery" | "postgres" | "external"> {
   /**
    * vitess: sharded MySQL. postgres: CloudNativePG, without shards. external: a database that somebody else runs. Changing it replaces
    * the data. Default vitess.
    */
   engine?: DatabaseEngine.Vitess | DatabaseEngine.Postgres | DatabaseEngine.External;
-  /** Namespace that is created for it. Changing it replaces the data. Default: `<the mesh's namespace>-<the component's name>`. */
-  namespace?: string;
   /** Databases of the services. Each service uses one. */
   keyspaces: DatabaseKeyspace[];
   /** Size of each instance, which also decides how many connections it accepts. Default small. */
@@ -103,19 +102,20 @@ export class Database extends MeshComponent {
   readonly shardedDatabase: pulumi.Output<ShardedDatabase>;
 
   constructor(name: string, args: WithLiterals<DatabaseArgs>, options?: pulumi.ComponentResourceOptions);
-  constructor(name: string, args: DatabaseArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:Database", name, {}, inMesh(args.mesh, options));
+  constructor(resourceName: string, given: DatabaseArgs, options?: pulumi.ComponentResourceOptions) {
+    super("omega:index:Database", resourceName, {}, inMesh(given.mesh, options));
+    const { name = resourceName, ...args } = copied(given);
     const relations = relationsOf(args.mesh);
     const { engine = DatabaseEngine.Vitess, namespace = `${relations.mesh.namespace}-${name}` } = args;
     const chosen = { ...args, name, engine, namespace };
     const model = (): DatabaseModel => databaseModel(chosen, relations.usersOf(this));
     const output = relations.join(this, {
-      title: `Database "${name}"`,
+      title: `Database "${resourceName}"`,
       claims: [`the namespace ${namespace}`],
       problems: () => [...nameProblems({ name, namespace }), ...problemsOf(model(), relations.usersOf(this))],
     });
     const { usualMaxReplicas } = engineFacts(chosen);
-    relations.databases.push({ resource: this, resourceName: name, model, namespace, usualMaxReplicas });
+    relations.databases.push({ resource: this, resourceName, name, model, namespace, usualMaxReplicas });
     const built = ({ stores }: Region): RegionDatabase =>
       present(stores.databases.find((each) => each.model.namespace === namespace));
     this.namespace = output((region) => built(region).namespace);

@@ -33,8 +33,13 @@ export interface DeclaredService extends Declared {
   events?: EventUse;
 }
 
-export interface DeclaredDatabase extends DeclaredPart<DatabaseModel> {
+export interface DeclaredStore<Model> extends DeclaredPart<Model> {
+  /** Start of its objects' names in Kubernetes. */
+  name: string;
   namespace: string;
+}
+
+export interface DeclaredDatabase extends DeclaredStore<DatabaseModel> {
   /** Default of its services' `replicas.max`, if it has too few connections for the usual one. */
   usualMaxReplicas?: number;
 }
@@ -48,13 +53,17 @@ export type MeshModel = Pick<
 export class Declarations {
   readonly services: DeclaredService[] = [];
   readonly databases: DeclaredDatabase[] = [];
-  cache?: DeclaredPart<CacheModel>;
-  events?: DeclaredPart<EventsModel>;
-  gateway?: DeclaredPart<GatewayModel> & { routes: GatewayRoute[] };
+  cache?: DeclaredStore<CacheModel>;
+  events?: DeclaredStore<EventsModel>;
+  gateway?: DeclaredPart<GatewayModel> & { namespace: string; routes: GatewayRoute[] };
   /** With the host at which it reaches the gateway. */
   edge?: DeclaredPart<EdgeModel> & { originHost: string };
 
   constructor(readonly mesh: Declared & MeshModel) {}
+
+  memberOf(part: "cache" | "events" | "gateway" | "edge" | DatabaseModel): (Declared & { name?: string }) | undefined {
+    return typeof part === "string" ? this[part] : this.databases.find(({ namespace }) => namespace === part.namespace);
+  }
 
   usersOf(store: pulumi.Resource): DeclaredService[] {
     return this.services.filter(({ stores }) => stores.includes(store));

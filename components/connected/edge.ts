@@ -15,7 +15,7 @@ import type { OriginTrustArgs } from "../edge/origin-trust";
 import { type EdgeRegionSettings, originHost } from "../edge/region";
 import type { FlagStore, FlagStoreArgs } from "../flags/flag-store";
 import { type ArgumentProblem, placed } from "../shared/arguments";
-import { picked } from "../shared/inputs";
+import { copied, picked } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import type { PlatformZone } from "../shared/platform-zone";
 import type { Tenant } from "../tenancy/tenant";
@@ -105,8 +105,9 @@ export class Edge extends MeshComponent {
   readonly flags: pulumi.Output<FlagStore>;
 
   constructor(name: string, args: WithLiterals<EdgeArgs>, options?: pulumi.ComponentResourceOptions);
-  constructor(name: string, args: EdgeArgs, options?: pulumi.ComponentResourceOptions) {
+  constructor(name: string, given: EdgeArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:Edge", name, {}, options);
+    const args = copied(given);
     const relations = relationsOf(args.gateway);
     const output = relations.join(this, {
       title: `Edge "${name}"`,

@@ -9,20 +9,19 @@ import type { EventTopic } from "../events/event-topic";
 import { operatorName } from "../events/operator-rights";
 import type { TopicDeclaration } from "../events/topics";
 import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
+import { copied } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import type { DeclaredService } from "./declarations";
 import { MeshComponent } from "./member";
-import type { MemberArgs } from "./mesh";
+import type { StoreArgs } from "./mesh";
 import { present } from "./present";
 import { futureIssuer, inMesh, nameProblems, relationsOf } from "./relations";
 import type { EventUse, Use } from "./uses";
 
 export interface EventStreamArgs
-  extends MemberArgs, Pick<EventBusArgs, "brokers" | "kafkaVersion" | "quotas" | "recovery"> {
+  extends StoreArgs, Pick<EventBusArgs, "brokers" | "kafkaVersion" | "quotas" | "recovery"> {
   /** Topics, each with the event types that it carries. */
   topics: TopicDeclaration[];
-  /** Namespace that is created for it. Changing it replaces the data. Default: `<the mesh's namespace>-<the component's name>`. */
-  namespace?: string;
   /** Image of the job that sends dead letters again. Default: there is only its account. */
   redriveImage?: pulumi.Input<string>;
 }
@@ -50,14 +49,15 @@ export class EventStream extends MeshComponent {
   readonly topics: pulumi.Output<Record<string, EventTopic>>;
 
   constructor(name: string, args: WithLiterals<EventStreamArgs>, options?: pulumi.ComponentResourceOptions);
-  constructor(name: string, args: EventStreamArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EventStream", name, {}, inMesh(args.mesh, options));
+  constructor(resourceName: string, given: EventStreamArgs, options?: pulumi.ComponentResourceOptions) {
+    super("omega:index:EventStream", resourceName, {}, inMesh(given.mesh, options));
+    const { name = resourceName, ...args } = copied(given);
     const relations = relationsOf(args.mesh);
     const clientsNamespace = relations.mesh.namespace;
     const { mesh: _mesh, namespace = `${clientsNamespace}-${name}`, topics, redriveImage, ...own } = args;
     const settings = { ...own, engine: EventBusEngine.Strimzi, namespace };
     const output = relations.join(this, {
-      title: `EventStream "${name}"`,
+      title: `EventStream "${resourceName}"`,
       claims: [`the namespace ${namespace}`, `the name ${operatorName}`, "the mesh's only Kafka"],
       problems: () => [
         ...nameProblems({ name, namespace }),
@@ -69,7 +69,7 @@ export class EventStream extends MeshComponent {
       const contracts = relations.usersOf(this).map(({ workload }) => workload.contract);
       return { name, settings, topics, contracts, redriveImage };
     };
-    relations.events = { resource: this, resourceName: name, model };
+    relations.events = { resource: this, resourceName, name, namespace, model };
     const built = ({ stores }: Region): RegionEvents => present(stores.events);
     this.namespace = output((region) => built(region).namespace);
     this.bus = output((region) => built(region).bus);

@@ -1,25 +1,27 @@
 import type { History } from "../builder/history/history";
 import { type StoredResource, type StoredState, textAt } from "../shared/stored-state";
 import { typesOf } from "../updates/resource-tree";
-import type { Declarations, Declared } from "./declarations";
+import type { Declarations } from "./declarations";
 import { present } from "./present";
+import { scopePrefix, type Scopes } from "./scopes";
 
 /** What the last update left of one mesh. A program may have several, also with the same namespace in different clusters. */
-export function programHistory(declared: Declarations, stack: StoredState): History {
+export function programHistory(declared: Declarations, scopes: Scopes, stack: StoredState): History {
   const { mesh } = declared;
-  const below = (member: Declared | undefined): StoredState => {
-    const prefix = `${typesOf(member?.resource)}$`;
-    return stack.filter(({ types }) => member !== undefined && types.startsWith(prefix));
+  const childrenOf = (part: Parameters<History["of"]>[0]): StoredState => {
+    const member = present(declared.memberOf(part));
+    const scope = scopes.typeOf(member, stack);
+    const above = `${typesOf(member.resource)}$${scope === undefined ? "" : `${scope}$`}`;
+    // The builder finds the children of other parts by their whole names, or by their namespaces.
+    const start = part === "edge" ? `${member.resourceName}-assets` : "";
+    const isBelow = (types: string): boolean => types.startsWith(above) && !types.startsWith(`${above}${scopePrefix}`);
+    return stack.filter(({ types, name }) => isBelow(types) && name.startsWith(start));
   };
-  const memberOf = (part: Parameters<History["of"]>[0]): Declared | undefined =>
-    typeof part === "string"
-      ? declared[part]
-      : present(declared.databases.find((each) => each.namespace === part.namespace));
   const ofMesh = stack.get(typesOf(mesh.resource), mesh.resourceName);
   return {
     stack,
     workloads: withoutOtherServices(stack, mesh.resourceName),
-    of: (part) => below(memberOf(part)),
+    of: childrenOf,
     namespace: textAt(ofMesh?.outputs, "namespaceName"),
   };
 }

@@ -5,6 +5,7 @@ import type { Operator } from "../foundation/operators/charts";
 import type { MeshNamespace, MeshNamespaceArgs } from "../mesh/mesh-namespace";
 import { calledServices, contractGraphProblems } from "../service/contract-graph";
 import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
+import { copied } from "../shared/inputs";
 import type { MeshModel } from "./declarations";
 import { MeshComponent } from "./member";
 import { present } from "./present";
@@ -42,6 +43,14 @@ export interface MemberArgs {
   mesh: Mesh;
 }
 
+/** Arguments of a store in a mesh. */
+export interface StoreArgs extends MemberArgs {
+  /** Start of its objects' names in Kubernetes, e.g. for the same name in two meshes. Changing it replaces the data. Default: the component's name. */
+  name?: string;
+  /** Namespace that is created for it. Changing it replaces the data. Default: `<the mesh's namespace>-<name>`. */
+  namespace?: string;
+}
+
 /**
  * The service mesh, which all other connected components belong to. Its services talk by mutual TLS, and only where the program states
  * a relation.
@@ -66,7 +75,7 @@ export class Mesh extends MeshComponent {
 
   constructor(name: string, args: MeshArgs = {}, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:Mesh", name, {}, options);
-    const own = meshModel(name, args);
+    const own = meshModel(name, copied(args));
     const { namespace } = own;
     const relations = new Relations({ ...own, resource: this, resourceName: name });
     const output = relations.join(this, {

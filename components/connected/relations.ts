@@ -10,7 +10,8 @@ import { Declarations } from "./declarations";
 import { programHistory } from "./history";
 import { connections } from "./member";
 import { programPlacement } from "./placement";
-import { programReporter, unprefixedError } from "./reporter";
+import { programReporter, titleOf, unprefixedError } from "./reporter";
+import { Scopes } from "./scopes";
 
 export interface Member {
   /** E.g. `Service "web"`. */
@@ -67,8 +68,28 @@ export class Relations extends Declarations {
     );
     const errors = [...conflictsOf(members), ...problems];
     if (errors.length > 0) throw unprefixedError("The components can't be connected:", errors);
-    const history = programHistory(this, await lastState());
-    return buildRegion(model, { history, reporter: programReporter(this), place: () => programPlacement(this) });
+    this.warnOfOtherProviders();
+    const scopes = new Scopes(this);
+    const state = await lastState();
+    return buildRegion(model, {
+      history: programHistory(this, scopes, state),
+      reporter: programReporter(this),
+      place: () => programPlacement(this, (member) => scopes.parentOf(member, state)),
+    });
+  }
+
+  /** It is no error, because two providers may lead to one cluster. */
+  private warnOfOtherProviders(): void {
+    const own = clusterProviderOf(this.mesh.resource);
+    const others = [...this.members].filter(
+      ([resource]) => resource !== this.edge?.resource && clusterProviderOf(resource) !== own,
+    );
+    if (others.length === 0) return;
+    const titles = others.map(([, { title }]) => title).join(", ");
+    void pulumi.log.warn(
+      `${titles}: the Kubernetes provider isn't that of ${titleOf(this.mesh)}, which creates the namespace and Istio. ` +
+        "In another cluster these are missing: give the provider to the mesh, and its components get it too.",
+    );
   }
 }
 
@@ -85,13 +106,17 @@ export function relationsOf(member: pulumi.Resource): Relations {
   return relations;
 }
 
+/** Undefined for the default provider. */
+const clusterProviderOf = (resource: pulumi.Resource): pulumi.ProviderResource | undefined =>
+  resource.getProvider("kubernetes:core/v1:Namespace");
+
 /** A member's options, with the Kubernetes provider of its mesh. */
 export function inMesh(
   mesh: pulumi.Resource,
   options: pulumi.ComponentResourceOptions = {},
 ): pulumi.ComponentResourceOptions {
   relationsOf(mesh);
-  const provider = mesh.getProvider("kubernetes:core/v1:Namespace");
+  const provider = clusterProviderOf(mesh);
   return provider === undefined ? options : pulumi.mergeOptions({ providers: [provider] }, options);
 }
 

@@ -21,8 +21,12 @@ export function programReporter(declared: Declarations): Reporter {
     return [titleOf(member), ...(argument === "" ? [] : [argument]), reason].join(": ");
   };
   return {
+    callsKey: "uses",
     refusal: (problems) => unprefixedError("This update isn't safe. Nothing has changed yet.", problems.map(lineOf)),
-    warn: (problems) => void pulumi.log.warn(problems.map(lineOf).join("\n")),
+    warn: (problems, headline) => {
+      const lines = problems.map(lineOf);
+      void pulumi.log.warn(headline === undefined ? lines.join("\n") : [headline, ...lines].join("\n  "));
+    },
   };
 }
 

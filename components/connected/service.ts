@@ -16,6 +16,7 @@ import { filledContract } from "../service/contract-args";
 import { versionOfImage } from "../service/image-version";
 import { defaultPort, noPort } from "../service/ports";
 import type { ArgumentProblem } from "../shared/arguments";
+import { copied } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import type { Database } from "./database";
 import type { Declared, DeclaredService } from "./declarations";
@@ -60,6 +61,8 @@ export interface ServiceArgs
     MemberArgs,
     Pick<AgenticServiceArgs, PassedOn>,
     Partial<Pick<ServiceContract, "capabilities" | "owns" | "metricsPath">> {
+  /** Its name in the mesh and in Kubernetes, e.g. for the same name in two meshes. Default: the component's name. */
+  name?: string;
   /**
    * What it may reach: other services, and at most one database, cache and event stream. Pass the object, or `object.with({ … })` for
    * settings of this relation. Default: nothing.
@@ -122,14 +125,15 @@ export class Service extends MeshComponent {
   readonly agenticService: pulumi.Output<AgenticService>;
 
   constructor(name: string, args: WithLiterals<ServiceArgs>, options?: pulumi.ComponentResourceOptions);
-  constructor(name: string, args: ServiceArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:Service", name, {}, inMesh(args.mesh, options));
+  constructor(resourceName: string, given: ServiceArgs, options?: pulumi.ComponentResourceOptions) {
+    super("omega:index:Service", resourceName, {}, inMesh(given.mesh, options));
+    const { name = resourceName, ...args } = copied(given);
     const relations = relationsOf(args.mesh);
     const uses = (args.uses ?? []).map((used) => ("kind" in used ? used : used.with({})));
-    const service = { ...declare(name, args, uses), resource: this, resourceName: name };
+    const service = { ...declare(name, args, uses), resource: this, resourceName };
     const { workload } = service;
     const output = relations.join(this, {
-      title: `Service "${name}"`,
+      title: `Service "${resourceName}"`,
       claims: [`the name ${name}`],
       problems: (_, calls) => [...useProblems(args, uses), ...ownProblems(workload, calls)],
     });

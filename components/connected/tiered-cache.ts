@@ -6,18 +6,17 @@ import { cacheProblems, type RegionalCacheArgs } from "../cache/settings";
 import type { TierSettings } from "../cache/tiers";
 import type { DataNamespace } from "../data/data-namespace";
 import { applyDefaults } from "../shared/arguments";
+import { copied } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import { MeshComponent } from "./member";
-import type { MemberArgs } from "./mesh";
+import type { StoreArgs } from "./mesh";
 import { futureIssuer, inMesh, nameProblems, relationsOf } from "./relations";
 import type { Use } from "./uses";
 
 export interface TieredCacheArgs
-  extends MemberArgs, Pick<RegionalCacheArgs, "gibibytes" | "replicas" | "snapshots" | "protectData"> {
+  extends StoreArgs, Pick<RegionalCacheArgs, "gibibytes" | "replicas" | "snapshots" | "protectData"> {
   /** The TTLs of browser, edge, region and service. Default: an hour, a day, an hour and five minutes. */
   tiers?: TierSettings;
-  /** Namespace that is created for it. Changing it replaces the data. Default: `<the mesh's namespace>-<the component's name>`. */
-  namespace?: string;
 }
 
 /**
@@ -43,14 +42,16 @@ export class TieredCache extends MeshComponent {
   /** The region's store. Undefined while no service uses it. */
   readonly regionalCache: pulumi.Output<RegionalCache | undefined>;
 
-  constructor(name: string, args: TieredCacheArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:TieredCache", name, {}, inMesh(args.mesh, options));
+  constructor(name: string, args: TieredCacheArgs, options?: pulumi.ComponentResourceOptions);
+  constructor(resourceName: string, given: TieredCacheArgs, options?: pulumi.ComponentResourceOptions) {
+    super("omega:index:TieredCache", resourceName, {}, inMesh(given.mesh, options));
+    const { name = resourceName, ...args } = copied(given);
     const relations = relationsOf(args.mesh);
     const clientsNamespace = relations.mesh.namespace;
     const { mesh: _mesh, namespace = `${clientsNamespace}-${name}`, protectData = false, ...own } = args;
     const settings = { ...own, engine: CacheEngine.Dragonfly, namespace, protectData };
     const output = relations.join(this, {
-      title: `TieredCache "${name}"`,
+      title: `TieredCache "${resourceName}"`,
       claims: [`the namespace ${namespace}`, "the mesh's only cache"],
       problems: ({ workloads }) => [
         ...nameProblems({ name, namespace }),
@@ -60,7 +61,7 @@ export class TieredCache extends MeshComponent {
       ],
     });
     const model = { name, countersName: `${name}-counters`, settings };
-    relations.cache = { resource: this, resourceName: name, model: () => model };
+    relations.cache = { resource: this, resourceName, name, namespace, model: () => model };
     this.namespace = output(({ stores }) => stores.cache?.namespace);
     this.regionalCache = output(({ stores }) => stores.cache?.store);
     this.registerOutputs({});

@@ -109,3 +109,13 @@ export function picked<Args, Key extends keyof Args>(args: Args, ...keys: Key[])
 export function picked(args: Record<string, unknown>, ...keys: string[]): object {
   return Object.fromEntries(keys.flatMap((key) => (args[key] === undefined ? [] : [[key, args[key]]])));
 }
+
+/** A copy of arguments that are read later. Lists and plain objects are copied, and Outputs, resources and assets stay what they are. */
+export function copied<Args>(args: Args): Args;
+export function copied(args: unknown): unknown {
+  if (Array.isArray(args)) return args.map(copied);
+  if (!hasParts(args) || isPending(args)) return args;
+  const prototype: unknown = Object.getPrototypeOf(args);
+  const isLiteral = prototype === null || Object.getPrototypeOf(prototype) === null;
+  return isLiteral ? Object.fromEntries(Object.entries(args).map(([key, value]) => [key, copied(value)])) : args;
+}

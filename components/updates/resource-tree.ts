@@ -26,3 +26,10 @@ export function hideFromParent(resource: pulumi.Resource, parent: pulumi.Resourc
     children?.delete(resource);
   });
 }
+
+/** Applies a transformation to what is created below a resource from now on, after those that the user gave to it and its parents. */
+export function transformLast(parent: pulumi.Resource, transformation: pulumi.ResourceTransformation): void {
+  const inherited: pulumi.ResourceTransformation[] = Reflect.get(parent, "__transformations") ?? [];
+  const others = inherited.filter((each) => each !== transformation);
+  Reflect.set(parent, "__transformations", [...others, transformation]);
+}

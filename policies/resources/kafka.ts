@@ -1,5 +1,5 @@
 import { stores } from "./data-stores";
-import { kindOf, objectName, ofKind } from "./kubernetes";
+import { hasReason, kindOf, objectName, ofKind } from "./kubernetes";
 import { pathStep, withAlternative } from "./requirements";
 import type { Finding, Resource } from "./resource";
 import {
@@ -179,7 +179,9 @@ export interface Subscription {
 
 /** Subscriptions to the given topics, from the groups that users may join. Groups with other names aren't subscriptions. */
 export function subscriptionsOf(resources: readonly Resource[], topics: readonly Topic[]): Subscription[] {
-  return ofKind(resources, stores.kafkaUser).flatMap((user) =>
+  const isOwn = ({ props }: Resource): boolean => hasReason(at(props, "metadata", "annotations"), "external") !== true;
+  const users = ofKind(resources, stores.kafkaUser).filter(isOwn);
+  return users.flatMap((user) =>
     accessRulesOf(user).flatMap(({ path, acl, isAllowed }): Subscription[] => {
       const group = at(acl, "resource", "name");
       const joins = isAllowed === true && includesOperation(acl, "Read", "All") === true;

@@ -25,7 +25,7 @@ export function policiesByRole(resources: readonly Resource[]): Resource[][] {
 export function mskSubscriptionsOf(resources: readonly Resource[]): MskSubscription[] {
   return policiesByRole(resources).flatMap((policies) =>
     policies.flatMap((policy) =>
-      allowedResources(policy, "kafka-cluster:AlterGroup").flatMap((arn): MskSubscription[] => {
+      allowedResources(policy, "kafka-cluster:AlterGroup", isLasting).flatMap((arn): MskSubscription[] => {
         const [, account, cluster, consumer, topic] =
           /^(.+):group\/([^/]+\/[^/]+)\/([^.*]+)\.([^*]+)$/.exec(textOf(arn)) ?? [];
         if (consumer === undefined || topic === undefined) return [];
@@ -43,12 +43,18 @@ export function mskSubscriptionsOf(resources: readonly Resource[]): MskSubscript
   );
 }
 
-export function allowedResources(policy: Resource, action: string): Value[] {
-  return statementsIn(policy, "policy").flatMap((statement): Value[] => {
-    if (statement === unknown) return [unknown];
-    const isAllowed =
-      at(statement, "Effect") === "Allow" &&
-      oneOrMore(at(statement, "Action")).some((each) => each === unknown || matchesPattern(textOf(each), action));
-    return isAllowed ? oneOrMore(at(statement, "Resource")) : [];
-  });
+/** False for a right that an update leaves to the running pods. Its subscription has ended. */
+const isLasting = (statement: Value): boolean => !textOf(at(statement, "Sid")).startsWith("KeptUntilNextUpdate");
+
+/** @param counts picks the statements. Default: all */
+export function allowedResources(policy: Resource, action: string, counts = (_: Value): boolean => true): Value[] {
+  return statementsIn(policy, "policy")
+    .filter(counts)
+    .flatMap((statement): Value[] => {
+      if (statement === unknown) return [unknown];
+      const isAllowed =
+        at(statement, "Effect") === "Allow" &&
+        oneOrMore(at(statement, "Action")).some((each) => each === unknown || matchesPattern(textOf(each), action));
+      return isAllowed ? oneOrMore(at(statement, "Resource")) : [];
+    });
 }

@@ -1,4 +1,3 @@
-import type { TableDefinition } from "../../components";
 import { databaseShape, defaultPool, type RegionDatabase } from "../../components/builder/database";
 import { shardChangeProblems } from "../../components/builder/guards/layout";
 import type { DatabaseModel } from "../../components/builder/model";
@@ -15,6 +14,7 @@ import { isJob, scheduleOf } from "../configuration/job-sections";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { DataLayout, LayoutOutput } from "../configuration/previous";
 import { vitessBucket } from "../configuration/vitess-bucket";
+import { eventDeclarations } from "../entities";
 import {
   ClusterSource,
   type DatabaseSection,
@@ -32,8 +32,7 @@ import { type DatabasePart, databaseParts } from "./parts";
 
 type DatabaseService = Pick<Workload, "name" | "isolation" | "ofTeam" | "replicas" | "bulkhead" | "database" | "pool">;
 
-/** Tables from other sections, such as entities, by keyspace. */
-export type FurtherTables = Readonly<Record<string, readonly TableDefinition[]>>;
+type FurtherTables = DatabaseModel["furtherTables"];
 
 type DatabaseSections = EngineSections &
   Pick<PlatformSections, "region" | "gateway" | "namespace" | "database" | "services" | "tenants" | "tenancy">;
@@ -47,7 +46,7 @@ const usersOf = (services: readonly DatabaseService[]) =>
 /** One database of a region, from its part of the section. */
 function modelOf(
   { name, section, services, clientsNamespace }: DatabasePart<DatabaseService>,
-  sections: DatabaseSections,
+  sections: DatabaseSections & Pick<PlatformSections, "entities" | "events">,
   region: string,
   furtherTables: FurtherTables,
 ): DatabaseModel {
@@ -68,17 +67,21 @@ function modelOf(
     tiers: tierLimits(gateway?.rateLimits.requestsPerMinute),
     ...stackEngineOf(section).argsOf(section, sections, region),
   };
+  const { eventTables: hasEventTables = false } = section;
+  const contracts = hasEventTables && sections.events !== undefined ? eventDeclarations(sections).contracts : [];
+  const withEvents = contracts.filter(({ publishes, consumes }) => publishes.length + consumes.length > 0);
   const users = usersOf(services).map((user) => ({
     ...user,
+    usesEvents: withEvents.some((contract) => contract.name === user.name),
     hasOneTier: user.pool !== undefined,
     environment: tenantEnvironment(user.database.keyspace, section, sections),
   }));
-  return { name, namespace, clientsNamespace, settings, users, furtherTables, hasEventTables: false };
+  return { name, namespace, clientsNamespace, settings, users, furtherTables, hasEventTables };
 }
 
 /** Rules of the database, also together with the services and the last update. */
 export function databaseErrors(
-  sections: DatabaseSections & Pick<PlatformSections, "entities" | "observability">,
+  sections: DatabaseSections & Pick<PlatformSections, "entities" | "events">,
   previous: DataLayout,
   further: FurtherTables = {},
 ): ConfigurationError[] {

@@ -5,7 +5,9 @@ import { defaultEcpuPerSecond, ecpuBounds } from "../../components/cache/elastic
 import { cacheBounds, cacheDefaults } from "../../components/cache/settings";
 import { snapshotMinutesBounds, snapshotVolumeBounds } from "../../components/cache/snapshots";
 import { defaultTiers, earlyRefreshBounds, tierBounds } from "../../components/cache/tiers";
-import { argumentsOf, namespaceFor, storageClassName, whole, within } from "./common";
+import { argumentsOf, dnsLabel, namespaceFor, storageClassName, whole, within } from "./common";
+
+export const defaultCountersName = "counters";
 
 const tier = (name: keyof typeof tierBounds) => whole(tierBounds[name]).default(defaultTiers[name]);
 
@@ -32,6 +34,13 @@ export const cacheSchema = argumentsOf("RegionalCacheArgs", {
       "dragonfly: in the cluster. elasticache: ElastiCache Serverless for Valkey; needs cluster.source eks. Changing it replaces the data",
     ),
   namespace: namespaceFor("cache", "the caches"),
+  countersName: dnsLabel
+    .max(40)
+    .exactOptional()
+    .meta({ default: defaultCountersName })
+    .describe(
+      "Name of the store for the gateway's rate limits. A program's TieredCache calls it `<name>-counters`. Changing it resets the counters",
+    ),
   gibibytes: whole(cacheBounds.gibibytes).default(cacheDefaults.gibibytes),
   replicas: whole(cacheBounds.replicas).default(cacheDefaults.replicas),
   snapshots: argumentsOf("Snapshots", {

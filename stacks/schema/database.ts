@@ -16,16 +16,16 @@ import { auroraDefaults, auroraRetentionBounds } from "../../components/database
 import { minInstances, maxInstances } from "../../components/database/aurora/sizes";
 import { backupDefaults, backupRetentionBounds } from "../../components/database/backups";
 import {
+  credentialsName,
+  defaultBucketRegion,
+  defaultOperatorNamespace,
+} from "../../components/database/cloudnative-pg/settings";
+import {
   connectionBounds,
   databaseBounds,
   databaseClientDefaults,
   databaseDefaults,
 } from "../../components/database/database-args";
-import {
-  credentialsName,
-  defaultBucketRegion,
-  defaultOperatorNamespace,
-} from "../../components/database/cloudnative-pg/settings";
 import { usualConnections } from "../../components/database/pools";
 import { minorVersionBounds } from "../../components/database/postgres/rds/rds-postgres";
 import { postgresBounds, postgresDefaults } from "../../components/database/postgres/settings";
@@ -264,6 +264,13 @@ export const databaseSchema = argumentsOf("ShardedDatabaseArgs", {
     .array(keyspaceSchema)
     .min(1)
     .prefault([{ name: defaultKeyspace }]),
+  eventTables: z
+    .boolean()
+    .exactOptional()
+    .meta({ default: false })
+    .describe(
+      "true: a keyspace gets the tables of outbox and inbox if one of its services publishes or consumes events. false: it has only the tables that it declares",
+    ),
   tenants: z
     .array(dnsLabel)
     .exactOptional()

@@ -1,5 +1,5 @@
 import type { StoreConnection } from "../../components";
-import { calledServices, callersOf } from "../../components/service/contract-graph";
+import { callersOf } from "../../components/service/contract-graph";
 import { referencesIn } from "../../components/service/environment";
 import { variableNames } from "../../components/service/workload";
 import { placed } from "../../components/shared/arguments";
@@ -38,7 +38,6 @@ export function serviceWarnings(
         [...given, ...Object.keys(sagaEnvironment(config, service.name))],
         Object.keys({ ...stores.linkedSecretsOf(service), ...secretVariablesOf(service, config.stack) }),
       ),
-      ...(hasMesh(config) ? callWarnings(service, services) : []),
       ...eventWarnings(service, config),
       ...volumeWarnings(service, services.slice(0, index)),
       ...(isReachable(service, config)
@@ -101,30 +100,6 @@ function variableWarnings(
         reason: "is ignored, because omega:secrets sets this variable",
       })),
   ];
-}
-
-/** Hosts in a text with an address or several ones: `http://cart:8080/items`, `cart:7070,catalog:7070`. */
-export function hostsIn(text: string): string[] {
-  return text.split(/[\s,]+/).flatMap((part) => {
-    const [, ofUrl] = /^[a-z][a-z0-9+.-]*:\/\/(?:[^/@]*@)?([a-z0-9.-]+)/i.exec(part) ?? [];
-    const [, ofPair] = /^([a-z][a-z0-9.-]*):\d+$/i.exec(part) ?? [];
-    return ofUrl ?? ofPair ?? [];
-  });
-}
-
-function callWarnings(service: Workload, services: readonly Workload[]): ConfigurationError[] {
-  const called = [service.name, ...calledServices(service)];
-  const others = services.filter((other) => isServing(other) && !called.includes(other.name)).map(({ name }) => name);
-  return Object.entries(service.configuration ?? {}).flatMap(([variable, text]) => {
-    const named = /HOST(NAME)?$/i.test(variable) ? [text] : [];
-    const hosts = [...hostsIn(text), ...named].map((host) => host.split(".")[0] ?? "");
-    return [...new Set(hosts)]
-      .filter((host) => others.includes(host))
-      .map((host) => ({
-        path: `configuration.${variable}`,
-        reason: `calls to "${host}" are refused, for it isn't in dependencies`,
-      }));
-  });
 }
 
 const eventWarnings = (service: Workload, { events }: PlatformConfig): ConfigurationError[] =>

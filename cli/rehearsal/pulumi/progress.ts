@@ -91,7 +91,7 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
       log(`failed ${kindOf(resOpFailedEvent.metadata.type)} ${nameOf(resOpFailedEvent.metadata.urn)}`);
       if (lost.has(resOpFailedEvent.metadata.urn)) observation.unanswered.push(...createIn(resOpFailedEvent));
     }
-    if (diagnosticEvent && isOfHook(diagnosticEvent)) {
+    if (diagnosticEvent && isOfUpdate(diagnosticEvent)) {
       log(plain(diagnosticEvent.message));
     } else if (diagnosticEvent?.ephemeral) {
       const { urn = "" } = diagnosticEvent;
@@ -118,9 +118,12 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
   return { observe, observation, describe };
 }
 
-/** Why the update waits, or what it doesn't wait for. The program's other warnings were printed with its plan. */
-const isOfHook = ({ severity, ephemeral, message }: NonNullable<EngineEvent["diagnosticEvent"]>): boolean =>
-  severity === "warning" && (ephemeral === true || message.includes("status --wait"));
+/**
+ * Why the update waits, what it doesn't wait for, and what only the state shows about this change. The program's other warnings were
+ * printed with its plan.
+ */
+const isOfUpdate = ({ severity, ephemeral, message }: NonNullable<EngineEvent["diagnosticEvent"]>): boolean =>
+  severity === "warning" && (ephemeral === true || /status --wait|This change /.test(message));
 
 function note(errors: string[], urn: string | undefined, message: string): void {
   // The engine repeats the URN of the resource with which the entry begins.

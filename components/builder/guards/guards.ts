@@ -13,9 +13,15 @@ import { type Rename, renames } from "./renames";
 
 /** Tells the user, in a front end's own terms. Paths begin at the model, e.g. `databases[0].keyspaces[1].shards`. */
 export interface Reporter {
+  /** The setting that names the services which a service calls. */
+  callsKey: string;
   refusal(problems: readonly ArgumentProblem[]): Error;
-  warn(problems: readonly ArgumentProblem[]): void;
+  /** @param headline a line before the problems. Default none */
+  warn(problems: readonly ArgumentProblem[], headline?: string): void;
 }
+
+/** Above warnings that compare with the last update. A rehearsal finds them by the first two words. */
+export const riskyChange = "This change puts data or running pods at risk:";
 
 /**
  * Returns the model to build. A setting that is an Output is checked when it has a value, and its store waits for that.
@@ -39,7 +45,7 @@ export function guarded(model: RegionModel, history: History, reporter: Reporter
   problems.push(...refused.map(({ path, reason }) => ({ path, reason: `${reason}. ${consent}` })));
   isReported = true;
   if (problems.length > 0) throw reporter.refusal(problems);
-  if (found.length > 0) reporter.warn(found);
+  if (found.length > 0) reporter.warn(found, riskyChange);
   return { ...model, events, cache };
 }
 
@@ -50,7 +56,7 @@ type Report = (problems: ArgumentProblem[]) => void;
 
 function guardedEvents(events: EventsModel, history: History, report: Report): EventsModel {
   const { settings } = events;
-  report(placed("events", partitionProblems(formerPartitions(history), events.topics)));
+  report(placed("events", partitionProblems(formerPartitions(events, history), events.topics)));
   const stored = brokerVolumes(history.of("events"), events.name);
   if (stored === undefined) return events;
   const given = settings.brokers?.storageClassName;

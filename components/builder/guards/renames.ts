@@ -132,7 +132,7 @@ function replaced(before: readonly string[], now: readonly string[]): string[] {
 function topicRenames({ events }: RegionModel, history: History): Rename[] {
   if (events === undefined) return [];
   const wanted = events.topics.map(({ name }) => name);
-  const gone = replaced(Object.keys(formerPartitions(history)), wanted);
+  const gone = replaced(Object.keys(formerPartitions(events, history)), wanted);
   if (gone.length === 0) return [];
   const reason = `no longer has ${quoted(gone)}, which holds events. A topic with a new name starts empty: keep the name`;
   return [{ path: "events.topics", reason: `${reason}, or add the new topic first and remove the old one later` }];
@@ -141,7 +141,7 @@ function topicRenames({ events }: RegionModel, history: History): Rename[] {
 /** A service is gone, and a new consumer of its topic has come. */
 function consumerRenames(model: RegionModel, history: History): Rename[] {
   const { events } = model;
-  const stored = events === undefined ? [] : formerSubscriptionTopics(history);
+  const stored = events === undefined ? [] : formerSubscriptionTopics(events, history);
   if (events === undefined || stored.length === 0) return [];
   const present = new Set([...storeClients(model), ...events.contracts].map(({ name }) => name));
   const subscriptions = eventPlan(events.topics, events.contracts).clients.flatMap((client) => client.subscriptions);

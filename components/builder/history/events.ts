@@ -1,10 +1,14 @@
 import { type StoredResource, textAt, valueAt } from "../../shared/stored-state";
+import type { EventsModel } from "../model";
 import type { History } from "./history";
 
 /** Strimzi's and MSK's topics directly below components of this kind. */
-function topicsBelow(parent: string, history: History): StoredResource[] {
+function topicsBelow(parent: string, { settings }: EventsModel, history: History): StoredResource[] {
   const state = history.of("events");
-  const topics = [...state.ofKind("KafkaTopic"), ...state.ofKind("Topic")];
+  const ofStrimzi = state
+    .ofKind("KafkaTopic")
+    .filter(({ outputs }) => textAt(outputs, "metadata", "namespace") === settings.namespace);
+  const topics = [...ofStrimzi, ...state.ofKind("Topic")];
   return topics.filter(({ types }) => types.split("$").at(-2) === `omega:index:${parent}`);
 }
 
@@ -12,14 +16,14 @@ const nameOf = ({ outputs }: StoredResource): string =>
   textAt(outputs, "metadata", "name") ?? textAt(outputs, "name") ?? "";
 
 /** By topic, without those for retries and dead letters. */
-export function formerPartitions(history: History): Record<string, number> {
+export function formerPartitions(events: EventsModel, history: History): Record<string, number> {
   if (history.layout !== undefined) return history.layout.partitions;
-  const topics = topicsBelow("EventTopic", history);
+  const topics = topicsBelow("EventTopic", events, history);
   return Object.fromEntries(
     topics.map((topic) => [nameOf(topic), Number(valueAt(topic.outputs, "spec", "partitions") ?? 0)]),
   );
 }
 
 /** Names of the topics for retries and dead letters. */
-export const formerSubscriptionTopics = (history: History): string[] =>
-  topicsBelow("EventSubscription", history).map(nameOf);
+export const formerSubscriptionTopics = (events: EventsModel, history: History): string[] =>
+  topicsBelow("EventSubscription", events, history).map(nameOf);

@@ -18,9 +18,11 @@ export interface History {
   layout?: ShardLayout & { partitions: Record<string, number> };
 }
 
-/** The stack's resources before this update. Empty in a plan and under mocks, which have no state. */
+/** The stack's resources before this update. */
 export async function lastState(): Promise<StoredState> {
-  return StoredState.of(hasEngine() ? await storedResources() : {});
+  const reading = storedResources();
+  // A unit test's mocks may refuse a function that they don't know.
+  return StoredState.of(hasEngine() ? await reading : await reading.catch(() => ({})));
 }
 
 /** The history of a stack's only region. */

@@ -5,14 +5,14 @@ import type * as pulumi from "@pulumi/pulumi";
 import { append } from "../../shared/grouping";
 import { unwrapped } from "../../shared/inputs";
 import { keyOf, kindOf, type StoredResource, textAt, valueAt } from "../../shared/stored-state";
-import { currentRun, valuesOf } from "../../updates/engine";
+import { runKey, valuesOf } from "../../updates/engine";
 import type { History } from "../history/history";
 
 /** For each run of a program, the keys of the resources that its regions have created. */
 const createdByRun = new WeakMap<object, Set<string>>();
 
 export class RenamedObjects {
-  private readonly created = createdByRun.get(currentRun()) ?? new Set<string>();
+  private readonly created = createdByRun.get(runKey()) ?? new Set<string>();
   /** The components' objects, by their own type. */
   private readonly candidates = new Map<string, StoredResource[]>();
 
@@ -21,7 +21,7 @@ export class RenamedObjects {
     { stack, namespace }: History,
     private readonly namespaces: ReadonlySet<string>,
   ) {
-    createdByRun.set(currentRun(), this.created);
+    createdByRun.set(runKey(), this.created);
     // The state doesn't say which cluster an object is in. Two namespaces of one name are in two clusters.
     const copies = stack.ofKind("Namespace").filter(({ outputs }) => textAt(outputs, "metadata", "name") === namespace);
     if (namespace === undefined || copies.filter(({ types }) => types.includes("omega:")).length > 1) return;

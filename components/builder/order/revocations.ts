@@ -120,12 +120,16 @@ export class Revocations {
       return hasSecret(grant.stored.outputs[field]) ? pulumi.secret(value) : value;
     };
     const rules = decision.then(({ timing }) => (timing === "next update" ? derived(given, merged) : given));
+    const metadata = decision.then(({ timing }) =>
+      timing === "next update" ? derived(props.metadata, markKept) : props.metadata,
+    );
+    const changed = field === "policy" ? { policy: rules } : { spec: rules, metadata };
     const late = decision.then(async ({ timing, users }) => {
       if (timing !== "after") return [];
       await this.untilDone(users);
       return users.flatMap((user) => this.releaseOf(user));
     });
-    return { props: { ...props, [field]: rules }, opts: pulumi.mergeOptions(opts, { dependsOn: late }) };
+    return { props: { ...props, ...changed }, opts: pulumi.mergeOptions(opts, { dependsOn: late }) };
   }
 
   private async decide(grant: Grant, given: unknown): Promise<Decision> {
@@ -206,6 +210,13 @@ export class Revocations {
 function listsOf(kind: string, owner: string): readonly RuleList[] | undefined {
   if (kind === "NetworkPolicy") return owner === defaultGatewayName ? ruleLists.GatewayNetworkPolicy : ruleLists[kind];
   return kind === "Sidecar" || kind === "KafkaUser" || kind === "RolePolicy" ? ruleLists[kind] : undefined;
+}
+
+/** Tells the policy pack that a rule for pods or topics which leave the stack is no mistake. */
+function markKept(metadata: unknown): unknown {
+  const reason = { "omega-policies/external": "it keeps rules for the running pods until the next update" };
+  const annotations = Object.assign(reason, valueAt(metadata, "annotations"));
+  return Object.assign({}, metadata, { annotations });
 }
 
 const parsed = (field: Grant["field"], value: unknown): unknown =>

@@ -17,6 +17,8 @@ export interface RuleList {
   rulesOf: (entry: unknown) => Rule[];
   /** True: what leaves this list is revoked at once. Default false. */
   isRevokedAtOnce?: boolean;
+  /** Says in an entry that it is only kept until the next update. Default: the object's annotation says it. */
+  markKept?: (entry: unknown, index: number) => unknown;
 }
 
 const nameLabel = "app.kubernetes.io/name";
@@ -75,6 +77,7 @@ export const ruleLists = {
   RolePolicy: [
     {
       path: ["Statement"],
+      markKept: (statement, index) => Object.assign({}, statement, { Sid: `KeptUntilNextUpdate${index}` }),
       rulesOf: (statement) =>
         listed(valueAt(statement, "Action")).flatMap((action) =>
           listed(valueAt(statement, "Resource")).map((resource) => ({
@@ -112,13 +115,16 @@ function missingFrom(present: readonly Rule[], rules: readonly Rule[]): Rule[] {
 
 /** The wanted object, with those entries of the stored one at the end of each list that grant something more. */
 export function withStoredRules(lists: readonly RuleList[], stored: unknown, wanted: unknown): unknown {
-  const merged = structuredClone(wanted);
+  const merged: unknown = JSON.parse(JSON.stringify(wanted));
   for (const list of lists.filter(({ isRevokedAtOnce }) => isRevokedAtOnce !== true)) {
     const present = rulesIn(list, wanted);
     const kept = listAt(stored, ...list.path).filter((entry) => missingFrom(present, list.rulesOf(entry)).length > 0);
     const holder = valueAt(merged, ...list.path.slice(0, -1));
     if (kept.length === 0 || !isRecord(holder)) continue;
-    holder[String(list.path.at(-1))] = [...listAt(wanted, ...list.path), ...kept];
+    holder[String(list.path.at(-1))] = [
+      ...listAt(wanted, ...list.path),
+      ...(list.markKept === undefined ? kept : kept.map(list.markKept)),
+    ];
   }
   return merged;
 }

@@ -6,7 +6,7 @@ import { defaultGatewayName } from "../../gateway/proxy";
 import { calledServices } from "../../service/contract-graph";
 import { textAt } from "../../shared/stored-state";
 import { typesBelow } from "../../updates/resource-tree";
-import type { Reporter } from "../guards/guards";
+import { type Reporter, riskyChange } from "../guards/guards";
 import type { History } from "../history/history";
 import { namespacesOf, type RegionModel, type Workload } from "../model";
 import type { Placement } from "../placement";
@@ -81,7 +81,7 @@ export class UpdateOrder {
   finish(): void {
     this.isBuilding = false;
     const moved = movedAccounts(this.model, this.history);
-    if (moved.length > 0) this.reporter.warn(moved);
+    if (moved.length > 0) this.reporter.warn(moved, riskyChange);
     if (this.revocations === undefined) return;
     const done = pulumi.runtime.rpcKeepAlive();
     void this.revocations

@@ -1,24 +1,34 @@
-# The sections of a stack file that says the same as examples/six-components. The test adds the outbox's tables.
+# The sections of a stack file that says the same as examples/six-components. Where a default of the two differs, it has the classes'.
 namespace: books
+environment: books-dev
 scope: single
-environment: books-prod
-# This scope would also close the namespaces of other applications, which a Mesh leaves alone.
-operators: { istio: false }
+allowDataDeletion: false
 regions: [{ name: books, location: { latitude: 53, longitude: -8 } }]
 cloudflareAccountId: 0123456789abcdef0123456789abcdef
 edge:
   zone: { name: books.example, id: fedcba9876543210fedcba9876543210 }
 gateway:
-  { namespace: books-gateway, sources: [cloudflare], hosts: [www.books.example], certificateSecret: books-certificate }
+  {
+    namespace: books-gateway,
+    sources: [cloudflare],
+    hosts: [www.books.example],
+    certificateSecret: books-certificate,
+    size: small,
+  }
 database:
   namespace: books-database
   engine: vitess
+  eventTables: true
   keyspaces: [{ name: books, shards: 2 }]
   vitess:
     zones: { books: [eu-west-1a, eu-west-1b, eu-west-1c] }
-    backups: { buckets: { books: { bucket: books-backups, region: eu-west-1 } }, deleteExpired: true }
+    etcdAcrossZones: true
+    backups:
+      buckets: { books: { bucket: books-backups, region: eu-west-1, folder: omega-dev } }
+      deleteExpired: true
 cache:
   namespace: books-cache
+  countersName: cache-counters
   tiers: { browserSeconds: 60, edgeSeconds: 3600, regionalSeconds: 600, originSeconds: 30 }
 events:
   namespace: books-events

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { routesOf } from "../../../stacks/gateway";
 import { versionOfImage } from "../../../components/service/image-version";
-import { hostsIn, serviceWarnings } from "../../../stacks/service/warnings";
+import { serviceWarnings } from "../../../stacks/service/warnings";
 import { validate } from "../../../stacks/validation";
 import { firstConfig } from "../first-config";
 
@@ -147,14 +147,8 @@ describe("what is accepted and can't work", () => {
     expect(warningsOf([web, { name: "api", image, configuration, pod }])).toEqual([unset]);
   });
 
-  test("calls to a service that isn't in dependencies", () => {
-    const others = { OTHERS: "api:8080,cart.shop.svc.cluster.local:80", CART_HOST: "cart" };
-    const configuration = { OWN: "http://api:8080", ...others, NAME: "cart" };
-    const cart = { name: "cart", image, dependencies: [{ service: "api" }] };
-    const caller = { ...web, dependencies: [{ service: "api" }], configuration };
-    expect(warningsOf([caller, { name: "api", image }, cart])).toEqual([
-      `services[0].configuration.OTHERS: calls to "cart" are refused, for it isn't in dependencies`,
-      `services[0].configuration.CART_HOST: calls to "cart" are refused, for it isn't in dependencies`,
+  test("a service that nobody can call", () => {
+    expect(warningsOf([web, { name: "api", image }, { name: "cart", image }])).toEqual([
       "services[2]: nobody can call it: name it in the dependencies of a service, or give it routes; " +
         "if it takes no requests, set port: none",
     ]);
@@ -178,10 +172,4 @@ describe("what is accepted and can't work", () => {
       "services[0].consumes: does nothing without the section events",
     ]);
   });
-});
-
-test("hosts are found in addresses and lists of them, and in no other text", () => {
-  expect(hostsIn("postgresql://a:b@db.example.com:5432/x")).toEqual(["db.example.com"]);
-  expect(hostsIn("cart:7070, http://api/items")).toEqual(["cart", "api"]);
-  expect(hostsIn("cart is a word, and 12:30 a time: x")).toEqual([]);
 });

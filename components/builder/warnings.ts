@@ -1,0 +1,81 @@
+/** Relations that are valid as they stand, and can't work. */
+
+import type * as pulumi from "@pulumi/pulumi";
+import { calledServices } from "../service/contract-graph";
+import { noPort } from "../service/ports";
+import type { ArgumentProblem } from "../shared/arguments";
+import { derived, isPending, unwrapped } from "../shared/inputs";
+import type { Reporter } from "./guards/guards";
+import type { RegionModel, Workload } from "./model";
+
+/** What a setting that is an Output shows is reported later, when it has a value. */
+export function warnOfRelations({ inMesh, workloads }: RegionModel, reporter: Reporter): void {
+  if (!inMesh) return;
+  const serving = new Map(workloads.filter(({ port }) => port !== noPort).map((service) => [service.name, service]));
+  const warnings: ArgumentProblem[] = [];
+  const report = (found: pulumi.Input<ArgumentProblem[]>): void => {
+    if (!isPending(found)) warnings.push(...found);
+    else derived(found, (known) => known.length > 0 && reporter.warn(known));
+  };
+  workloads.forEach((workload, index) => {
+    // A tier's pool has the settings of its service.
+    if (workload.poolOf !== undefined) return;
+    const at = `workloads[${index}]`;
+    report(clusterHostWarnings(at, workload, reporter.callsKey));
+    unwrapped(workload.settings.configuration ?? {}, (variables) => {
+      for (const [variable, value] of Object.entries(variables)) {
+        const undeclared = derived(value, (text) => undeclaredCallees(variable, String(text), workload, serving));
+        const reasonOf = (name: string): string =>
+          `calls to "${name}" are refused, for it isn't in ${reporter.callsKey}`;
+        report(
+          derived(undeclared, (names) =>
+            names.map((name) => ({ path: `${at}.configuration.${variable}`, reason: reasonOf(name) })),
+          ),
+        );
+      }
+    });
+  });
+  if (warnings.length > 0) reporter.warn(warnings);
+}
+
+function clusterHostWarnings(
+  at: string,
+  { contract: { externalHosts = [] } }: Workload,
+  callsKey: string,
+): ArgumentProblem[] {
+  return externalHosts.flatMap(({ host }, index) => {
+    if (isPending(host) || !/\.svc(\.cluster\.local)?$/.test(host)) return [];
+    const reason =
+      `"${host}" is a name inside the cluster. An external host opens only this end, so a service in a mesh refuses the calls: ` +
+      `name a service of this mesh in ${callsKey}`;
+    return { path: `${at}.externalHosts[${index}].host`, reason };
+  });
+}
+
+/** Hosts in a text with an address or several ones: `http://cart:8080/items`, `cart:7070,catalog:7070`. */
+export function hostsIn(text: string): string[] {
+  return text.split(/[\s,]+/).flatMap((part) => {
+    const [, ofUrl] = /^[a-z][a-z0-9+.-]*:\/\/(?:[^/@]*@)?([a-z0-9.-]+)/i.exec(part) ?? [];
+    const [, ofPair] = /^([a-z][a-z0-9.-]*):\d+$/i.exec(part) ?? [];
+    return ofUrl ?? ofPair ?? [];
+  });
+}
+
+/** The services that a variable leads to, and that the workload may not call. */
+function undeclaredCallees(
+  variable: string,
+  text: string,
+  workload: Workload,
+  serving: ReadonlyMap<string, Workload>,
+): string[] {
+  const named = /HOST(NAME)?$/i.test(variable) ? [text] : [];
+  const names = [...hostsIn(text), ...named].flatMap((host) => {
+    const [name = "", ...domain] = host.split(".");
+    const service = serving.get(name);
+    // `api.example.com` isn't the service `api`.
+    const isInCluster = domain.length === 0 || (domain[0] === service?.namespace && (domain[1] ?? "svc") === "svc");
+    return service !== undefined && isInCluster ? name : [];
+  });
+  const declared = names.length === 0 ? [] : [workload.name, ...calledServices(workload)];
+  return [...new Set(names)].filter((name) => !declared.includes(name));
+}

@@ -1,0 +1,97 @@
+import * as pulumi from "@pulumi/pulumi";
+import { Database, EventStream, Mesh, Service, TieredCache } from "../../../components";
+import { readReleasedPlans, storedOf } from "../../../scripts/upgrades/released-plans";
+import { type Sketch, withService } from "./front-ends";
+import { frontEnds, sketchUpdate, type Update, updateOf } from "./next-update";
+
+// tests/e2e/edits has all guards on the real engine, after an update by 0.4.0.
+
+const orders = { name: "orders", events: ["order.*"], partitions: 24 };
+const shop: Sketch = {
+  namespace: "shop",
+  database: { engine: "postgres", keyspaces: [{ name: "app" }] },
+  events: { topics: [orders] },
+  services: [
+    { name: "web", keyspace: "app", publishes: ["order.*"] },
+    { name: "mail", consumes: ["order.created"] },
+  ],
+};
+const withKeyspace = withService({ ...shop, database: { engine: "postgres", keyspaces: [{ name: "notes" }] } }, "web", {
+  keyspace: "notes",
+});
+
+describe.each(frontEnds)("in a %s", (frontEnd) => {
+  let first: Update;
+  beforeAll(async () => {
+    first = await sketchUpdate(frontEnd, shop);
+  });
+  const next = (sketch: Sketch) => sketchUpdate(frontEnd, sketch, first);
+
+  test("fewer partitions are refused", async () => {
+    await expect(next({ ...shop, events: { topics: [{ ...orders, partitions: 6 }] } })).rejects.toThrow(
+      "it already has 24",
+    );
+  });
+
+  test.each<[string, Sketch, string]>([
+    ["keyspace", withKeyspace, 'keyspaces: no longer has "app"'],
+    ["namespace", { ...shop, namespace: "store" }, 'namespace: was "shop", and data depends on that name'],
+  ])("a renamed %s gets a warning, and is refused with allowDataRenames: false", async (_, sketch, message) => {
+    expect((await next(sketch)).warnings).toContain(message);
+    await expect(next({ ...sketch, allowDataRenames: false })).rejects.toThrow(message);
+  });
+
+  test("a renamed consumer is refused until allowDataRenames is true", async () => {
+    const renamed = withService(shop, "mail", { name: "post" });
+    await expect(next(renamed)).rejects.toThrow("orders.mail.dead-letter");
+    expect((await next({ ...renamed, allowDataRenames: true })).warnings).toContain("orders.mail.dead-letter");
+  });
+
+  test("a removed consumer, a further keyspace and a further topic are no renames", async () => {
+    const database = { engine: "postgres" as const, keyspaces: [{ name: "app" }, { name: "notes" }] };
+    const events = { topics: [orders, { name: "carts", events: ["cart.*"] }] };
+    const sketch = { ...shop, database, events, services: shop.services.slice(0, 1), allowDataRenames: false };
+    expect((await next(sketch)).named("web-deployment")).toBeDefined();
+  });
+});
+
+/** The state that a program of tests/upgrades/programs has after an update by 0.4.0. */
+function releasedState(folder: string): Pick<Update, "state" | "outputs"> {
+  const plan = readReleasedPlans("78ea29ac").find((project) => project.folder === folder)!.plans.dev!;
+  return { state: storedOf(plan), outputs: {} };
+}
+
+test("a resharding whose Job of 0.4.0 hasn't succeeded keeps both sets of shards", async () => {
+  const program = () => {
+    const vitess = { zones: ["a", "b", "c"], backups: { bucket: "backups", region: "eu-west-1" } };
+    new Database("data", { mesh: new Mesh("books"), keyspaces: [{ name: "books", shards: 4 }], vitess });
+  };
+  await expect(updateOf(program, releasedState("vitess"))).rejects.toThrow(
+    'Database "data": keyspaces[0].shards: a resharding is under way: keep shards: 2 and reshardTo: 4',
+  );
+});
+
+test("a StorageClass that is an Output is checked too", async () => {
+  const program = () => {
+    const mesh = new Mesh("main", { namespace: "books" });
+    const cache = new TieredCache("store", { mesh, snapshots: { storageClassName: pulumi.output("fast") } });
+    new Service("web", { mesh, image: "registry.example.com/web:1.0.0", uses: [cache] });
+  };
+  await expect(updateOf(program, releasedState("postgres"))).rejects.toThrow(
+    `TieredCache "store": snapshots.storageClassName: can't change once the volumes exist`,
+  );
+});
+
+test("each of two meshes is compared with its own topics", async () => {
+  const program = () => {
+    for (const [name, partitions] of [
+      ["east", 24],
+      ["west", 6],
+    ] as const) {
+      const mesh = new Mesh(name, { namespace: "shop", allowDataRenames: false });
+      new EventStream(`${name}-events`, { mesh, name: "events", topics: [{ ...orders, partitions }] });
+    }
+  };
+  const first = await updateOf(program);
+  expect((await updateOf(program, first)).state).toEqual(first.state);
+});

@@ -1,0 +1,102 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { runInThisContext } from "node:vm";
+import * as pulumi from "@pulumi/pulumi";
+import { InvokeResponse } from "@pulumi/pulumi/proto/provider_pb";
+import type * as messages from "@pulumi/pulumi/proto/resource_pb";
+import { type Plan, planProgram, type PlannedResource } from "../../../cli/plan/plan";
+import { structOf } from "../../../cli/plan/quick-mocks";
+import { projectRoot } from "../../../cli/shared/paths";
+import * as classes from "../../../components";
+import { platform } from "../../../stacks";
+import { quietly } from "../../stacks/planned";
+import { declare, sectionsOf, type Sketch } from "./front-ends";
+
+export const frontEnds = ["stack file", "program"] as const;
+export type FrontEnd = (typeof frontEnds)[number];
+
+type Call<Request, Response> = (request: Request, answer: (error: unknown, response?: Response) => void) => void;
+interface Monitor {
+  invoke: Call<messages.ResourceInvokeRequest, InvokeResponse>;
+  registerResource: Call<messages.RegisterResourceRequest, messages.RegisterResourceResponse>;
+  registerResourceOutputs: Call<messages.RegisterResourceOutputsRequest, unknown>;
+}
+
+/** A planned update. As the state of the next one, its resources have their inputs as outputs. */
+export interface Update extends Plan {
+  state: Record<string, object>;
+  warnings: string;
+  /** Names in the stack of all that the resource of this name waits for, directly or not. */
+  awaitedBy(name: string): string[];
+  named(name: string): PlannedResource | undefined;
+}
+
+/** Plans a program, or a stack file's sections, with the state that an earlier plan would have left. */
+export async function updateOf(
+  source: (() => unknown) | object,
+  last?: Pick<Update, "state" | "outputs">,
+): Promise<Update> {
+  const sections = typeof source === "function" ? {} : source;
+  const config = Object.fromEntries(Object.entries(sections).map(([key, value]) => [`omega:${key}`, value]));
+  const dependencies = new Map<string, string[]>();
+  const ofComponents: Record<string, object> = {};
+  const warnings: string[] = [];
+  const program = async () => {
+    console.warn = (text: string) => warnings.push(text);
+    const monitor = pulumi.runtime.getMonitor() as unknown as Monitor;
+    const { invoke, registerResource, registerResourceOutputs } = monitor;
+    monitor.invoke = (request, answer) => {
+      if (request.getTok() !== "pulumi:pulumi:readStackResourceOutputs") return invoke(request, answer);
+      const stored = Object.entries(last?.state ?? {}).map(([urn, outputs]) => [urn, { outputs }]);
+      answer(null, new InvokeResponse().setReturn(structOf({ outputs: Object.fromEntries(stored) })));
+    };
+    monitor.registerResource = (request, answer) =>
+      registerResource(request, (error, response) => {
+        dependencies.set(response?.getUrn() ?? "", [request.getParent(), ...request.getDependenciesList()]);
+        answer(error, response);
+      });
+    monitor.registerResourceOutputs = (request, answer) => {
+      ofComponents[request.getUrn()] = request.getOutputs()!.toJavaScript();
+      registerResourceOutputs(request, answer);
+    };
+    return typeof source === "function" ? void (await source()) : platform(projectRoot);
+  };
+  const outputsOf = () => last?.outputs;
+  const plan = await orRefusal(quietly(() => planProgram(program, "dev", { config, secrets: [] }, true, outputsOf)));
+  const named = (name: string) => plan.resources.find((each) => each.name === name && !each.isComponent);
+  const awaitedBy = (name: string): string[] => {
+    const found = new Set(dependencies.get(named(name)!.urn));
+    for (const urn of found) for (const further of dependencies.get(urn) ?? []) found.add(further);
+    return plan.resources.filter(({ urn }) => found.has(urn)).map((each) => each.name);
+  };
+  const stored = plan.resources.map(({ urn, isComponent, props }) => [
+    urn,
+    isComponent ? (ofComponents[urn] ?? {}) : props,
+  ]);
+  return {
+    ...plan,
+    state: JSON.parse(JSON.stringify(Object.fromEntries(stored))),
+    warnings: warnings.join("\n"),
+    awaitedBy,
+    named,
+  };
+}
+
+/** A mesh refuses by failing its outputs, which nothing awaits. Jest's own listener would fail the test for that. */
+async function orRefusal<Result>(work: Promise<Result>): Promise<Result> {
+  const host: NodeJS.Process = runInThisContext("process");
+  const ofJest = host.listeners("unhandledRejection");
+  host.removeAllListeners("unhandledRejection");
+  const refusal = new Promise<never>((_, reject) => host.on("unhandledRejection", reject));
+  try {
+    const result = await Promise.race([work, refusal]);
+    await Promise.race([nextTurn(), refusal]);
+    return result;
+  } finally {
+    await nextTurn();
+    host.removeAllListeners("unhandledRejection");
+    for (const listener of ofJest) host.on("unhandledRejection", listener);
+  }
+}
+
+export const sketchUpdate = (frontEnd: FrontEnd, sketch: Sketch, last?: Update): Promise<Update> =>
+  updateOf(frontEnd === "program" ? () => declare(sketch, classes) : sectionsOf(sketch), last);

@@ -1,0 +1,60 @@
+import { execFileSync } from "node:child_process";
+import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import { storedResources } from "../../../cli/plan/stored-state";
+import { rehearsalPaths } from "../../../cli/rehearsal/shared/paths";
+import { projectRoot } from "../../../cli/shared/paths";
+import { sectionsOf, type Sketch } from "../../components/builder/front-ends";
+import { type Outcome, ProjectCopy } from "../support";
+
+export const frontEnds = ["stack file", "program"] as const;
+export type FrontEnd = (typeof frontEnds)[number];
+
+/** The first release with the classes. */
+const release = "78ea29ac";
+
+const programs = {
+  "stack file": (platform: string) => `import { platform } from "${platform}/stacks";
+export = () => platform(__dirname);
+`,
+  program: (platform: string) => `import * as classes from "${platform}/components";
+import { declare } from "./front-ends";
+import sketch from "./sketch.json";
+declare(sketch, classes);
+`,
+};
+
+/** A project whose stack `dev` follows a sketch, on real Pulumi and a real API server. Pods and operators are simulated. */
+export class EditedProject extends ProjectCopy {
+  constructor(private readonly frontEnd: FrontEnd) {
+    super();
+    const released = join(this.root, "released");
+    mkdirSync(released);
+    const folders = ["components", "stacks", "stack-file", "package.json"];
+    const input = execFileSync("git", ["archive", release, ...folders], { cwd: projectRoot, maxBuffer: Infinity });
+    execFileSync("tar", ["-x"], { cwd: released, input });
+    copyFileSync(join(projectRoot, "tests/components/builder/front-ends.ts"), join(this.root, "front-ends.ts"));
+  }
+
+  /** @param sections further ones, for a stack file */
+  write(sketch: Sketch, version: "0.4.0" | "current" = "current", sections: object = {}): this {
+    const all = this.frontEnd === "program" ? {} : { ...sectionsOf(sketch), ...sections };
+    const config = Object.fromEntries(Object.entries(all).map(([key, value]) => [`omega:${key}`, value]));
+    writeFileSync(join(this.root, "Pulumi.dev.yaml"), stringify({ config }));
+    writeFileSync(join(this.root, "sketch.json"), JSON.stringify(sketch));
+    writeFileSync(join(this.root, "index.ts"), programs[this.frontEnd](version === "current" ? "." : "./released"));
+    return this;
+  }
+
+  /** An update without a preview, which could hide a late refusal. */
+  apply(sketch: Sketch, version?: "0.4.0"): Promise<Outcome> {
+    return this.write(sketch, version).update();
+  }
+
+  /** Everything that an update could change in the state, except the stack's own outputs. */
+  state(): string[] {
+    const resources = storedResources(rehearsalPaths(this.rehearsal), "dev").filter(({ custom }) => custom);
+    return resources.map(({ urn, id, inputs }) => JSON.stringify([urn, id, inputs])).sort();
+  }
+}
