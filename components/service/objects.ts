@@ -221,14 +221,20 @@ export function createDeployment(
 }
 
 /** A canary goes on after the update, and a service at zero replicas starts no pod. */
-function releaseNotice({ name, metadata, release, replicas }: ServiceObjects): pulumi.ResourceHookBinding | undefined {
+function releaseNotice({
+  name,
+  metadata,
+  release,
+  replicas,
+  child,
+}: ServiceObjects): pulumi.ResourceHookBinding | undefined {
   if (release !== undefined) {
     const notice = `The update doesn't wait for the canary of "${metadata.name}". To wait for its promotion or rollback`;
-    return { afterUpdate: notAwaited(name, () => notice) };
+    return { afterUpdate: notAwaited(name, child, () => notice) };
   }
   if (!scalesToZero(replicas)) return undefined;
   const notice = `"${metadata.name}" is scaled to zero, so no pod has run this release yet. Check it when it has work`;
-  return { afterUpdate: notAwaited(name, (spec) => (spec.replicas === 0 ? notice : undefined)) };
+  return { afterUpdate: notAwaited(name, child, (spec) => (spec.replicas === 0 ? notice : undefined)) };
 }
 
 /** Gives new versions their share of the replicas, step by step. */

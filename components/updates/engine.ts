@@ -1,5 +1,6 @@
 import { AsyncResource } from "node:async_hooks";
 import * as pulumi from "@pulumi/pulumi";
+import { getStackResource } from "@pulumi/pulumi/runtime/stack";
 import * as runtimeState from "@pulumi/pulumi/runtime/state";
 
 /** The SDK's state of the current preview or update. Its types leave this function out. */
@@ -32,30 +33,73 @@ export async function rawValueOf(property: unknown): Promise<unknown> {
   return pulumi.Output.isInstance(property) ? Reflect.get(property, "promise").call(property, withUnknowns) : property;
 }
 
+/**
+ * The resource after which hooks are named, if their own names aren't enough. For programs in other languages, components are
+ * constructed in providers. Each construction is a run of its own there, without a stack, and sees no hooks of the others.
+ */
+export function hookOwner({ parent }: pulumi.ResourceOptions): pulumi.Resource | undefined {
+  return getStackResource() === undefined ? parent : undefined;
+}
+
 const hookCounts = new WeakMap<object, number>();
 
-/** Hooks need unique names, while resources below different parents may share one. */
-function hookName(name: string): string {
-  const count = (hookCounts.get(currentRun()) ?? 0) + 1;
-  hookCounts.set(currentRun(), count);
-  return `${name}-${count}`;
+/** Gives a hook a name that is unique in the update, and the same in the next one. */
+function uniquelyNamed<Hook extends pulumi.ResourceHook | pulumi.ErrorHook>(
+  name: string,
+  options: pulumi.ResourceOptions,
+  kind: "__pulumiResourceHook" | "__pulumiErrorHook",
+  register: (name: string) => Hook,
+): Hook {
+  const owner = hookOwner(options);
+  const scope = owner ?? currentRun();
+  const count = (hookCounts.get(scope) ?? 0) + 1;
+  hookCounts.set(scope, count);
+  if (owner === undefined) return register(`${name}-${count}`);
+
+  // A hook's name can't be an Output, but the SDK reads it only after `__registered` has resolved.
+  const standIn = { [kind]: true } as unknown as Hook;
+  const registered = valuesOf<string>(owner.urn).then(async (urn) => {
+    const hook = register(`${urn}/${name}-${count}`);
+    await Reflect.get(hook, "__registered");
+    Object.assign(standIn, hook);
+  });
+  return Object.assign(standIn, { __registered: registered });
 }
 
 // The engine calls hooks from outside the program's async context, where they couldn't log. So both kinds are bound to it.
 
-/** A hook that only informs, and so never fails an update. */
-export function infoHook(name: string, run: pulumi.ResourceHookFunction): pulumi.ResourceHook {
-  return new pulumi.ResourceHook(hookName(name), AsyncResource.bind(run), { ignoreErrors: true });
+/**
+ * A hook that only informs, and so never fails an update.
+ *
+ * @param options of the resource that gets it
+ */
+export function infoHook(
+  name: string,
+  options: pulumi.ResourceOptions,
+  run: pulumi.ResourceHookFunction,
+): pulumi.ResourceHook {
+  const bound = AsyncResource.bind(run);
+  const register = (unique: string): pulumi.ResourceHook =>
+    new pulumi.ResourceHook(unique, bound, { ignoreErrors: true });
+  return uniquelyNamed(name, options, "__pulumiResourceHook", register);
 }
 
-/** @param run returns whether the engine should retry. If it throws, the user still gets the provider's error */
-export function errorHook(name: string, run: (args: pulumi.ErrorHookArgs) => Promise<boolean>): pulumi.ErrorHook {
+/**
+ * @param options of the resource that gets it
+ * @param run returns whether the engine should retry. If it throws, the user still gets the provider's error
+ */
+export function errorHook(
+  name: string,
+  options: pulumi.ResourceOptions,
+  run: (args: pulumi.ErrorHookArgs) => Promise<boolean>,
+): pulumi.ErrorHook {
   const guarded = (args: pulumi.ErrorHookArgs): Promise<boolean> =>
     run(args).catch(async (error: unknown) => {
       await pulumi.log.warn(`Can't examine the failure of ${args.name}: ${String(error)}`);
       return false;
     });
-  return new pulumi.ErrorHook(hookName(name), AsyncResource.bind(guarded));
+  const bound = AsyncResource.bind(guarded);
+  return uniquelyNamed(name, options, "__pulumiErrorHook", (unique) => new pulumi.ErrorHook(unique, bound));
 }
 
 /** Shows why an update waits. The message isn't repeated in the update's summary. */

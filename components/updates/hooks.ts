@@ -4,7 +4,7 @@ import { ofKind } from "../kubernetes/live";
 import { isStarting, reasonOf } from "../kubernetes/reasons";
 import { ClusterAccess, providerOf } from "./cluster-access";
 import type { DeclaredObject } from "./declared-object";
-import { currentRun, errorHook, infoHook, reportProgress, supportsHooks, valuesOf } from "./engine";
+import { currentRun, errorHook, hookOwner, infoHook, reportProgress, supportsHooks, valuesOf } from "./engine";
 import { detailsOf, evidenceOf, headlineOf, troubledPods } from "./explanations";
 import { handOverFields } from "./field-ownership";
 
@@ -23,12 +23,13 @@ class ClusterHooks {
 
   constructor(
     name: string,
+    options: pulumi.CustomResourceOptions,
     private readonly cluster: ClusterAccess,
   ) {
     // Progress is optional. If the cluster can't be read, the explanation of a failure says so.
-    this.started = infoHook(`${name}-started`, (args) => void this.follow(args).catch(() => undefined));
-    this.ended = infoHook(`${name}-ended`, ({ urn }) => void this.awaited.delete(urn));
-    this.failed = errorHook(`${name}-failed`, (args) => this.handleFailure(args));
+    this.started = infoHook(`${name}-started`, options, (args) => void this.follow(args).catch(() => undefined));
+    this.ended = infoHook(`${name}-ended`, options, ({ urn }) => void this.awaited.delete(urn));
+    this.failed = errorHook(`${name}-failed`, options, (args) => this.handleFailure(args));
   }
 
   /** Reports each new reason why a workload's pods aren't ready, until the wait ends. */
@@ -80,13 +81,18 @@ class ClusterHooks {
   }
 }
 
-const hooksByProvider = new WeakMap<object, ClusterHooks>();
+type HooksByProvider = Map<pulumi.ProviderResource | undefined, ClusterHooks>;
+
+/** Hooks with an owner wait for its URN. Only its children share them, because those wait for it anyway. */
+const hooksByScope = new WeakMap<object, HooksByProvider>();
 
 function hooksFor(name: string, options: pulumi.CustomResourceOptions): ClusterHooks {
+  const scope = hookOwner(options) ?? currentRun();
+  const byProvider: HooksByProvider = hooksByScope.get(scope) ?? new Map();
+  hooksByScope.set(scope, byProvider);
   const provider = providerOf(options);
-  const key = provider ?? currentRun();
-  const hooks = hooksByProvider.get(key) ?? new ClusterHooks(name, new ClusterAccess(provider));
-  hooksByProvider.set(key, hooks);
+  const hooks = byProvider.get(provider) ?? new ClusterHooks(name, options, new ClusterAccess(provider));
+  byProvider.set(provider, hooks);
   return hooks;
 }
 
