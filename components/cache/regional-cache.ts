@@ -1,13 +1,13 @@
 import type * as aws from "@pulumi/aws";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import * as random from "@pulumi/random";
 import { checked } from "../shared/arguments";
 import type { ConnectionValues, StoreConnection } from "../shared/store-connection";
 import type { AddressValues, RedisAddress } from "../gateway/rate-limiter-pod";
 import { derived, text } from "../shared/inputs";
 import { asResult, type Inferring, type Result, type Unstated } from "../shared/results";
 import type { WithLiterals } from "../shared/literals";
+import { createPassword } from "../shared/password";
 import { passwordVersion } from "../shared/secret-version";
 import { tierEnvironment } from "./answers";
 import { DragonflyEngine } from "./dragonfly/engine";
@@ -66,12 +66,7 @@ export class RegionalCache<Given = Unstated> extends pulumi.ComponentResource {
   ) {
     super("omega:index:RegionalCache", name, {}, checked(`RegionalCache "${name}"`, args, cacheProblems, options));
     this.args = args;
-    const password = new random.RandomPassword(
-      `${name}-password`,
-      // ElastiCache doesn't allow quotes, slashes and @.
-      { length: 48, special: false },
-      { parent: this },
-    ).result;
+    const password = createPassword(`${name}-password`, 48, { parent: this });
     const given = {
       ...args,
       settings: derived(valuesOf(args), withDefaults),

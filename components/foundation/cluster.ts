@@ -4,6 +4,7 @@ import { checked } from "../shared/arguments";
 import { derived, text } from "../shared/inputs";
 import { asResult, type Inferring, type Result, type Unstated } from "../shared/results";
 import type { WithLiterals } from "../shared/literals";
+import { unknownIfMissing } from "../shared/missing-values";
 import { openApi } from "./api-sources";
 import { accessEntries, type ClusterAccess } from "./cluster-access";
 import { clusterProblems } from "./cluster-problems";
@@ -212,7 +213,12 @@ export class Cluster<Given = Unstated> extends pulumi.ComponentResource {
     this.dedicatedNodes = asResult(dedicatedNodes);
     this.clusterName = this.cluster.name;
     this.kubeconfig = pulumi
-      .all([this.cluster.name, this.cluster.endpoint, this.cluster.certificateAuthority.data, args.region])
+      .all([
+        this.cluster.name,
+        unknownIfMissing(this.cluster.endpoint),
+        this.cluster.certificateAuthority.data,
+        args.region,
+      ])
       .apply(([clusterName, endpoint, certificateAuthority, region]) =>
         kubeconfig({ clusterName, endpoint, certificateAuthority, region }),
       );

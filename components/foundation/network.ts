@@ -2,6 +2,7 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import { derived, withEntries } from "../shared/inputs";
+import { unknownIfMissing } from "../shared/missing-values";
 import { blocksOf, parseBlock, vpcPrefixes, zoneNumbers, type ZoneSubnets } from "./address-plan";
 import { FlowLogs } from "./flow-logs";
 import { keptLogs, type LogKeeping, retentionProblems } from "./log-retention";
@@ -80,7 +81,7 @@ export class Network extends pulumi.ComponentResource {
         {
           vpcId: vpc.id,
           cidrBlock: derived(args.cidrBlock, (block) => blocksOf(block, zone)[kind]),
-          availabilityZone: zones.apply((names) => zoneName(names, zone)),
+          availabilityZone: unknownIfMissing(zones).apply((names) => zoneName(names, zone)),
           tags: tags(suffix, role),
         },
         // A zone that AWS opens later must not move existing subnets.

@@ -4,6 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type ImageRegistry, MeshNamespace } from "../mesh/mesh-namespace";
 import { type DeepInput, derived, picked, text, withEntries } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { unknownIfMissing } from "../shared/missing-values";
 import { guardedResources, guardValidations, type TeamLimits } from "./team-guard";
 
 export interface TeamSpaceArgs extends TeamLimits {
@@ -172,7 +173,7 @@ export class TeamSpace extends pulumi.ComponentResource {
       {
         metadata: { name: text`omega-${args.namespace}` },
         spec: {
-          policyName: guard.metadata.apply(({ name: policy }) => policy),
+          policyName: unknownIfMissing(guard.metadata).name,
           validationActions: ["Deny"],
           matchResources: { namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": args.namespace } } },
         },

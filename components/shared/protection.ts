@@ -14,6 +14,17 @@ export function dataOptions({ protectData = true }: ProtectionArgs): pulumi.Cust
   return protectData ? { protect: true, retainOnDelete: true } : {};
 }
 
+/**
+ * Options of a resource without data that ordinary updates replace or delete. It must not inherit `protect`, which would stop those
+ * updates. That goes for components too, because Pulumi doesn't delete a protected one either.
+ */
+export const disposable = { protect: false } as const;
+
+/** `disposable` for a component without data that comes and goes with a relation. A `protect` among its own options counts. */
+export function disposableByDefault(options?: pulumi.ComponentResourceOptions): pulumi.ComponentResourceOptions {
+  return options?.protect === undefined ? { ...options, ...disposable } : options;
+}
+
 /** Arguments of components with backups, archives or images. */
 export interface ForceDestroyArgs extends ProtectionArgs {
   /**

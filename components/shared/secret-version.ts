@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import { unknownIfMissing } from "./missing-values";
 
 /** Annotation of pods that read a store's password at their start. A new value restarts them. */
 export const credentialsAnnotation = "omega-platform/credentials";
@@ -15,7 +16,8 @@ export function createVersion(
   { namespace, labels }: Pick<kubernetes.types.input.meta.v1.ObjectMeta, "namespace" | "labels">,
   options: pulumi.CustomResourceOptions,
 ): kubernetes.core.v1.Secret {
-  const digest = pulumi.jsonStringify(values).apply((text) => createHash("sha256").update(text).digest("hex"));
+  const json = unknownIfMissing(pulumi.jsonStringify(values));
+  const digest = json.apply((text) => createHash("sha256").update(text).digest("hex"));
   return new kubernetes.core.v1.Secret(
     // The object's name begins with it.
     `${name}-version`.toLowerCase().replace(/[^a-z0-9]+/g, "-"),

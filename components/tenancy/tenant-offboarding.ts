@@ -9,6 +9,7 @@ import { jobLabels, runJob } from "../database/jobs";
 import { applySteps, stepFiles } from "../database/migration";
 import { type ExportBucket, exportFiles, exportJob, waitForDatabase } from "./tenant-jobs";
 import { images } from "../shared/images";
+import { unknownIfMissing } from "../shared/missing-values";
 
 export interface TenantOffboardingArgs {
   tenant: LeavingTenant;
@@ -69,7 +70,7 @@ export class TenantOffboarding extends pulumi.ComponentResource {
       jobs.push(runJob(`${name}-removal`, work, { parent: this, dependsOn: [content] }));
     }
     this.isDone = pulumi
-      .all(jobs.map(({ status }) => status))
+      .all(jobs.map(({ status }) => unknownIfMissing(status)))
       .apply((all) => all.every((each) => each.succeeded === 1));
     this.registerOutputs({ isDone: this.isDone });
   }

@@ -6,6 +6,7 @@ import { recoveryAnnotations } from "../../data/recovery";
 import { actionsOf, createAlarm } from "../../foundation/alarm";
 import type { CacheEngineArgs, CacheServer } from "../engine";
 import { derived, field, text, unwrapped } from "../../shared/inputs";
+import { unknownIfMissing } from "../../shared/missing-values";
 
 /** Where in AWS the cache is, and its name there. */
 export interface CachePlacement {
@@ -179,7 +180,7 @@ export class ElastiCacheEngine extends pulumi.ComponentResource {
 const fullShare = 0.97;
 
 const addressOf = (endpoints: pulumi.Output<{ address: string }[]>): pulumi.Output<string> =>
-  endpoints.apply(([first]) => first?.address ?? "");
+  unknownIfMissing(endpoints).apply(([first]) => first?.address ?? "");
 
 export function placementProblems(path: string, placement: CachePlacement | undefined): ArgumentProblem[] {
   if (placement === undefined) return [];

@@ -20,6 +20,7 @@ import { transactionSeconds } from "../transactions";
 import { type DeepInput, derived, picked, text } from "../../shared/inputs";
 import { asResult, type Inferring, type Result, type Unstated } from "../../shared/results";
 import type { WithLiterals } from "../../shared/literals";
+import { unknownIfMissing } from "../../shared/missing-values";
 import { createAlarms } from "./alarms";
 import { warnOfDeviations } from "./deviations";
 import { masterCredentials } from "./master";
@@ -286,7 +287,9 @@ export class AuroraCluster<Given = Unstated> extends pulumi.ComponentResource {
     );
     createAlarms(name, { ...args, clusterName, isGlobal: globalName !== undefined }, { ...child, dependsOn: created });
 
-    const accounts = pulumi.all([cluster.arn, cluster.clusterResourceId]).apply(([arn, id]) => accountArn(arn, id));
+    const accounts = pulumi
+      .all([unknownIfMissing(cluster.arn), cluster.clusterResourceId])
+      .apply(([arn, id]) => accountArn(arn, id));
     const connection: AuroraConnection = {
       region: placement.region,
       cidrBlock: placement.cidrBlock,

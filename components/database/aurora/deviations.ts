@@ -1,5 +1,6 @@
 import type * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
+import { unknownIfMissing } from "../../shared/missing-values";
 import { isBehind } from "../amazon-rds/versions";
 
 /** Warns where a cluster isn't as its arguments say, and no update changes that. */
@@ -9,7 +10,8 @@ export function warnOfDeviations(
   engineVersion: pulumi.Input<string>,
 ): void {
   const warn = (message: string) => void pulumi.log.warn(message, cluster);
-  const { clusterIdentifier, engineVersionActual } = cluster;
+  const { clusterIdentifier } = cluster;
+  const engineVersionActual = unknownIfMissing(cluster.engineVersionActual);
   pulumi.all([clusterIdentifier, engineVersionActual, engineVersion]).apply(([name, running, wanted]) => {
     if (!isBehind(running, wanted)) return;
     warn(

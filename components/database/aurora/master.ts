@@ -1,7 +1,8 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import * as random from "@pulumi/random";
 import { text } from "../../shared/inputs";
+import { unknownIfMissing } from "../../shared/missing-values";
+import { createPassword } from "../../shared/password";
 
 const username = "omega_admin";
 
@@ -32,10 +33,11 @@ export function masterCredentials(
         manageMasterUserPassword: true,
         masterUserSecretKmsKeyId: keyArn,
       },
-      secretArnOf: (cluster) => cluster.masterUserSecrets.apply(([secret]) => secret?.secretArn ?? ""),
+      secretArnOf: (cluster) =>
+        unknownIfMissing(cluster.masterUserSecrets).apply(([secret]) => secret?.secretArn ?? ""),
     };
   }
-  const password = new random.RandomPassword(`${name}-master`, { length: 40, special: false }, options).result;
+  const password = createPassword(`${name}-master`, 40, options);
   const secret = new aws.secretsmanager.Secret(
     `${name}-master`,
     { namePrefix: text`${clusterName}-master-`, description: "Account of the migrations", kmsKeyId: keyArn },

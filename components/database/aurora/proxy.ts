@@ -5,6 +5,7 @@ import type { DatabaseGroups } from "./network";
 import { proxyPercent } from "./sizes";
 import { iamRole } from "../../foundation/iam-role";
 import { text } from "../../shared/inputs";
+import { unknownIfMissing } from "../../shared/missing-values";
 
 export interface DatabaseProxyArgs {
   /** Name of the proxy, unique in the account and region. */
@@ -40,7 +41,7 @@ export class DatabaseProxy extends pulumi.ComponentResource {
       child,
     );
     const accounts = pulumi
-      .all([cluster.arn, cluster.clusterResourceId])
+      .all([unknownIfMissing(cluster.arn), cluster.clusterResourceId])
       .apply(([arn, id]) => accountArn(arn, id))
       .apply((prefix) => `${prefix}*`);
     const policy = new aws.iam.RolePolicy(
@@ -102,7 +103,7 @@ export class DatabaseProxy extends pulumi.ComponentResource {
     );
     this.writerHost = proxy.endpoint;
     this.readerHost = readers.endpoint;
-    this.accountArnPrefix = proxy.arn.apply((arn) => accountArn(arn, arn.split(":").at(-1) ?? ""));
+    this.accountArnPrefix = unknownIfMissing(proxy.arn).apply((arn) => accountArn(arn, arn.split(":").at(-1) ?? ""));
     this.registerOutputs({ writerHost: this.writerHost, readerHost: this.readerHost });
   }
 }

@@ -7,6 +7,7 @@ import type { EngineArgs, WithInputs } from "../engine";
 import { jobPod } from "../jobs";
 import { databasesOf, partsOf, TenantIsolation, tenantIdentifier } from "../tenancy";
 import { derived } from "../../shared/inputs";
+import { unknownIfMissing } from "../../shared/missing-values";
 import type { AuroraConnection } from "./aurora-cluster";
 
 interface DrillArgs extends Pick<EngineArgs, "namespace" | "keyspaces" | "tenants" | "tenantIsolations"> {
@@ -91,7 +92,7 @@ export function drillStatements({ clusterArn }: AuroraConnection): AwsStatement[
   const copies = clusterArn.apply((arn) => `${arn}-drill-*`);
   const instances = copies.apply((arn) => arn.replace(":cluster:", ":db:"));
   const settings = ["subgrp", "cluster-pg", "pg", "og"].map((kind) =>
-    clusterArn.apply((arn) => arn.replace(/:cluster:.*$/, `:${kind}:*`)),
+    unknownIfMissing(clusterArn).apply((arn) => arn.replace(/:cluster:.*$/, `:${kind}:*`)),
   );
   return [
     { actions: ["rds:DescribeDBClusters", "rds:DescribeDBInstances"], resources: ["*"] },

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import * as random from "@pulumi/random";
+import { createPassword } from "../../shared/password";
 import type { StoreEndpoint } from "../../shared/store-connection";
 import { type ClientPassword, passwordVersion } from "../../shared/secret-version";
 import { administrationBy, type DatabaseAdministration } from "../administration";
@@ -55,7 +55,7 @@ export class PostgresEngine implements DatabaseEngineAccess {
     const { host, port } = server.writer;
     const admin = { secretName: server.adminSecretName, authority: server.adminAuthority };
     this.administration = administrationBy({ dialect: this.dialect, namespace, image, host, port, ...admin });
-    const logins = clients.map((client) => [client.service, this.createPassword(client)] as const);
+    const logins = clients.map((client) => [client.service, this.createLogin(client)] as const);
     const verifiers = logins.map(([service, { password }]) => [service, password.apply(scramVerifier)] as const);
     const setup = this.createMigration(Object.fromEntries(verifiers));
     for (const [service, login] of logins) this.passwordVersions.set(service, passwordVersion(login, [setup], options));
@@ -100,10 +100,10 @@ export class PostgresEngine implements DatabaseEngineAccess {
   }
 
   /** Also creates the service's Secret. */
-  private createPassword({ service, keyspace }: DatabaseClient): ClientPassword {
+  private createLogin({ service, keyspace }: DatabaseClient): ClientPassword {
     const { clientNamespaces, clientsNamespace } = this.args;
     const name = `${this.name}-login-${service}`;
-    const password = new random.RandomPassword(name, { length: 32, special: false }, this.options).result;
+    const password = createPassword(name, 32, this.options);
     const login = pulumi
       .all([this.placeOf(keyspace), password])
       .apply(([place, text]) => ({ ...place, username: service, password: text }));

@@ -1,5 +1,4 @@
 import type * as pulumi from "@pulumi/pulumi";
-import * as random from "@pulumi/random";
 import type { IssuerReference } from "../../certificates/certificates";
 import { trustSecretName } from "../../data/internal-authority";
 import { CloudNativePgServer, reloadLabels } from "../cloudnative-pg/server";
@@ -7,6 +6,7 @@ import { adminUsername, createAdminSecret, type PostgresServer, type PostgresSer
 import { postgresSize } from "./sizes";
 import type { WithInputs } from "../engine";
 import { derived } from "../../shared/inputs";
+import { createPassword } from "../../shared/password";
 
 /** A server on CloudNativePG, with a new password for its administrator. */
 export function inClusterServer(
@@ -14,7 +14,7 @@ export function inClusterServer(
   args: WithInputs<PostgresServerArgs & { issuer: IssuerReference }>,
   options: pulumi.CustomResourceOptions,
 ): PostgresServer {
-  const password = new random.RandomPassword(`${name}-admin`, { length: 32, special: false }, options).result;
+  const password = createPassword(`${name}-admin`, 32, options);
   const secretName = createAdminSecret(name, args.namespace, password, options, reloadLabels).metadata.name;
   const admin = { username: adminUsername, secretName };
   const server = new CloudNativePgServer(name, { ...args, admin, capacity: derived(args.size, postgresSize) }, options);

@@ -1,6 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import * as random from "@pulumi/random";
+import { createPassword } from "../../shared/password";
 import { type ClientPassword, passwordVersion } from "../../shared/secret-version";
 import { type EngineArgs, usersOf, type WithInputs } from "../engine";
 import { userNames } from "./access";
@@ -27,7 +27,7 @@ export function createUsers(
   const logins = new Map<string, ClientPassword>();
   const entries = usersOf(clients).map((user) => {
     const passwordName = `${name}-password-${user.name}`;
-    const password = new random.RandomPassword(passwordName, { length: 32, special: false }, options).result;
+    const password = createPassword(passwordName, 32, options);
     const metadata = { name: `database-${user.name}`, namespace: clientNamespaces[user.name] ?? clientsNamespace };
     const secret = new kubernetes.core.v1.Secret(passwordName, { metadata, stringData: { password } }, options);
     logins.set(user.name, { name: passwordName, password, namespace: metadata.namespace, secret });

@@ -35,6 +35,7 @@ import type {
   TopicArgs,
 } from "../engine";
 import { type DeepInput, derived, picked } from "../../shared/inputs";
+import { unknownIfMissing } from "../../shared/missing-values";
 
 export interface MskEngineArgs extends ProtectionArgs {
   namespace: pulumi.Input<string>;
@@ -163,14 +164,15 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
       },
       { ...child, ...dataOptions(args), customTimeouts: { create: "90m", update: "180m" } },
     );
-    this.clusterArn = cluster.arn;
+    this.clusterArn = unknownIfMissing(cluster.arn);
     this.securityGroupId = group.id;
     this.source = { clusterArn: cluster.arn, subnetIds: placement.subnetIds, securityGroupIds: [group.id] };
-    this.bootstrapServers = cluster.bootstrapBrokersSaslIam;
-    const nodes = aws.msk.getBrokerNodesOutput({ clusterArn: cluster.arn }, child).nodeInfoLists;
+    this.bootstrapServers = unknownIfMissing(cluster.bootstrapBrokersSaslIam);
+    const listed = aws.msk.getBrokerNodesOutput({ clusterArn: this.clusterArn }, child);
+    const nodes = unknownIfMissing(listed.nodeInfoLists);
     this.hosts = Array.from({ length: brokers.replicas }, (_, index) => nodes.apply((list) => hostOf(list, index)));
     if (readers.length > 0) {
-      const policy = readersPolicy(cluster.arn, readers);
+      const policy = readersPolicy(this.clusterArn, readers);
       this.access.push(new aws.msk.ClusterPolicy(`${name}-cluster-policy`, { clusterArn: cluster.arn, policy }, child));
     }
     this.exporterRole = new PodRole(

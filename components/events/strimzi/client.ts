@@ -1,11 +1,11 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import * as random from "@pulumi/random";
 import { applyDefaults } from "../../shared/arguments";
 import type { ClientQuotas, ClientRequest } from "../engine";
 import { type EventClientPlan, TopicRight } from "../event-plan";
 import { TriggerAuthentication } from "../trigger-authentication";
 import { type DeepInput, derived } from "../../shared/inputs";
+import { createPassword } from "../../shared/password";
 import { passwordVersion } from "../../shared/secret-version";
 import { clusterLabel, secretPrefix, whenReady } from "./cluster";
 import { type Acl, type AclOperation, KafkaUser } from "./resources";
@@ -106,7 +106,7 @@ function passwordIn(
   { namespace, usersNamespace, secretName, given }: PasswordPlaces,
   options: pulumi.CustomResourceOptions,
 ) {
-  const { result: password } = new random.RandomPassword(`${name}-password`, { length: 32, special: false }, options);
+  const password = createPassword(`${name}-password`, 32, options);
   const createSecret = (suffix: string, metadata: kubernetes.types.input.meta.v1.ObjectMeta) =>
     new kubernetes.core.v1.Secret(`${name}-password-${suffix}`, { metadata, stringData: { password } }, options);
   const ofOperator = createSecret("given", { name: given, namespace: usersNamespace });

@@ -1,9 +1,9 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import * as random from "@pulumi/random";
 import { resourceRequirements } from "../../service/size";
 import { type ClientQuotas, eventPorts, type MirrorRequest } from "../engine";
 import { type DeepInput, derived, isPending, picked, type Plain } from "../../shared/inputs";
+import { createPassword } from "../../shared/password";
 import { kafkaQuotas } from "./client";
 import { clusterLabel, heap, podTemplate, restrictedContainer, whenReady } from "./cluster";
 import { KafkaMirrorMaker2, type KafkaMirrorMaker2Args } from "./mirror-maker";
@@ -59,7 +59,7 @@ export class StrimziMirror extends pulumi.ComponentResource {
     const child = { parent: this };
 
     // The user operator and MirrorMaker need the same password, each in its own namespace.
-    const { result: password } = new random.RandomPassword(`${name}-password`, { length: 32, special: false }, child);
+    const password = createPassword(`${name}-password`, 32, child);
     const passwordSecretName = `${mirrorName}-password`;
     const passwords = Object.entries({ clients: clientsNamespace, brokers: namespace }).map(
       ([whose, each]) =>

@@ -1,6 +1,5 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import * as random from "@pulumi/random";
 import type { AwsPlacement } from "../../../data/placement";
 import { recoveryAnnotations } from "../../../data/recovery";
 import { keptLogs, type LogKeeping, retentionProblems } from "../../../foundation/log-retention";
@@ -23,6 +22,7 @@ import { postgresBounds, postgresDefaults, type PostgresSettings } from "../sett
 import { postgresSize } from "../sizes";
 import { type DeepInput, derived, field, type FieldInputs, text } from "../../../shared/inputs";
 import type { WithLiterals } from "../../../shared/literals";
+import { createPassword } from "../../../shared/password";
 import { createAlarms } from "./alarms";
 import { storagePerformance } from "./storage";
 import { upgradedHost } from "./upgrade";
@@ -154,7 +154,7 @@ export class RdsPostgres extends pulumi.ComponentResource {
       { name: text`/aws/rds/instance/${identifier}/postgresql`, ...keptLogs(args.logs ?? {}) },
       child,
     );
-    const adminPassword = new random.RandomPassword(`${name}-master`, { length: 40, special: false }, child).result;
+    const adminPassword = createPassword(`${name}-master`, 40, child);
     const windows = windowFields(args.night);
     // With only a major version AWS chooses the minor one, and its upgrades are no drift.
     const engineVersion = derived([version, minorVersion], (parts) =>

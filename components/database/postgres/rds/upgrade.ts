@@ -1,5 +1,6 @@
 import type * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
+import { unknownIfMissing } from "../../../shared/missing-values";
 import { isBehind } from "../../amazon-rds/versions";
 
 /**
@@ -9,7 +10,8 @@ import { isBehind } from "../../amazon-rds/versions";
 export function upgradedHost(instance: aws.rds.Instance, version: pulumi.Input<string>): pulumi.Output<string> {
   // A preview still has the old version.
   if (pulumi.runtime.isDryRun()) return instance.address;
-  const { address, identifier, engineVersionActual } = instance;
+  const { address, identifier } = instance;
+  const engineVersionActual = unknownIfMissing(instance.engineVersionActual);
   return pulumi.all([address, identifier, engineVersionActual, version]).apply(([host, name, running, wanted]) => {
     if (!isBehind(running, wanted)) return host;
     throw new pulumi.RunError(
