@@ -4,7 +4,7 @@ import type { PulumiFn } from "@pulumi/pulumi/automation";
 import { isLoaded, registered } from "./program";
 import { runToEnd } from "./program-end";
 import { missingPackage, UserError } from "../shared/errors";
-import { isRecord } from "../shared/records";
+import { fieldsOf, knownOutputs, shownOutputs } from "./stack-outputs";
 
 export interface Outputs {
   /** Those that are known. */
@@ -69,8 +69,7 @@ export async function runProgram(program: PulumiFn): Promise<Outputs> {
   process.off("uncaughtException", collect);
   // Without a listener, Node would end the process for a late rejection.
   setTimeout(endLast, othersMilliseconds).unref();
-  if (failures.size === 0)
-    return { outputs: await resolve(outputs, valueOf), shownOutputs: await resolve(outputs, shown) };
+  if (failures.size === 0) return { outputs: await knownOutputs(outputs), shownOutputs: await shownOutputs(outputs) };
   const messages = [...failures].map((each) =>
     pulumi.RunError.isInstance(each) || each instanceof UserError ? each.message : detailed(each),
   );
@@ -91,32 +90,3 @@ const callerOf = ({ stack = "" }: Error): string[] =>
     .split("\n")
     .filter((line) => /^ +at /.test(line) && !/node_modules|node:|\/components\//.test(line))
     .slice(0, 1);
-
-const valueOf = (input: unknown): Promise<unknown> =>
-  (pulumi.output(input) as unknown as { promise(): Promise<unknown> }).promise();
-
-/** Each as secret as the whole. */
-async function fieldsOf(output: pulumi.Output<unknown>): Promise<Record<string, unknown>> {
-  const fields = Object.entries((await valueOf(output)) ?? {});
-  return Object.fromEntries(fields.map(([name, value]: [string, unknown]) => [name, output.apply(() => value)]));
-}
-
-async function shown(input: unknown): Promise<unknown> {
-  if (input === undefined) return undefined;
-  const output = pulumi.output(input);
-  if (await pulumi.isSecret(output)) return "[secret]";
-  return (await (output as unknown as { isKnown: Promise<boolean> }).isKnown) ? valueOf(output) : "[unknown]";
-}
-
-/** One by one, because an unknown value would make all of them unknown. */
-async function resolve(
-  outputs: Record<string, unknown>,
-  read: (input: unknown) => Promise<unknown>,
-): Promise<Record<string, unknown>> {
-  const known = Object.entries(outputs).map(async ([name, given]): Promise<[string, unknown]> => {
-    const value = await given;
-    const isPlain = isRecord(value) && Object.getPrototypeOf(value) === Object.prototype && given instanceof Promise;
-    return [name, isPlain ? await resolve(value, read) : await read(value)];
-  });
-  return Object.fromEntries((await Promise.all(known)).filter(([, value]) => value !== undefined));
-}

@@ -49,7 +49,8 @@ export class RegionalCache<Given = Unstated> extends pulumi.ComponentResource {
   readonly serverlessCache: aws.elasticache.ServerlessCache | undefined;
   /** With the engine Dragonfly. */
   readonly dragonfly: kubernetes.apiextensions.CustomResource | undefined;
-  private readonly args: RegionalCacheArgs;
+  // An exported component shows all its fields, except those with `#`. Arguments may have secrets in plain text.
+  readonly #args: RegionalCacheArgs;
   private readonly server: CacheServer;
   private readonly accessSecretName: pulumi.Output<string>;
   private readonly credentialsVersion: pulumi.Output<string>;
@@ -65,7 +66,7 @@ export class RegionalCache<Given = Unstated> extends pulumi.ComponentResource {
     options?: pulumi.ComponentResourceOptions,
   ) {
     super("omega:index:RegionalCache", name, {}, checked(`RegionalCache "${name}"`, args, cacheProblems, options));
-    this.args = args;
+    this.#args = args;
     const password = createPassword(`${name}-password`, 48, { parent: this });
     const given = {
       ...args,
@@ -116,7 +117,7 @@ export class RegionalCache<Given = Unstated> extends pulumi.ComponentResource {
   }: CacheUse): Result<StoreConnection, ConnectionValues, Given, Sources> {
     const { endpoint, reader, userName, isClustered, authoritySecretName } = this.server;
     const { name } = this;
-    const lifetimes = derived(this.args.tiers, (tiers) => tierEnvironment(cacheTiers(profile, tiers)));
+    const lifetimes = derived(this.#args.tiers, (tiers) => tierEnvironment(cacheTiers(profile, tiers)));
     return asResult({
       name,
       connectionsPerReplica,

@@ -54,9 +54,10 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
   readonly cluster: pulumi.CustomResource | undefined;
   /** A Job for each keyspace with `reshardStep`. */
   readonly reshardJobs: kubernetes.batch.v1.Job[];
-  private readonly args: ShardedDatabaseArgs;
-  private readonly access: DatabaseEngineAccess;
-  private readonly filled: WithInputs<EngineArgs>;
+  // An exported component shows all its fields, except those with `#`. Arguments may have secrets in plain text.
+  readonly #args: ShardedDatabaseArgs;
+  readonly #access: DatabaseEngineAccess;
+  readonly #filled: WithInputs<EngineArgs>;
 
   constructor(
     name: string,
@@ -71,9 +72,9 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
       checked(`ShardedDatabase "${name}"`, given, argumentProblems, options),
     );
     const args = completed(given);
-    this.args = args;
+    this.#args = args;
     const { namespace, clientsNamespace, storageClassName, issuer } = args;
-    this.filled = {
+    this.#filled = {
       ...withDefaults(args),
       namespace,
       clientsNamespace,
@@ -81,9 +82,9 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
       issuer,
       clientNamespaces: args.clientNamespaces ?? {},
     };
-    const access = engineDefinitions[args.engine].create(name, { ...args, ...this.filled }, { parent: this });
+    const access = engineDefinitions[args.engine].create(name, { ...args, ...this.#filled }, { parent: this });
     if (access === undefined) throw new pulumi.RunError(`${args.engine} lacks its own arguments`);
-    this.access = access;
+    this.#access = access;
     this.cluster = access.cluster;
     this.reshardJobs = access.reshardJobs ?? [];
     this.writerEndpoint = asResult(access.writer);
@@ -101,14 +102,14 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
 
   /** Connection for a service's `stores`. The service must be one of the clients. */
   connectionOf(service: string): Result<StoreConnection, ConnectionValues, Given, Sources> {
-    const client = this.filled.clients.find((each) => each.service === service);
+    const client = this.#filled.clients.find((each) => each.service === service);
     if (client === undefined) throw new pulumi.RunError(`${service} is no client of this database`);
-    const { writer, reader, dialect } = this.access;
-    const access = this.access.accessOf(client);
+    const { writer, reader, dialect } = this.#access;
+    const access = this.#access.accessOf(client);
     const readsFrom = client.reads === ReadPreference.Primary ? writer : reader;
-    const keyspace = this.filled.keyspaces.find(({ name }) => name === client.keyspace);
+    const keyspace = this.#filled.keyspaces.find(({ name }) => name === client.keyspace);
     const isolation = keyspace?.tenantIsolation;
-    const { engine, region, regions } = this.args;
+    const { engine, region, regions } = this.#args;
     const hasSharedRows = capabilitiesOf(engine).spansRegions && regions.length > 1 && keyspace?.spansRegions !== false;
     const { authoritySecretName, authorityConfigMapName } = access;
     const hasAuthority = authoritySecretName !== undefined || authorityConfigMapName !== undefined;
@@ -131,12 +132,12 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
         ...(hasSharedRows ? { DATABASE_REGION: region } : {}),
         ...(isolation === undefined ? {} : { DATABASE_TENANT_ISOLATION: isolation }),
         ...(isolation === KeyspaceIsolation.ByTenant
-          ? { DATABASE_TENANT_ISOLATIONS: JSON.stringify(this.filled.tenantIsolations) }
+          ? { DATABASE_TENANT_ISOLATIONS: JSON.stringify(this.#filled.tenantIsolations) }
           : {}),
         ...(access.tenantDatabase === undefined ? {} : { DATABASE_TENANT_NAME: access.tenantDatabase }),
         ...poolVariables(
           client.connectionsPerReplica,
-          isolation === undefined ? [] : (this.args.tiers ?? tierLimits()),
+          isolation === undefined ? [] : (this.#args.tiers ?? tierLimits()),
         ),
         ...access.environment,
       },
@@ -145,7 +146,7 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
       authoritySecretName,
       configMapName: authorityConfigMapName,
       awsStatements: access.awsStatements,
-      clientImage: this.access.clientImage,
+      clientImage: this.#access.clientImage,
     });
   }
 }

@@ -124,7 +124,8 @@ export class EventBus<Given = Unstated> extends pulumi.ComponentResource {
   readonly kafka: kubernetes.apiextensions.CustomResource | undefined;
   /** With the engine MSK. */
   readonly mskCluster: aws.msk.Cluster | undefined;
-  private readonly engine: EventEngine;
+  // An exported component shows all its fields, except those with `#`. Arguments may have secrets in plain text.
+  readonly #engine: EventEngine;
   private readonly brokerCount: number;
   /** Services whose lag was asked for. */
   private readonly measured = new Set<string>();
@@ -148,7 +149,7 @@ export class EventBus<Given = Unstated> extends pulumi.ComponentResource {
     };
     this.isTiered = args.remoteStorage !== undefined;
     this.brokerCount = settings.brokers.replicas;
-    this.engine =
+    this.#engine =
       args.engine === EventBusEngine.Msk
         ? new MskEngine(
             name,
@@ -156,9 +157,9 @@ export class EventBus<Given = Unstated> extends pulumi.ComponentResource {
             { parent: this },
           )
         : new StrimziEngine(name, { ...settings, recovery, issuer: required(args.issuer, "issuer") }, { parent: this });
-    this.source = asResult(this.engine.source);
-    this.kafka = this.engine instanceof StrimziEngine ? this.engine.kafka : undefined;
-    this.mskCluster = this.engine instanceof MskEngine ? this.engine.cluster : undefined;
+    this.source = asResult(this.#engine.source);
+    this.kafka = this.#engine instanceof StrimziEngine ? this.#engine.kafka : undefined;
+    this.mskCluster = this.#engine instanceof MskEngine ? this.#engine.cluster : undefined;
     this.monitored = asResult({
       namespace: args.namespace,
       minInSyncReplicas: settings.brokers.minInSyncReplicas,
@@ -169,7 +170,7 @@ export class EventBus<Given = Unstated> extends pulumi.ComponentResource {
 
   /** Creates a topic. `EventTopic` also creates what its consumers need. */
   createTopic(name: string, topic: TopicArgs, options: pulumi.CustomResourceOptions): pulumi.CustomResource {
-    return this.engine.createTopic(name, topic, options);
+    return this.#engine.createTopic(name, topic, options);
   }
 
   /** Used by `EventClient`. */
@@ -184,19 +185,19 @@ export class EventBus<Given = Unstated> extends pulumi.ComponentResource {
     options: pulumi.ComponentResourceOptions,
   ): ClientChildren {
     const request = { client, isMeasured: isMeasured ?? this.measured.has(client.service) };
-    const created = this.engine.createClient(name, request, options);
+    const created = this.#engine.createClient(name, request, options);
     if (isMeasured === undefined) this.undecided.set(client.service, created);
     return created;
   }
 
   /** Used by `EventAlerts`. */
   createMonitor(name: string, options: pulumi.ComponentResourceOptions): void {
-    this.engine.createMonitor(name, options);
+    this.#engine.createMonitor(name, options);
   }
 
   /** Used by `EventMirror`. */
   createMirror(name: string, request: MirrorRequest, options: pulumi.ComponentResourceOptions): MirrorChildren {
-    return this.engine.createMirror(name, request, options);
+    return this.#engine.createMirror(name, request, options);
   }
 
   /** Used by `ArchiveDelivery`. */
@@ -206,13 +207,13 @@ export class EventBus<Given = Unstated> extends pulumi.ComponentResource {
     options: pulumi.ComponentResourceOptions,
   ): DeliveryChildren;
   createDelivery(name: string, request: DeliveryRequest, options: pulumi.ComponentResourceOptions): DeliveryChildren {
-    return this.engine.createDelivery(name, request, options);
+    return this.#engine.createDelivery(name, request, options);
   }
 
   /** Connection for a service's `stores`. */
   connectionOf(client: WithLiterals<EventClientPlan>): BusConnection<Given>;
   connectionOf(client: EventClientPlan): BusConnection<Given> {
-    const { environment, ...access } = this.engine.accessOf(client);
+    const { environment, ...access } = this.#engine.accessOf(client);
     const name = "events";
     return asResult({
       name,
@@ -246,7 +247,7 @@ export class EventBus<Given = Unstated> extends pulumi.ComponentResource {
       group,
       retryTopics: retryTopics.map((retry) => retry.topic),
     }));
-    const lag: ConsumerLag = { ...this.engine.lagOf(client), subscriptions, messagesPerReplica };
+    const lag: ConsumerLag = { ...this.#engine.lagOf(client), subscriptions, messagesPerReplica };
     return asResult(lag);
   }
 }
