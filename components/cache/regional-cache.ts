@@ -8,6 +8,7 @@ import { derived, text } from "../shared/inputs";
 import { asResult, type Inferring, type Result, type Unstated } from "../shared/results";
 import type { WithLiterals } from "../shared/literals";
 import { createPassword } from "../shared/password";
+import { disposable } from "../shared/protection";
 import { passwordVersion } from "../shared/secret-version";
 import { tierEnvironment } from "./answers";
 import { DragonflyEngine } from "./dragonfly/engine";
@@ -95,7 +96,7 @@ export class RegionalCache<Given = Unstated> extends pulumi.ComponentResource {
           metadata: { name: `${name}-access`, namespace },
           stringData: { password, credentials: pulumi.interpolate`${userName}:${password}` },
         },
-        { parent: this },
+        { parent: this, ...disposable },
       );
     const secret = accessIn(args.clientsNamespace);
     const otherNamespaces = new Set(Object.values(args.clientNamespaces ?? {}));

@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import type { SecretKey } from "../shared/secret-key";
 import type { DeepInput } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import {
   type AcmeSolver,
   authorityCertificateSpec,
@@ -128,7 +129,7 @@ export class CertificateIssuer extends pulumi.ComponentResource {
           ingress: [{ from: [{ podSelector: {} }], ports: [{ port: solverPort, protocol: "TCP" }] }],
         },
       },
-      { parent: this },
+      { parent: this, ...disposable },
     );
   }
 }

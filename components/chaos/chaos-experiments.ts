@@ -14,6 +14,7 @@ import { type ChaosWindow, scheduleSpec, trafficLabels, workflowMinutes } from "
 import { images } from "../shared/images";
 import { type DeepInput, picked, type Plain } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { disposable } from "../shared/protection";
 
 /** A service that has opted in. */
 export interface ChaosTarget {
@@ -113,7 +114,7 @@ export class ChaosExperiments extends pulumi.ComponentResource {
             ],
           },
         },
-        child,
+        { ...child, ...disposable },
       );
       new kubernetes.networking.v1.NetworkPolicy(
         `${name}-traffic-ingress`,
@@ -127,7 +128,7 @@ export class ChaosExperiments extends pulumi.ComponentResource {
             ],
           },
         },
-        child,
+        { ...child, ...disposable },
       );
       // A task's pod can't have a ServiceAccount of its own, so the namespace's default one identifies the experiments, and
       // nothing else uses it.
@@ -148,7 +149,7 @@ export class ChaosExperiments extends pulumi.ComponentResource {
               ],
             },
           },
-          child,
+          { ...child, ...disposable },
         );
       }
     }
@@ -170,7 +171,7 @@ export class ChaosExperiments extends pulumi.ComponentResource {
     this.schedule = new Schedule(
       `${name}-schedule`,
       { metadata: { name: "experiments", namespace: namespaceName }, spec },
-      child,
+      { ...child, ...disposable },
     );
 
     this.registerOutputs();

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import { disposable } from "../shared/protection";
 
 // What a Job needs whose program uses `KubernetesApi`.
 
@@ -24,14 +25,18 @@ export function apiAccount(
   options: pulumi.CustomResourceOptions,
 ): pulumi.Resource[] {
   const metadata = { name, namespace };
-  const role = new kubernetes.rbac.v1.Role(name, { metadata, rules }, options);
+  const role = new kubernetes.rbac.v1.Role(name, { metadata, rules }, { ...options, ...disposable });
   const binding = {
     metadata,
     roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name },
     subjects: [{ kind: "ServiceAccount", name, namespace }],
   };
   return [
-    new kubernetes.core.v1.ServiceAccount(name, { metadata, automountServiceAccountToken: false }, options),
-    new kubernetes.rbac.v1.RoleBinding(name, binding, { ...options, dependsOn: [role] }),
+    new kubernetes.core.v1.ServiceAccount(
+      name,
+      { metadata, automountServiceAccountToken: false },
+      { ...options, ...disposable },
+    ),
+    new kubernetes.rbac.v1.RoleBinding(name, binding, { ...options, ...disposable, dependsOn: [role] }),
   ];
 }

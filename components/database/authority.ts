@@ -1,5 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
+import { disposable } from "../shared/protection";
 import type { EngineArgs } from "./engine";
 
 /** Puts certificates into a ConfigMap in each namespace of clients. Returns its name. */
@@ -13,7 +14,11 @@ export function publishAuthorities(
   for (const namespace of new Set([clientsNamespace, ...Object.values(clientNamespaces)])) {
     const resource = namespace === clientsNamespace ? own : `${own}-${String(namespace)}`;
     const data = { "ca.crt": certificates };
-    new kubernetes.core.v1.ConfigMap(resource, { metadata: { name: own, namespace }, data }, options);
+    new kubernetes.core.v1.ConfigMap(
+      resource,
+      { metadata: { name: own, namespace }, data },
+      { ...options, ...disposable },
+    );
   }
   return own;
 }

@@ -9,6 +9,7 @@ import type { StoreEndpoint } from "../shared/store-connection";
 import { restricted, restrictedPod, undisturbed } from "../service/pod";
 import { type ContainerResources, resourceRequirements } from "../service/size";
 import { derived, text } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { type JobRuns, retriedIfFailed, withJobRecovery } from "../updates/job";
 
 type Container = types.input.core.v1.Container;
@@ -68,7 +69,7 @@ export function allowJobEgress(
         egress: [{ to, ports: [{ port, protocol: "TCP" }] }],
       },
     },
-    options,
+    { ...options, ...disposable },
   );
 }
 
@@ -168,7 +169,7 @@ export function runJob(
     },
     withJobRecovery(
       { namespace, prefix, isRestartable },
-      { ...options, ...jobOptions, customTimeouts: { create: timeout, update: timeout } },
+      { ...options, ...jobOptions, ...disposable, customTimeouts: { create: timeout, update: timeout } },
     ),
   );
 }

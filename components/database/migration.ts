@@ -1,5 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import { disposable, disposableByDefault } from "../shared/protection";
 import { shellFunction, shellScript } from "../shared/script-files";
 import type { MigrationStep } from "./content/steps";
 import { type DatabaseJob, runJob } from "./jobs";
@@ -20,13 +21,13 @@ const deadlineSeconds = 3600;
  */
 export class DatabaseMigration extends pulumi.ComponentResource {
   constructor(name: string, args: DatabaseMigrationArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:DatabaseMigration", name, {}, options);
+    super("omega:index:DatabaseMigration", name, {}, disposableByDefault(options));
     const { namespace, files, job } = args;
     const child = { parent: this };
     const content = new kubernetes.core.v1.ConfigMap(
       `${name}-content`,
       { metadata: { name: `${name}-content`, namespace }, data: files },
-      child,
+      { ...child, ...disposable },
     );
     const run = { namespace, content: [files, job.script], deadlineSeconds };
     runJob(name, { ...run, job: { ...job, configMapName: content.metadata.name } }, child);

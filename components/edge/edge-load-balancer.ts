@@ -6,6 +6,7 @@ import { healthPath as gatewayHealthPath } from "../gateway/requests";
 import type { ZoneArgs } from "../shared/platform-zone";
 import { derived, field } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { disposable } from "../shared/protection";
 import { nearestCloudflareRegion } from "./cloudflare-region";
 import { type CloudflarePlan, defaultPlan, planLimits } from "./plan";
 import { type EdgeRegionSettings, originHost, regionProblems } from "./region";
@@ -88,7 +89,7 @@ export class EdgeLoadBalancer extends pulumi.ComponentResource {
           adaptiveRouting: { failoverAcrossPools: true },
           sessionAffinity: "none",
         },
-        { parent: this },
+        { parent: this, ...disposable },
       );
     }
     if (notificationEmail !== undefined) {
@@ -103,7 +104,7 @@ export class EdgeLoadBalancer extends pulumi.ComponentResource {
           filters: { poolIds: pools.map(({ id }) => id), eventSources: ["pool"], newHealths: ["Unhealthy"] },
           mechanisms: { emails: [{ id: notificationEmail }] },
         },
-        { parent: this },
+        { parent: this, ...disposable },
       );
     }
     this.registerOutputs({});
@@ -129,7 +130,7 @@ export class EdgeLoadBalancer extends pulumi.ComponentResource {
         comment: `Gateway of ${region.name}, asked by the Worker`,
       },
       // Another type replaces the record, and no other record can have the name of a CNAME.
-      { ...child, deleteBeforeReplace: true },
+      { ...child, ...disposable, deleteBeforeReplace: true },
     );
     const monitor = new cloudflare.LoadBalancerMonitor(
       `${name}-${region.name}-monitor`,
@@ -150,7 +151,7 @@ export class EdgeLoadBalancer extends pulumi.ComponentResource {
         retries: 2,
         description: `Gateway of ${region.name}`,
       },
-      child,
+      { ...child, ...disposable },
     );
     const { latitude, longitude, shedPercent = 0 } = region;
     const pool = new cloudflare.LoadBalancerPool(
@@ -174,7 +175,7 @@ export class EdgeLoadBalancer extends pulumi.ComponentResource {
           sessionPolicy: "hash",
         },
       },
-      child,
+      { ...child, ...disposable },
     );
     return pool.id;
   }

@@ -14,6 +14,7 @@ import { buildModules } from "./edge-modules";
 import { behaviourDefaults, type EdgeBehaviour, edgeProblems, edgeSettings } from "./edge-settings";
 import { originlessRecord } from "../shared/originless-record";
 import { type DeepInput, derived, type FieldInputs, picked, unwrapped } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { originHost } from "./region";
 import type { RetryQueue } from "./retry-queue";
 import { type Bindings, type LiveSettings, replicaBinding } from "./worker/bindings";
@@ -144,7 +145,7 @@ export class EdgeWorker extends pulumi.ComponentResource {
         annotations: { workersMessage: pulumi.interpolate`${pulumi.getStack()} of ${pulumi.getProject()}` },
       },
       // A canary, or a return to the old version, needs the version before.
-      { ...child, retainOnDelete: true },
+      { ...child, ...disposable, retainOnDelete: true },
     );
     const shares = derived(args.canary, (canary) =>
       canary === undefined
@@ -158,7 +159,7 @@ export class EdgeWorker extends pulumi.ComponentResource {
     const deployment = new cloudflare.WorkersDeployment(
       `${name}-deployment`,
       { accountId, scriptName: worker.name, strategy: "percentage", versions: shares },
-      { ...child, dependsOn: [live] },
+      { ...child, ...disposable, dependsOn: [live] },
     );
     const deployed = { ...child, dependsOn: [deployment] };
     new cloudflare.QueueConsumer(
@@ -180,7 +181,11 @@ export class EdgeWorker extends pulumi.ComponentResource {
       const route = (host: string, script: { script?: pulumi.Input<string> }, dependsOn: pulumi.Resource[]) => {
         const pattern = `${host}/*`;
         const settings = { zoneId: args.zone.id, pattern, ...script };
-        return new cloudflare.WorkersRoute(`${name}-route-${pattern}`, settings, { ...child, dependsOn });
+        return new cloudflare.WorkersRoute(`${name}-route-${pattern}`, settings, {
+          ...child,
+          ...disposable,
+          dependsOn,
+        });
       };
       const { taken, left } = routedHosts(args);
       const exemptions = left.map((host) => route(host, {}, []));
@@ -207,7 +212,7 @@ export class EdgeWorker extends pulumi.ComponentResource {
       return JSON.stringify({ drained, flagTokens } satisfies LiveSettings);
     });
     const entry = { accountId, namespaceId, keyName: derived(args.scriptName, liveKeyOf), value };
-    return new cloudflare.WorkersKv(`${name}-live-settings`, entry, { parent: this });
+    return new cloudflare.WorkersKv(`${name}-live-settings`, entry, { parent: this, ...disposable });
   }
 
   /** https://developers.cloudflare.com/logs/logpush/logpush-job/enable-destinations/r2/ */
@@ -234,7 +239,7 @@ export class EdgeWorker extends pulumi.ComponentResource {
           outputType: "ndjson",
         },
       },
-      { parent: this },
+      { parent: this, ...disposable },
     );
   }
 }

@@ -5,6 +5,7 @@ import { CacheProfile, cacheTiers } from "../cache/tiers";
 import type { ZoneArgs } from "../shared/platform-zone";
 import { type DeepInput, derived, field, picked, type Plain } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { disposable } from "../shared/protection";
 import { CloudflarePlan, defaultPlan, planLimits } from "./plan";
 import {
   answerRules,
@@ -151,6 +152,7 @@ export class EdgeZone extends pulumi.ComponentResource {
       // An imported ruleset keeps its name. Another name would replace it, and a zone can't have two for one phase.
       this.rulesets[phase] = new cloudflare.Ruleset(`${name}-${phase.replaceAll("_", "-")}`, ruleset, {
         ...child,
+        ...disposable,
         ignoreChanges: ["name"],
       });
     }

@@ -2,6 +2,7 @@ import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
 import type { ZoneArgs } from "../shared/platform-zone";
 import { field } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 
 export interface OriginTrustArgs {
   zone: pulumi.Input<ZoneArgs>;
@@ -56,7 +57,7 @@ export class OriginTrust extends pulumi.ComponentResource {
                 privateKey: pulumi.secret(field(client, "privateKey")),
               },
               // A new certificate takes minutes to become active. Until then Cloudflare uses the old one.
-              { ...child, retainOnDelete: true },
+              { ...child, ...disposable, retainOnDelete: true },
             ),
           ];
     this.settings = new cloudflare.AuthenticatedOriginPullsSettings(
@@ -74,7 +75,7 @@ export class OriginTrust extends pulumi.ComponentResource {
           enabled: true,
           mechanisms: { emails: [{ id: field(expiryNotification, "email") }] },
         },
-        child,
+        { ...child, ...disposable },
       );
     }
     this.registerOutputs({});

@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { defaultRunbooksUrl } from "../observability/alerts";
 import { PrometheusRule } from "../observability/prometheus-operator";
 import { derived, type FieldInputs } from "../shared/inputs";
+import { disposable, disposableByDefault } from "../shared/protection";
 import { type EventAlertRulesArgs, eventAlertGroups } from "./alert-rules";
 import type { EventBus } from "./event-bus";
 
@@ -25,7 +26,7 @@ export class EventAlerts extends pulumi.ComponentResource {
   readonly rules: PrometheusRule;
 
   constructor(name: string, args: EventAlertsArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EventAlerts", name, {}, options);
+    super("omega:index:EventAlerts", name, {}, disposableByDefault(options));
     const { bus, runbooksUrl = defaultRunbooksUrl, ...watched } = args;
     bus.createMonitor(name, { parent: this });
     this.rules = new PrometheusRule(
@@ -35,7 +36,7 @@ export class EventAlerts extends pulumi.ComponentResource {
         spec: { groups: derived({ ...bus.monitored, ...watched, runbooksUrl }, eventAlertGroups) },
       },
       // Some alerts would fire while the brokers are being created.
-      { parent: this, dependsOn: [bus] },
+      { parent: this, ...disposable, dependsOn: [bus] },
     );
     this.registerOutputs({});
   }

@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { EventBus } from "./event-bus";
 import type { EventClientPlan } from "./event-plan";
 import type { WithLiterals } from "../shared/literals";
+import { disposableByDefault } from "../shared/protection";
 
 export interface EventClientArgs {
   bus: EventBus;
@@ -28,7 +29,7 @@ export class EventClient extends pulumi.ComponentResource {
 
   constructor(name: string, args: WithLiterals<EventClientArgs>, options?: pulumi.ComponentResourceOptions);
   constructor(name: string, args: EventClientArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EventClient", name, {}, options);
+    super("omega:index:EventClient", name, {}, disposableByDefault(options));
     const { bus, client, isMeasured } = args;
     const children = bus.createClient(name, { client, isMeasured }, { parent: this });
     this.user = children.user;

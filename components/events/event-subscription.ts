@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked } from "../shared/arguments";
 import { derived, picked } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import type { EventBus } from "./event-bus";
 import { type Subscription, subscriptionTopics } from "./subscriptions";
 
@@ -66,11 +67,9 @@ export class EventSubscription extends pulumi.ComponentResource {
     const sized = derived(picked(args, "maxMessageBytes"), (size) => subscriptionTopics(subscription, size));
     this.topics = subscriptionTopics(subscription, {}).map((topic, index) => {
       const configuration = derived(sized, (all) => (all[index] ?? topic).configuration);
-      return bus.createTopic(
-        `${name}-${topic.name.split(".").at(-1) ?? ""}`,
-        { ...topic, configuration },
-        { parent: this },
-      );
+      // Dead letters wait for a person. Retry topics come and go with the consumer's pauses.
+      const options = topic.name === subscription.deadLetterTopic ? { parent: this } : { parent: this, ...disposable };
+      return bus.createTopic(`${name}-${topic.name.split(".").at(-1) ?? ""}`, { ...topic, configuration }, options);
     });
     this.registerOutputs({});
   }

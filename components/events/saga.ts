@@ -5,6 +5,7 @@ import { defaultRunbooksUrl } from "../observability/alerts";
 import { PrometheusRule } from "../observability/prometheus-operator";
 import { unwrappedFields } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { disposable } from "../shared/protection";
 import type { SagaDefinition } from "./saga-definition";
 import { sagaAlertGroup } from "./saga-alerts";
 import { sagaDiagram } from "./saga-diagram";
@@ -77,7 +78,7 @@ export class Saga extends pulumi.ComponentResource {
         metadata: { ...metadata, labels: { "omega-platform/registry": "sagas" } },
         data: { "saga.json": JSON.stringify(saga, undefined, 2), "diagram.mmd": this.diagram },
       },
-      { parent: this },
+      { parent: this, ...disposable },
     );
     if (isWatched) {
       new PrometheusRule(
@@ -92,7 +93,7 @@ export class Saga extends pulumi.ComponentResource {
             ],
           },
         },
-        { parent: this },
+        { parent: this, ...disposable },
       );
     }
     this.registerOutputs({ diagram: this.diagram });

@@ -1,7 +1,7 @@
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
-import { dataOptions, type ProtectionArgs } from "../shared/protection";
+import { dataOptions, disposable, type ProtectionArgs } from "../shared/protection";
 import { keyValueTitle } from "../shared/key-value-title";
 import { tiers as tenantTiers } from "../shared/tenant-tier";
 import { type DeepInput, derived, field, unwrapped } from "../shared/inputs";
@@ -55,7 +55,7 @@ export class FlagStore extends pulumi.ComponentResource {
     new cloudflare.WorkersKv(
       `${name}-flags`,
       { accountId, namespaceId: namespace.id, keyName: flagsKey, value: unwrapped(set, canonicalText) },
-      { parent: this },
+      { parent: this, ...disposable },
     );
     this.namespaceId = namespace.id;
     this.version = pulumi.output(field(set, "version"));

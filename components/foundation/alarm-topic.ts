@@ -2,6 +2,7 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import { text } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { alarmStatements, keyPolicy, KeyUser } from "./key-policy";
 
 export interface AlarmTopicArgs {
@@ -68,7 +69,11 @@ export class AlarmTopic extends pulumi.ComponentResource {
       child,
     );
     for (const endpoint of args.emails) {
-      new aws.sns.TopicSubscription(`${name}-${endpoint}`, { topic: topic.arn, protocol: "email", endpoint }, child);
+      new aws.sns.TopicSubscription(
+        `${name}-${endpoint}`,
+        { topic: topic.arn, protocol: "email", endpoint },
+        { ...child, ...disposable },
+      );
     }
     for (const [event, pattern] of Object.entries(events)) {
       const rule = new aws.cloudwatch.EventRule(`${name}-${event}`, { eventPattern: JSON.stringify(pattern) }, child);

@@ -1,6 +1,7 @@
 import * as aws from "@pulumi/aws";
 import type * as pulumi from "@pulumi/pulumi";
 import { text } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 
 interface Alarm {
   /** Section of docs/runbooks.md with the instructions. */
@@ -44,7 +45,7 @@ export function createAlarm(name: string, alarm: Alarm, options: pulumi.CustomRe
       alarmActions: actions,
       okActions: actions,
     },
-    options,
+    { ...options, ...disposable },
   );
 }
 

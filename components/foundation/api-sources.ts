@@ -1,6 +1,7 @@
 import * as aws from "@pulumi/aws";
 import type * as pulumi from "@pulumi/pulumi";
 import type { ArgumentProblem } from "../shared/arguments";
+import { disposable } from "../shared/protection";
 import { parseBlock } from "./address-plan";
 
 const securityGroup = /^sg-[0-9a-f]{8,17}$/;
@@ -30,7 +31,7 @@ export function openApi(
         ...(securityGroup.test(source) ? { referencedSecurityGroupId: source } : { cidrIpv4: source }),
         description: "API of Kubernetes",
       },
-      options,
+      { ...options, ...disposable },
     );
   }
 }

@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { checked } from "../shared/arguments";
 import { type DeepInput, derived } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { disposable } from "../shared/protection";
 import { createNodePool, type NodePool, nodePoolProblems } from "./node-pools";
 
 export interface AutoModeDefaultsArgs {
@@ -47,7 +48,7 @@ export class AutoModeDefaults extends pulumi.ComponentResource {
         metadata: { name: "amazon-vpc-cni", namespace: "kube-system" },
         data: { "enable-network-policy-controller": "true" },
       },
-      { parent: this },
+      { parent: this, ...disposable },
     );
     for (const pool of nodePools) createNodePool(name, pool, { parent: this });
     this.storageClassName = storageClass.metadata.name;

@@ -10,7 +10,7 @@ import {
   ifUnwrapped,
   wholeNumberProblems,
 } from "../shared/arguments";
-import { dataOptions, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
+import { dataOptions, disposable, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
 import { type DeepInput, derived, text, unwrapped } from "../shared/inputs";
 import { createAlarm } from "./alarm";
 import { iamRole } from "./iam-role";
@@ -110,7 +110,7 @@ export class Backups extends pulumi.ComponentResource {
         new aws.iam.RolePolicyAttachment(
           `${name}-${policy}`,
           { role: role.name, policyArn: `arn:aws:iam::aws:policy/service-role/${policy}` },
-          child,
+          { ...child, ...disposable },
         ),
     );
     const plan = new aws.backup.Plan(

@@ -1,5 +1,6 @@
 import * as aws from "@pulumi/aws";
 import type * as pulumi from "@pulumi/pulumi";
+import { disposable } from "../shared/protection";
 
 /** Rights of a principal in a cluster, by EKS' own access policies. */
 export enum AccessLevel {
@@ -47,7 +48,11 @@ export function accessEntries(
 ): void {
   for (const { principalArn, level, namespaces } of access) {
     const suffix = principalName(principalArn);
-    const entry = new aws.eks.AccessEntry(`${name}-access-${suffix}`, { clusterName, principalArn, tags }, options);
+    const entry = new aws.eks.AccessEntry(
+      `${name}-access-${suffix}`,
+      { clusterName, principalArn, tags },
+      { ...options, ...disposable },
+    );
     new aws.eks.AccessPolicyAssociation(
       `${name}-access-${suffix}`,
       {
@@ -57,7 +62,7 @@ export function accessEntries(
         accessScope: namespaces === undefined ? { type: "cluster" } : { type: "namespace", namespaces },
       },
       // An entry has each policy once: deleting the old scope last would remove the new one.
-      { ...options, deleteBeforeReplace: true },
+      { ...options, ...disposable, deleteBeforeReplace: true },
     );
   }
 }

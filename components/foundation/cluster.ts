@@ -5,6 +5,7 @@ import { derived, text } from "../shared/inputs";
 import { asResult, type Inferring, type Result, type Unstated } from "../shared/results";
 import type { WithLiterals } from "../shared/literals";
 import { unknownIfMissing } from "../shared/missing-values";
+import { disposable } from "../shared/protection";
 import { openApi } from "./api-sources";
 import { accessEntries, type ClusterAccess } from "./cluster-access";
 import { clusterProblems } from "./cluster-problems";
@@ -137,7 +138,7 @@ export class Cluster<Given = Unstated> extends pulumi.ComponentResource {
     const tagging = new aws.iam.RolePolicy(
       `${name}-control-plane-tags`,
       { role: clusterRole.name, policy: JSON.stringify(volumeTagging) },
-      child,
+      { ...child, ...disposable },
     );
     const nodeRole = this.role(`${name}-node`, "ec2.amazonaws.com", ["sts:AssumeRole"], tags);
     this.attach(`${name}-node`, nodeRole, nodePolicies);
@@ -240,7 +241,7 @@ export class Cluster<Given = Unstated> extends pulumi.ComponentResource {
         new aws.iam.RolePolicyAttachment(
           `${name}-${policy}`,
           { role: role.name, policyArn: managedPolicy(policy) },
-          { parent: this },
+          { parent: this, ...disposable },
         ),
     );
   }

@@ -1,6 +1,7 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { checked } from "../shared/arguments";
+import { disposable } from "../shared/protection";
 import { keptLogs, type LogKeeping, retentionProblems } from "./log-retention";
 import { iamRole } from "./iam-role";
 
@@ -64,7 +65,7 @@ export class FlowLogs extends pulumi.ComponentResource {
           ],
         }),
       },
-      child,
+      { ...child, ...disposable },
     );
     this.flowLog = new aws.ec2.FlowLog(
       `${name}-log`,

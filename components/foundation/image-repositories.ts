@@ -2,7 +2,7 @@ import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import { derived, text } from "../shared/inputs";
-import { dataOptions, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
+import { dataOptions, disposable, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
 
 export interface ImageRepositoriesArgs extends ForceDestroyArgs {
   /** Stands before each name, e.g. `prod` for `prod/web`. Names are unique in their account and region. */
@@ -59,7 +59,7 @@ export class ImageRepositories extends pulumi.ComponentResource {
         new aws.ecr.RepositoryPolicy(
           `${name}-${image}`,
           { repository, policy: derived(pullAccounts, pullPolicy) },
-          child,
+          { ...child, ...disposable },
         );
       }
       return repositoryUrl;

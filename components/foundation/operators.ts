@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { checked, ifUnwrapped } from "../shared/arguments";
 import { releaseArgs } from "../shared/helm";
 import { derived } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { byOperator, charts, type Operator, operators, referenceOf } from "./operators/charts";
 import type { Chart, ChartDefinition } from "./operators/definition";
 import { metricsProblems, type MetricsStorage, prometheusUrl } from "./operators/monitoring";
@@ -40,6 +41,11 @@ export interface OperatorsArgs {
   priorityClassName?: pulumi.Input<string>;
   metrics?: pulumi.Input<MetricsStorage>;
 }
+
+/** Charts that go with the last service that needs them. The others stay protected, because stores and routes depend on them. */
+const followsServices: string[] = [operators.keda, operators.metricsServer, operators.argoRollouts].map(
+  ({ chart }) => chart,
+);
 
 /**
  * The Helm releases that the rest of a cluster's platform needs. What has custom resources of one of them depends on
@@ -110,13 +116,14 @@ export class Operators extends pulumi.ComponentResource {
     dependsOn: pulumi.Resource[],
   ): kubernetes.helm.v3.Release {
     const short = chart.split("/").at(-1) ?? chart;
+    const child = followsServices.includes(chart) ? { parent: this, ...disposable } : { parent: this };
     const ownNamespace =
       podSecurity === undefined
         ? undefined
         : new kubernetes.core.v1.Namespace(
             `${name}-${short}-namespace`,
             { metadata: { name: namespace, labels: { "pod-security.kubernetes.io/enforce": podSecurity } } },
-            { parent: this },
+            child,
           );
     return new kubernetes.helm.v3.Release(
       `${name}-${short}`,
@@ -129,7 +136,7 @@ export class Operators extends pulumi.ComponentResource {
         ...releaseArgs,
         values,
       },
-      { parent: this, dependsOn },
+      { ...child, dependsOn },
     );
   }
 }

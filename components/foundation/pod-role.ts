@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, emptyProblems, ifKnown, ifUnwrapped } from "../shared/arguments";
 import type { AwsRoleAccess, AwsStatement } from "../shared/store-connection";
 import { type DeepInput, derived } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { awsHosts } from "./aws-hosts";
 import { iamRole } from "./iam-role";
 
@@ -69,7 +70,7 @@ export class PodRole extends pulumi.ComponentResource {
         new aws.iam.RolePolicyAttachment(
           `${name}-${policyArn.replace(/^.*[/]/, "")}`,
           { role: role.name, policyArn },
-          child,
+          { ...child, ...disposable },
         ),
     );
     if (args.statements.length > 0) {
@@ -90,7 +91,7 @@ export class PodRole extends pulumi.ComponentResource {
               ),
             }),
           },
-          child,
+          { ...child, ...disposable },
         ),
       );
     }

@@ -5,6 +5,7 @@ import { type ImageRegistry, MeshNamespace } from "../mesh/mesh-namespace";
 import { type DeepInput, derived, picked, text, withEntries } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import { unknownIfMissing } from "../shared/missing-values";
+import { disposable } from "../shared/protection";
 import { guardedResources, guardValidations, type TeamLimits } from "./team-guard";
 
 export interface TeamSpaceArgs extends TeamLimits {
@@ -143,7 +144,7 @@ export class TeamSpace extends pulumi.ComponentResource {
     if (args.access !== undefined) {
       const { clusterName, roleArn } = args.access;
       const entry = { clusterName, principalArn: roleArn, kubernetesGroups: [group] };
-      new aws.eks.AccessEntry(`${name}-access`, entry, child);
+      new aws.eks.AccessEntry(`${name}-access`, entry, { ...child, ...disposable });
     }
 
     const guard = new kubernetes.admissionregistration.v1.ValidatingAdmissionPolicy(

@@ -17,6 +17,7 @@ import { limitConnections, podAccount } from "../service/platform-pods";
 import { type AddressValues, limiterName, type RedisAddress } from "./rate-limiter-pod";
 import { formerName } from "../shared/aliases";
 import { images } from "../shared/images";
+import { disposableByDefault } from "../shared/protection";
 import type { PlainAt } from "../shared/results";
 import { awaitedDeployment } from "../updates/deployment";
 
@@ -51,7 +52,7 @@ export class CounterStore extends pulumi.ComponentResource {
   readonly service: kubernetes.core.v1.Service;
 
   constructor(name: string, args: CounterStoreArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:CounterStore", name, {}, options);
+    super("omega:index:CounterStore", name, {}, disposableByDefault(options));
     const { namespace } = args;
     const child = { parent: this };
     const selector = { "app.kubernetes.io/name": storeName };

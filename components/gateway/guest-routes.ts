@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
+import { disposable } from "../shared/protection";
 import { KubernetesHttpRoute } from "./gateway-api";
 import { type GatewayReference, httpRoute } from "./http-route";
 import { defaultGatewayName } from "./proxy";
@@ -37,7 +38,10 @@ export class GuestRoutes extends pulumi.ComponentResource {
     const { namespace, routes } = args;
     const gateway = { gatewayName: defaultGatewayName, ...args.gateway };
     const routeOf = (route: GatewayRoute) =>
-      new KubernetesHttpRoute(`${name}-${route.name}`, httpRoute(route, namespace, gateway), { parent: this });
+      new KubernetesHttpRoute(`${name}-${route.name}`, httpRoute(route, namespace, gateway), {
+        parent: this,
+        ...disposable,
+      });
     this.routes = Object.fromEntries(routes.map((route) => [route.name, routeOf(route)]));
     this.registerOutputs({});
   }

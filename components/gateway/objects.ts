@@ -9,6 +9,7 @@ import {
   RequestAuthentication,
 } from "../mesh/istio";
 import { derived, picked, unwrapped } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { jwtRule, protectedRules, publicRules } from "./authentication";
 import { edgeTenantPatch, visitorsHostPatch } from "./edge-patches";
 import { foreignCredentialPatches } from "./foreign-credentials";
@@ -61,7 +62,7 @@ export function createClientAuthority(gateway: GatewayObjects): ObjectReference 
   const configMap = new kubernetes.core.v1.ConfigMap(
     `${name}-client-authority`,
     { metadata: named("client-authority"), data: { "ca.crt": clientAuthority } },
-    child,
+    { ...child, ...disposable },
   );
   return { group: "", kind: "ConfigMap", name: configMap.metadata.name };
 }
@@ -86,7 +87,7 @@ export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
               metadata: named(suffix),
               spec: { targetRefs, action: "ALLOW", rules: derived([hosts, issuer], (known) => rulesOf(...known)) },
             },
-            child,
+            { ...child, ...disposable },
           ),
         ];
   const open = allow("public", (all) => [
@@ -103,7 +104,7 @@ export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
         metadata: named("tokens"),
         spec: { targetRefs, jwtRules: [derived(authentication, (known) => jwtRule(known, previews !== undefined))] },
       },
-      child,
+      { ...child, ...disposable },
     ),
     ...allow(
       "protected",
@@ -127,7 +128,7 @@ export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[]
   const filter = (suffix: string, priority: number, configPatches: pulumi.Input<EnvoyPatch[]>) => {
     const spec = { workloadSelector: { labels: gatewayPodLabels(gatewayName) }, configPatches, priority };
     const metadata = priority === 0 ? { ...named(suffix), annotations: withoutPriorityWarning } : named(suffix);
-    return new EnvoyFilter(`${name}-${suffix}`, { metadata, spec }, child);
+    return new EnvoyFilter(`${name}-${suffix}`, { metadata, spec }, { ...child, ...disposable });
   };
   return [
     filter(
@@ -174,7 +175,7 @@ export function createServiceFilters(gateway: ServiceFilterArgs): pulumi.Resourc
             metadata: { ...named("service-headers"), namespace: guest ?? routesNamespace },
             spec: { configPatches: [serviceHeadersPatch()] },
           },
-          child,
+          { ...child, ...disposable },
         ),
     ),
     ...[...serviceStreamPatches(routes)].map(
@@ -185,7 +186,7 @@ export function createServiceFilters(gateway: ServiceFilterArgs): pulumi.Resourc
             metadata: { ...named(`streams-${streaming}`), namespace: routesNamespace },
             spec: { workloadSelector: { labels: { "app.kubernetes.io/name": streaming } }, configPatches },
           },
-          child,
+          { ...child, ...disposable },
         ),
     ),
   ];
@@ -285,12 +286,12 @@ export function createRoutes(
       hostnames: derived(hosts, (all) => [...all, ...previewHosts(gateway.previews)]),
       rules: [redirect],
     };
-    new KubernetesHttpRoute(`${name}-to-https`, { metadata: named("to-https"), spec }, options);
+    new KubernetesHttpRoute(`${name}-to-https`, { metadata: named("to-https"), spec }, { ...options, ...disposable });
   }
   return Object.fromEntries(
     routes.map((route) => {
       const args = httpRoute(route, routesNamespace, { gatewayName, namespace, hosts });
-      return [route.name, new KubernetesHttpRoute(`${name}-route-${route.name}`, args, options)];
+      return [route.name, new KubernetesHttpRoute(`${name}-route-${route.name}`, args, { ...options, ...disposable })];
     }),
   );
 }

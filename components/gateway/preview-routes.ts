@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { AuthorizationPolicy } from "../mesh/istio";
+import { disposable } from "../shared/protection";
 import { operationsOf } from "./authentication";
 import { KubernetesHttpRoute } from "./gateway-api";
 import { issuerHeader } from "./headers";
@@ -45,11 +46,11 @@ export class PreviewRoutes extends pulumi.ComponentResource {
         when: [{ key: `request.headers[${issuerHeader}]`, notValues: ["*"] }],
       };
       const policy = { metadata: named("tokens"), spec: { action: "DENY" as const, rules: [rule] } };
-      guards.push(new AuthorizationPolicy(`${name}-tokens`, policy, child));
+      guards.push(new AuthorizationPolicy(`${name}-tokens`, policy, { ...child, ...disposable }));
     }
     for (const route of routes) {
       const args = httpRoute(route, namespace, gateway, previewListenerName);
-      new KubernetesHttpRoute(`${name}-route-${route.name}`, args, { ...child, dependsOn: guards });
+      new KubernetesHttpRoute(`${name}-route-${route.name}`, args, { ...child, ...disposable, dependsOn: guards });
     }
     this.registerOutputs({});
   }

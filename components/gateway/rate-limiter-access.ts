@@ -5,6 +5,7 @@ import { AuthorizationPolicy } from "../mesh/istio";
 import { fromMonitoring, inNamespace, toPlatform } from "../service/network-policy";
 import { limitConnections } from "../service/platform-pods";
 import { unwrapped } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { limiterName, limiterPorts, type RedisAddress, redisPort } from "./rate-limiter-pod";
 
 /** A gateway whose requests are limited. */
@@ -67,7 +68,7 @@ export function limiterAccess(
         egress: [{ to: pods(labels), ports: tcp(limiterPorts.grpc) }],
       },
     },
-    options,
+    { ...options, ...disposable },
   );
 
   new AuthorizationPolicy(
@@ -91,6 +92,6 @@ export function limiterAccess(
         ],
       },
     },
-    options,
+    { ...options, ...disposable },
   );
 }

@@ -25,6 +25,7 @@ import { proxyAnnotations } from "../service/pod";
 import { limitDisruption, podAccount } from "../service/platform-pods";
 import { type DeepInput, derived, unwrapped } from "../shared/inputs";
 import { credentialsAnnotations } from "../service/credentials";
+import { disposable } from "../shared/protection";
 import { awaitedDeployment } from "../updates/deployment";
 import { rateLimitPatches } from "./rate-limit-filters";
 import { type GatewayWorkload, limiterAccess } from "./rate-limiter-access";
@@ -103,7 +104,7 @@ export class RateLimiter extends pulumi.ComponentResource {
     const configMap = new kubernetes.core.v1.ConfigMap(
       `${name}-configuration`,
       { metadata, data: { [limiterConfigurationFile]: configuration } },
-      child,
+      { ...child, ...disposable },
     );
 
     const deployment = awaitedDeployment(
@@ -160,7 +161,7 @@ export class RateLimiter extends pulumi.ComponentResource {
           horizontalPodAutoscalerSpec({ name: limiterName, replicas: known, autoscaling: defaultAutoscaling }),
         ),
       },
-      { ...child, dependsOn: [deployment] },
+      { ...child, ...disposable, dependsOn: [deployment] },
     );
 
     limitDisruption(name, metadata, child);
@@ -179,7 +180,7 @@ export class RateLimiter extends pulumi.ComponentResource {
           ),
         },
       },
-      child,
+      { ...child, ...disposable },
     );
 
     new Sidecar(
@@ -201,7 +202,7 @@ export class RateLimiter extends pulumi.ComponentResource {
           inboundConnectionPool: connectionPool(Protocol.Grpc, inboundLimits([Bulkhead.Critical])),
         },
       },
-      child,
+      { ...child, ...disposable },
     );
 
     new EnvoyFilter(
@@ -222,7 +223,7 @@ export class RateLimiter extends pulumi.ComponentResource {
           ),
         },
       },
-      child,
+      { ...child, ...disposable },
     );
 
     this.host = host;

@@ -5,6 +5,7 @@ import { disruptionBudgetSpec } from "../service/availability";
 import { Size } from "../service/size";
 import { podAccount } from "../service/platform-pods";
 import { derived, picked, unwrapped } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { awaitedDeployment } from "../updates/deployment";
 import type { GatewayArgs, LoadBalancer } from "./gateway-args";
 import { isOpen, openAnnotation, plainPort } from "./internet";
@@ -80,13 +81,13 @@ export function makeWorkload(
         horizontalPodAutoscalerSpec,
       ),
     },
-    { ...child, dependsOn: [deployment] },
+    { ...child, ...disposable, dependsOn: [deployment] },
   );
 
   new kubernetes.policy.v1.PodDisruptionBudget(
     `${name}-disruption-budget`,
     { metadata, spec: disruptionBudgetSpec(labels) },
-    child,
+    { ...child, ...disposable },
   );
 
   new kubernetes.networking.v1.NetworkPolicy(
@@ -110,7 +111,7 @@ export function makeWorkload(
           }),
       ),
     },
-    child,
+    { ...child, ...disposable },
   );
 
   const service = new kubernetes.core.v1.Service(

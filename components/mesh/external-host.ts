@@ -3,6 +3,7 @@ import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../
 import type { StoreConnection, StoreEndpoint } from "../shared/store-connection";
 import { type DeepInput, derived, isPending, picked, type Plain, unwrapped } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { disposableByDefault } from "../shared/protection";
 import type { BreakerArgs } from "./breaker";
 import { Bulkhead, idleTimeouts, maxProxyConnections, Protocol } from "./bulkheads";
 import { ExternalStore } from "./external-store";
@@ -54,7 +55,12 @@ export class ExternalHost extends pulumi.ComponentResource {
 
   constructor(name: string, args: WithLiterals<ExternalHostArgs>, options?: pulumi.ComponentResourceOptions);
   constructor(name: string, args: ExternalHostArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:ExternalHost", name, {}, checked(`ExternalHost "${name}"`, args, externalHostProblems, options));
+    super(
+      "omega:index:ExternalHost",
+      name,
+      {},
+      disposableByDefault(checked(`ExternalHost "${name}"`, args, externalHostProblems, options)),
+    );
     const { host, callers } = args;
     const child = { parent: this };
     this.host = pulumi.output(host);

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { disposableByDefault } from "../shared/protection";
 import type { StoreEndpoint } from "../shared/store-connection";
 import { ServiceEntry, VirtualService } from "./istio";
 
@@ -22,7 +23,7 @@ export class ExternalStore extends pulumi.ComponentResource {
   readonly serviceEntry: ServiceEntry;
 
   constructor(name: string, args: ExternalStoreArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:ExternalStore", name, {}, options);
+    super("omega:index:ExternalStore", name, {}, disposableByDefault(options));
     const { host, port, startsWithTls = false } = args.endpoint;
     const protocol = startsWithTls ? "TLS" : "TCP";
     const metadata = { name, namespace: args.namespace };

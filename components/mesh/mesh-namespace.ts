@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type DeepInput, derived, type Plain, unwrapped } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { leastRequestPatches, unreachedPatches } from "./envoy-filters";
 import { AuthorizationPolicy, EnvoyFilter, MutualTlsMode, PeerAuthentication } from "./istio";
 
@@ -122,7 +123,7 @@ export class MeshNamespace extends pulumi.ComponentResource {
           type: "kubernetes.io/dockerconfigjson",
           stringData: { ".dockerconfigjson": unwrapped(args.imageRegistry, dockerConfiguration) },
         },
-        { parent: this },
+        { parent: this, ...disposable },
       ).metadata.name;
     }
 

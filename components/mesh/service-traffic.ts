@@ -5,6 +5,7 @@ import { storeHost } from "../shared/store-connection";
 import { type DeepInput, derived, text, unwrapped } from "../shared/inputs";
 import { formerName } from "../shared/aliases";
 import type { WithLiterals } from "../shared/literals";
+import { disposable, disposableByDefault } from "../shared/protection";
 import type { BreakerArgs } from "./breaker";
 import { type Bulkhead, connectionPool, idleTimeouts, inboundLimits, type Protocol } from "./bulkheads";
 import { AuthorizationPolicy, DestinationRule, EnvoyFilter, Sidecar, VirtualService } from "./istio";
@@ -74,7 +75,7 @@ export class ServiceTraffic extends pulumi.ComponentResource {
 
   constructor(name: string, args: WithLiterals<ServiceTrafficArgs>, options?: pulumi.ComponentResourceOptions);
   constructor(name: string, args: ServiceTrafficArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:ServiceTraffic", name, {}, options);
+    super("omega:index:ServiceTraffic", name, {}, disposableByDefault(options));
     const { service, namespace, protocol, bulkhead, callers = [], dependencies = [], dependencyNamespaces = {} } = args;
     const child = { parent: this };
     const selector = { "app.kubernetes.io/name": service };
@@ -108,7 +109,7 @@ export class ServiceTraffic extends pulumi.ComponentResource {
             ],
           },
         },
-        child,
+        { ...child, ...disposable },
       );
     }
 
@@ -125,7 +126,7 @@ export class ServiceTraffic extends pulumi.ComponentResource {
         },
         // In older stacks it is a child of the service's component. Without the alias an update would remove the breaker for a
         // moment.
-        { parent: this, aliases: options?.parent === undefined ? [] : [{ parent: options.parent }] },
+        { parent: this, ...disposable, aliases: options?.parent === undefined ? [] : [{ parent: options.parent }] },
       );
 
       this.virtualService = new VirtualService(
@@ -138,7 +139,7 @@ export class ServiceTraffic extends pulumi.ComponentResource {
             ...serviceRoutes(known.protocol, { ...known, host, callers }),
           })),
         },
-        child,
+        { ...child, ...disposable },
       );
     }
 
@@ -167,7 +168,7 @@ export class ServiceTraffic extends pulumi.ComponentResource {
           ),
         },
       },
-      child,
+      { ...child, ...disposable },
     );
 
     for (const store of args.stores ?? []) {
@@ -196,7 +197,7 @@ export class ServiceTraffic extends pulumi.ComponentResource {
           metadata: metadata("adaptive"),
           spec: { workloadSelector: { labels: selector }, configPatches: patches, priority: 10 },
         },
-        child,
+        { ...child, ...disposable },
       );
     }
 

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import { type DeepInput, derived } from "../shared/inputs";
+import { disposableByDefault } from "../shared/protection";
 import type { BreakerArgs } from "./breaker";
 import { DestinationRule } from "./istio";
 import { tcpTrafficPolicy } from "./routing";
@@ -40,7 +41,12 @@ export class TcpBoundary extends pulumi.ComponentResource {
   readonly destinationRule: DestinationRule;
 
   constructor(name: string, args: TcpBoundaryArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:TcpBoundary", name, {}, checked(`TcpBoundary "${name}"`, args, boundaryProblems, options));
+    super(
+      "omega:index:TcpBoundary",
+      name,
+      {},
+      disposableByDefault(checked(`TcpBoundary "${name}"`, args, boundaryProblems, options)),
+    );
     this.destinationRule = new DestinationRule(
       `${name}-destination-rule`,
       {

@@ -11,6 +11,7 @@ import { zoneSpread } from "../service/pod";
 import { limitConnections, limitDisruption, podAccount } from "../service/platform-pods";
 import { collectorHost, otlpPort } from "../shared/collector-address";
 import { derived, field, unwrapped } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { awaitedDeployment } from "../updates/deployment";
 import { authorizationVariable, collectorConfiguration } from "./collector-configuration";
 import { collectorPodSpec, configurationFile, defaultCollectorImage } from "./collector-pod";
@@ -64,7 +65,7 @@ export class TelemetryCollector extends pulumi.ComponentResource {
     const configMap = new kubernetes.core.v1.ConfigMap(
       `${name}-configuration`,
       { metadata, data: { [configurationFile]: configuration } },
-      child,
+      { ...child, ...disposable },
     );
     const account = podAccount(name, metadata, child);
 
@@ -137,7 +138,7 @@ export class TelemetryCollector extends pulumi.ComponentResource {
           ],
         },
       },
-      { ...child, dependsOn: [deployment] },
+      { ...child, ...disposable, dependsOn: [deployment] },
     );
 
     limitDisruption(name, metadata, child);
@@ -170,7 +171,7 @@ export class TelemetryCollector extends pulumi.ComponentResource {
           trafficPolicy: { ...trafficPolicy(Protocol.Grpc, Bulkhead.Background, {}), tls: { mode: "DISABLE" } },
         },
       },
-      child,
+      { ...child, ...disposable },
     );
 
     this.endpoint = pulumi.interpolate`${host}:${otlpPort}`;

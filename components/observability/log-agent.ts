@@ -5,6 +5,7 @@ import { toDns } from "../service/network-policy";
 import { limitConnections, podAccount } from "../service/platform-pods";
 import { otlpPort } from "../shared/collector-address";
 import { derived } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { withWorkloadHooks } from "../updates/hooks";
 import { logAgentConfiguration, logPositions, podLogs } from "./collector-configuration";
 import { collectorPodSpec, configurationFile, defaultCollectorImage } from "./collector-pod";
@@ -40,7 +41,7 @@ export class LogAgent extends pulumi.ComponentResource {
     const configMap = new kubernetes.core.v1.ConfigMap(
       `${name}-configuration`,
       { metadata, data: { [configurationFile]: configuration } },
-      child,
+      { ...child, ...disposable },
     );
     const account = podAccount(name, metadata, child);
 

@@ -10,6 +10,7 @@ import { LogAgent } from "./log-agent";
 import { defaultSamplingPercent, type MeshTelemetryArgs, meshTelemetrySpec } from "../mesh/telemetry";
 import { type DeepInput, derived, picked } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { disposable } from "../shared/protection";
 import { objectiveProblems, type ServiceObjective } from "./objectives";
 import { AlertmanagerConfig, PodMonitor, PrometheusRule, ServiceMonitor } from "./prometheus-operator";
 import { recordingGroups } from "./recording-rules";
@@ -66,39 +67,47 @@ export class Observability extends pulumi.ComponentResource {
     const child = { parent: this };
     const metadata = (objectName: string) => ({ name: objectName, namespace });
 
-    new PodMonitor(`${name}-proxies`, { metadata: metadata("mesh-proxies"), spec: proxyMonitorSpec }, child);
-    new PodMonitor(`${name}-log-agents`, { metadata: metadata("log-agent"), spec: logAgentMonitorSpec }, child);
+    new PodMonitor(
+      `${name}-proxies`,
+      { metadata: metadata("mesh-proxies"), spec: proxyMonitorSpec },
+      { ...child, ...disposable },
+    );
+    new PodMonitor(
+      `${name}-log-agents`,
+      { metadata: metadata("log-agent"), spec: logAgentMonitorSpec },
+      { ...child, ...disposable },
+    );
     new ServiceMonitor(
       `${name}-control-plane`,
       { metadata: metadata("istiod"), spec: controlPlaneMonitorSpec(meshRootNamespace) },
-      child,
+      { ...child, ...disposable },
     );
     new ServiceMonitor(
       `${name}-collectors`,
       { metadata: metadata("telemetry-collector"), spec: collectorMonitorSpec },
-      child,
+      { ...child, ...disposable },
     );
 
     new PrometheusRule(
       `${name}-recording-rules`,
       { metadata: metadata("omega-recording-rules"), spec: { groups: derived(args.objectives, recordingGroups) } },
-      child,
+      { ...child, ...disposable },
     );
     this.alerts = new PrometheusRule(
       `${name}-alerts`,
       { metadata: metadata("omega-alerts"), spec: { groups: derived(runbooksUrl, alertGroups) } },
-      child,
+      { ...child, ...disposable },
     );
 
     const { receivers = [] } = args;
     if (receivers.length > 0) {
       const args = { metadata: metadata("omega-receivers"), spec: inhibitionSpec };
-      new AlertmanagerConfig(`${name}-receivers`, args, child);
+      new AlertmanagerConfig(`${name}-receivers`, args, { ...child, ...disposable });
     }
     for (const receiver of receivers) {
       const objectName = `omega-receiver-${receiver.name.toLowerCase()}`;
       const args = { metadata: metadata(objectName), spec: routingSpec(receiver) };
-      new AlertmanagerConfig(`${name}-receiver-${receiver.name}`, args, child);
+      new AlertmanagerConfig(`${name}-receiver-${receiver.name}`, args, { ...child, ...disposable });
     }
 
     for (const dashboard of dashboards) {
@@ -108,7 +117,7 @@ export class Observability extends pulumi.ComponentResource {
           metadata: { ...metadata(`dashboard-${dashboard.uid}`), labels: { grafana_dashboard: "1" } },
           data: { [`${dashboard.uid}.json`]: JSON.stringify(dashboard, undefined, 2) },
         },
-        child,
+        { ...child, ...disposable },
       );
     }
 
@@ -124,7 +133,7 @@ export class Observability extends pulumi.ComponentResource {
         metadata: { name: "mesh-default", namespace: meshRootNamespace },
         spec: derived(picked(args, "traceSamplingPercent", "accessLogs"), meshTelemetrySpec),
       },
-      { ...child, dependsOn: [collector] },
+      { ...child, ...disposable, dependsOn: [collector] },
     );
 
     this.otlpEndpoint = collector.endpoint;

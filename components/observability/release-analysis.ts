@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { prometheusUrl } from "../foundation/operators/monitoring";
 import { releaseAnalysis } from "../service/release";
+import { disposableByDefault } from "../shared/protection";
 import { fewestBadRequests } from "./burn-rate";
 import { evaluationSeconds, indicators } from "./recording-rules";
 
@@ -32,7 +33,7 @@ export class ReleaseAnalysis extends pulumi.ComponentResource {
   readonly template: kubernetes.apiextensions.CustomResource;
 
   constructor(name: string, args: ReleaseAnalysisArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:ReleaseAnalysis", name, {}, options);
+    super("omega:index:ReleaseAnalysis", name, {}, disposableByDefault(options));
     const { bad, budget, ratio } = indicators.availability;
     const service = '{namespace="{{args.namespace}}", service="{{args.service}}"}';
     const query =

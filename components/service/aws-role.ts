@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { ServiceEntry } from "../mesh/istio";
 import { type ArgumentProblem, ifKnown, ifUnwrapped } from "../shared/arguments";
 import { unwrapped } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import type { AwsRoleAccess } from "../shared/store-connection";
 
 export interface AwsRoleArgs {
@@ -55,7 +56,7 @@ export function createRoleHosts(
         exportTo: ["."],
       },
     },
-    child,
+    { ...child, ...disposable },
   );
   return [entry];
 }

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { derived, isPending, type Texts, unwrapped } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { configurationDigest } from "./configuration-digest";
 import { environmentOf } from "./environment";
 import { fileMounts, fileTexts, type Mounts, type ServiceFile } from "./files";
@@ -70,7 +71,7 @@ export function createConfiguration(
   const configMapName = sources.create(
     "ConfigMap",
     "configuration",
-    (options) => new kubernetes.core.v1.ConfigMap(name, { metadata, data }, options),
+    (options) => new kubernetes.core.v1.ConfigMap(name, { metadata, data }, { ...options, ...disposable }),
   );
   const envFrom = unwrapped(secretOfTexts(name, "configuration", configuration, metadata, sources), (secretName) => [
     { configMapRef: { name: configMapName } },
@@ -94,7 +95,7 @@ export function createFiles(
   const configMapName = sources.create(
     "ConfigMap",
     "files",
-    (options) => new kubernetes.core.v1.ConfigMap(name, inputs, options),
+    (options) => new kubernetes.core.v1.ConfigMap(name, inputs, { ...options, ...disposable }),
   );
   return {
     mounts: fileMounts(files, configMapName, secretOfTexts(name, "files", texts, metadata, sources)),

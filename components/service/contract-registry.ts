@@ -7,6 +7,7 @@ import { externalConnection } from "../mesh/external-host";
 import { reachingBulkheads } from "../mesh/routing";
 import type { DeepInput } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { disposable } from "../shared/protection";
 import { dependencyDeadline, healthPaths, metricsPath, type ServiceContract } from "./contract";
 import { callersOf, contractGraphProblems, type ServiceNode } from "./contract-graph";
 
@@ -52,7 +53,7 @@ export class ContractRegistry extends pulumi.ComponentResource {
       this.configMaps[service.name] = new kubernetes.core.v1.ConfigMap(
         `${name}-${service.name}-contract`,
         { metadata: { name: `${service.name}.contract`, namespace, labels }, data: { "contract.json": contract } },
-        { parent: this },
+        { parent: this, ...disposable },
       );
     }
     this.registerOutputs({});

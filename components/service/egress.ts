@@ -5,6 +5,7 @@ import { ExternalProtocol } from "../mesh/external-host";
 import { type ArgumentProblem, ifKnown } from "../shared/arguments";
 import type { StoreConnection } from "../shared/store-connection";
 import { type DeepInput, derived, type Plain } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { linkLocal, toDns } from "./network-policy";
 import { isIpv6, networksWithout } from "./networks";
 import { storeEgress } from "./stores";
@@ -110,7 +111,7 @@ export function createEgressPolicy(
         ]),
       },
     },
-    child,
+    { ...child, ...disposable },
   );
   return [policy];
 }

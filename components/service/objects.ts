@@ -4,6 +4,7 @@ import { runLabel, scaleToZeroAnnotation } from "../kubernetes/names";
 import { Bulkhead, priorityClassName, Protocol, tierPriorityClassName } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
 import { derived, isPending, picked, type Plain, unwrapped } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import { awaitedDeployment } from "../updates/deployment";
 import { withErrorHook } from "../updates/hooks";
 import { notAwaited } from "../updates/notices";
@@ -254,7 +255,7 @@ export function createRollout(service: ServiceObjects, deployment: kubernetes.ap
   new Rollout(
     `${name}-rollout`,
     { metadata: { ...metadata, annotations, ownerReferences }, spec },
-    { ...child, dependsOn: [deployment], retainOnDelete: true, ignoreChanges },
+    { ...child, ...disposable, dependsOn: [deployment], retainOnDelete: true, ignoreChanges },
   );
 }
 
@@ -272,7 +273,11 @@ export function createAutoscaler(service: ServiceObjects, deployment: pulumi.Res
   if (consumerLag !== undefined) {
     const spec = derived(scaling, (known) => unwrapped(consumerLag, (lag) => scaledObjectSpec(known, lag)));
     const annotations = derived(exceptions, (reasons) => idleAnnotation(replicas.min, reasons));
-    new ScaledObject(`${name}-scaled-object`, { metadata: { ...metadata, annotations }, spec }, options);
+    new ScaledObject(
+      `${name}-scaled-object`,
+      { metadata: { ...metadata, annotations }, spec },
+      { ...options, ...disposable },
+    );
   } else if (!service.isSingle) {
     new kubernetes.autoscaling.v2.HorizontalPodAutoscaler(
       `${name}-autoscaler`,
@@ -286,7 +291,7 @@ export function createAutoscaler(service: ServiceObjects, deployment: pulumi.Res
         },
         spec: derived(scaling, horizontalPodAutoscalerSpec),
       },
-      options,
+      { ...options, ...disposable },
     );
   }
 }
@@ -296,7 +301,11 @@ export function createDisruptionBudget({ name, selector, metadata, child, ...ser
   if (service.isSingle) return;
   const matchExpressions = [{ key: runLabel, operator: "DoesNotExist" }];
   const spec = { ...disruptionBudgetSpec(selector), selector: { matchLabels: selector, matchExpressions } };
-  new kubernetes.policy.v1.PodDisruptionBudget(`${name}-disruption-budget`, { metadata, spec }, child);
+  new kubernetes.policy.v1.PodDisruptionBudget(
+    `${name}-disruption-budget`,
+    { metadata, spec },
+    { ...child, ...disposable },
+  );
 }
 
 /** Who reaches its pods, and what they reach. */
@@ -317,7 +326,7 @@ export function createNetworkPolicy(service: ServiceObjects): kubernetes.network
   return new kubernetes.networking.v1.NetworkPolicy(
     `${name}-network-policy`,
     { metadata: { ...metadata, annotations: service.selecting }, spec },
-    child,
+    { ...child, ...disposable },
   );
 }
 

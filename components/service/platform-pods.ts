@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type { CustomResourceOptions, Input } from "@pulumi/pulumi";
 import { Sidecar } from "../mesh/istio";
+import { disposable } from "../shared/protection";
 import { disruptionBudgetSpec } from "./availability";
 
 /** What pods that the platform itself runs have in common. Its services have more: `workload.ts`. */
@@ -21,7 +22,11 @@ export const podAccount = (
 
 export function limitDisruption(name: string, metadata: Metadata, options: CustomResourceOptions): void {
   const spec = disruptionBudgetSpec(metadata.labels);
-  new kubernetes.policy.v1.PodDisruptionBudget(`${name}-disruption-budget`, { metadata, spec }, options);
+  new kubernetes.policy.v1.PodDisruptionBudget(
+    `${name}-disruption-budget`,
+    { metadata, spec },
+    { ...options, ...disposable },
+  );
 }
 
 /** Lets the pods accept and open these connections, and no others. */
@@ -32,7 +37,11 @@ export function limitConnections(
   options: CustomResourceOptions,
 ): void {
   const spec = { podSelector: { matchLabels: metadata.labels }, policyTypes: ["Ingress", "Egress"], ...rules };
-  new kubernetes.networking.v1.NetworkPolicy(`${name}-network-policy`, { metadata, spec }, options);
+  new kubernetes.networking.v1.NetworkPolicy(
+    `${name}-network-policy`,
+    { metadata, spec },
+    { ...options, ...disposable },
+  );
 }
 
 /** Lets the pods' proxies reach these hosts and the platform, and nothing else. */
@@ -52,5 +61,5 @@ export const onlyReaching = (
         outboundTrafficPolicy: { mode: "REGISTRY_ONLY" },
       },
     },
-    options,
+    { ...options, ...disposable },
   );

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { ArgumentProblem } from "../shared/arguments";
+import { disposable } from "../shared/protection";
 import { createVersion } from "../shared/secret-version";
 import type { Sources } from "./generations/sources";
 
@@ -42,7 +43,7 @@ export function secretParts(
     stringData: pulumi.secret(secretConfiguration),
   };
   const create = (options: pulumi.CustomResourceOptions) =>
-    new kubernetes.core.v1.Secret(`${name}-secrets`, inputs, options);
+    new kubernetes.core.v1.Secret(`${name}-secrets`, inputs, { ...options, ...disposable });
   const secretName = variables.length === 0 ? undefined : sources.create("Secret", "secrets", create);
   // The name of a copy changes with its values, and changes back with them.
   const changingInPlace = sources.copyOfSecret === undefined ? variables : [];

@@ -13,6 +13,7 @@ import { Bulkhead, priorityClassName, Protocol } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
 import { type DeepInput, derived, isPending, isPlain, unwrapped } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { disposable } from "../shared/protection";
 import { retriedIfFailed, withJobRecovery } from "../updates/job";
 import { withErrorHook } from "../updates/hooks";
 import { afterOldPods, lastSyncWave, type UpdatedService } from "./after-update";
@@ -133,7 +134,7 @@ export class ServiceJob extends pulumi.ComponentResource {
                 }),
             ),
           },
-          child,
+          { ...child, ...disposable },
         ),
         new ServiceTraffic(
           name,
@@ -201,7 +202,7 @@ export class ServiceJob extends pulumi.ComponentResource {
             jobTemplate: { metadata: { labels }, spec },
           },
         },
-        withErrorHook(name, ready),
+        withErrorHook(name, { ...ready, ...disposable }),
       );
     } else {
       // A Job can't be changed, so a new command needs a new Job with another name.
@@ -220,6 +221,7 @@ export class ServiceJob extends pulumi.ComponentResource {
         },
         withJobRecovery(runs, {
           ...ready,
+          ...disposable,
           // Otherwise a failed update would leave the old Job, and a rollback couldn't create one with its name.
           deleteBeforeReplace: true,
           ignoreChanges: args.runsOnce === true ? ["metadata", "spec"] : undefined,

@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { derived, isPending, isPlain, type Texts } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import type { SourceRole, Sources } from "./generations/sources";
 
 export const isSecret = (input: unknown): Promise<boolean> => pulumi.isSecret(pulumi.output(input));
@@ -38,7 +39,11 @@ export function secretOfTexts(
     const inputs = { metadata: { namespace, labels }, immutable: true, stringData };
     // The object's name begins with the resource's.
     const resourceName = name.toLowerCase().replace(/[^a-z0-9]+/g, "-");
-    return sources.create("Secret", role, (options) => new kubernetes.core.v1.Secret(resourceName, inputs, options));
+    return sources.create(
+      "Secret",
+      role,
+      (options) => new kubernetes.core.v1.Secret(resourceName, inputs, { ...options, ...disposable }),
+    );
   });
   return pulumi.output(created);
 }

@@ -1,5 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import { disposable, disposableByDefault } from "./protection";
 
 export interface ClusterSecretArgs {
   /** Name of an existing namespace. */
@@ -26,12 +27,12 @@ export class ClusterSecret extends pulumi.ComponentResource {
   readonly secret: kubernetes.core.v1.Secret;
 
   constructor(name: string, args: ClusterSecretArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:ClusterSecret", name, {}, options);
+    super("omega:index:ClusterSecret", name, {}, disposableByDefault(options));
     const { namespace, secretName, data } = args;
     this.secret = new kubernetes.core.v1.Secret(
       `${name}-secret`,
       { metadata: { name: secretName, namespace }, stringData: pulumi.secret(data) },
-      { parent: this },
+      { parent: this, ...disposable },
     );
     this.registerOutputs({});
   }

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { unknownIfMissing } from "./missing-values";
+import { disposable } from "./protection";
 
 /** Annotation of pods that read a store's password at their start. A new value restarts them. */
 export const credentialsAnnotation = "omega-platform/credentials";
@@ -22,7 +23,7 @@ export function createVersion(
     // The object's name begins with it.
     `${name}-version`.toLowerCase().replace(/[^a-z0-9]+/g, "-"),
     { metadata: { namespace, labels }, immutable: true, stringData: pulumi.secret({ digest }) },
-    options,
+    { ...options, ...disposable },
   );
 }
 

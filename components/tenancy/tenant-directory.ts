@@ -2,7 +2,7 @@ import { PlatformZone } from "../shared/platform-zone";
 import * as cloudflare from "@pulumi/cloudflare";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
-import { dataOptions, type ProtectionArgs } from "../shared/protection";
+import { dataOptions, disposable, type ProtectionArgs } from "../shared/protection";
 import { keyValueTitle } from "../shared/key-value-title";
 import { originlessRecord } from "../shared/originless-record";
 import { tierLimits } from "../gateway/rate-limits";
@@ -94,7 +94,7 @@ export class TenantDirectory extends pulumi.ComponentResource {
         new cloudflare.WorkersKv(
           `${name}-${keyName.replace(":", "-")}`,
           { accountId, namespaceId: namespace.id, keyName, value: unwrapped(values, (all) => all[keyName] ?? "") },
-          child,
+          { ...child, ...disposable },
         ),
     );
     if (domain !== undefined) this.makeHosts(name, domain, args.zone);
@@ -123,7 +123,7 @@ export class TenantDirectory extends pulumi.ComponentResource {
         validationMethod: "txt",
         validityDays: 90,
       },
-      { parent: this },
+      { parent: this, ...disposable },
     );
   }
 
@@ -139,7 +139,7 @@ export class TenantDirectory extends pulumi.ComponentResource {
     const origin = new cloudflare.CustomHostnameFallbackOrigin(
       `${name}-origin`,
       { zoneId: zone.id, origin: record.name },
-      { parent: this, dependsOn: [record] },
+      { parent: this, ...disposable, dependsOn: [record] },
     );
     for (const hostname of customDomains) {
       new cloudflare.CustomHostname(
@@ -156,7 +156,7 @@ export class TenantDirectory extends pulumi.ComponentResource {
             settings: { minTlsVersion: "1.2", tls13: "on", http2: "on" },
           },
         },
-        { parent: this, dependsOn: [origin] },
+        { parent: this, ...disposable, dependsOn: [origin] },
       );
     }
   }

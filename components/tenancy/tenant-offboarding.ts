@@ -10,6 +10,7 @@ import { applySteps, stepFiles } from "../database/migration";
 import { type ExportBucket, exportFiles, exportJob, waitForDatabase } from "./tenant-jobs";
 import { images } from "../shared/images";
 import { unknownIfMissing } from "../shared/missing-values";
+import { disposable, disposableByDefault } from "../shared/protection";
 
 export interface TenantOffboardingArgs {
   tenant: LeavingTenant;
@@ -39,7 +40,7 @@ export class TenantOffboarding extends pulumi.ComponentResource {
   readonly isDone: pulumi.Output<boolean>;
 
   constructor(name: string, args: TenantOffboardingArgs, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:TenantOffboarding", name, {}, options);
+    super("omega:index:TenantOffboarding", name, {}, disposableByDefault(options));
     assertNoProblems(`TenantOffboarding "${name}"`, offboardingProblems(args));
     const { tenant, keyspaces, administration, exportTo, deleteData = false } = args;
     const { namespace, run, env, volumes, volumeMounts, image } = administration;
@@ -83,7 +84,7 @@ export class TenantOffboarding extends pulumi.ComponentResource {
     return new kubernetes.core.v1.ConfigMap(
       `${name}-content`,
       { metadata: { name, namespace }, data },
-      { parent: this },
+      { parent: this, ...disposable },
     );
   }
 
@@ -98,7 +99,7 @@ export class TenantOffboarding extends pulumi.ComponentResource {
           egress: [{ ports: ports.map((port) => ({ port, protocol: "TCP" })) }],
         },
       },
-      { parent: this },
+      { parent: this, ...disposable },
     );
   }
 }

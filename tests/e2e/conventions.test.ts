@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { holdsData, isReplacedByUpdates } from "../components/conventions/protection";
 import { type Registered, registered, revealed, unknown } from "../components/conventions/run";
 import { Because, type Mark } from "../components/conventions/sample";
 import { components } from "../components/conventions/samples";
@@ -12,7 +13,6 @@ const secret: Mark = (value) => pulumi.secret(value) as never;
 
 const withInputs = (all: Registered[]) => Object.fromEntries(all.map(({ urn, inputs }) => [urn, revealed(inputs)]));
 const urnsOf = (all: Registered[]) => all.map(({ urn }) => urn);
-const unprotected = (all: Registered[]) => urnsOf(all.filter(({ protect }) => !protect));
 const outline = (all: Registered[]) =>
   JSON.stringify(
     all.map(({ urn, inputs, protect, retainOnDelete }) => [urn, inputs.metadata?.name, protect, retainOnDelete]),
@@ -37,7 +37,7 @@ describe.each(sampled)("%s", (name, { component, variants, others }) => {
     return baselines.get(variant)!;
   };
 
-  test("can be made twice, has children as properties, and `protect` reaches all children", async () => {
+  test("can be made twice, has children as properties, and `protect` reaches its data but stops no release", async () => {
     const made: object[] = [];
     for (const variant of variants) {
       const all = await registered(() => {
@@ -47,8 +47,13 @@ describe.each(sampled)("%s", (name, { component, variants, others }) => {
       expect(urnsOf(all).filter((urn, index, urns) => urn === urns[index - 1])).toEqual([]);
       const own = all.filter(({ urn }) => urn.startsWith(`omega:index:${name}$`));
       expect(own).not.toEqual([]);
-      // Only resources among its arguments are unprotected. This also finds a child without a parent.
-      expect(unprotected(all)).toEqual(unprotected(await registered(() => variant(plain))));
+      // Only resources among its arguments are elsewhere. This finds a child without a parent.
+      const isOwn = ({ urn }: Registered) =>
+        urn.startsWith(`omega:index:${name}$`) || urn.startsWith(`omega:index:${name}::`);
+      const elsewhere = (list: Registered[]) => urnsOf(list.filter((each) => !isOwn(each)));
+      expect(elsewhere(all)).toEqual(elsewhere(await registered(() => variant(plain))));
+      expect(urnsOf(own.filter((each) => holdsData(each) && !each.protect))).toEqual([]);
+      expect(urnsOf(own.filter(({ type, protect }) => isReplacedByUpdates(type) && protect))).toEqual([]);
     }
     // Pulumi's own fields begin with two underscores.
     const properties = made

@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { ignoringDisruptions } from "../../shared/jobs";
 import { restricted, undisturbed } from "../../service/pod";
 import { resourceRequirements } from "../../service/size";
+import { disposable } from "../../shared/protection";
 import { adminPort, dragonflyImage, dragonflyPodSecurity } from "./image";
 
 export interface CertificateReloadArgs {
@@ -73,7 +74,7 @@ export class CertificateReload extends pulumi.ComponentResource {
           },
         },
       },
-      child,
+      { ...child, ...disposable },
     );
     this.registerOutputs({});
   }

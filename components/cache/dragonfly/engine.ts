@@ -1,7 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { Certificate, type IssuerReference, serverCertificateSpec } from "../../certificates/certificates";
-import { dataOptions } from "../../shared/protection";
+import { dataOptions, disposable } from "../../shared/protection";
 import { recoveryAnnotations } from "../../data/recovery";
 import { Bulkhead, priorityClassName } from "../../mesh/bulkheads";
 import { TcpBoundary } from "../../mesh/tcp-boundary";
@@ -64,7 +64,7 @@ export class DragonflyEngine extends pulumi.ComponentResource {
     const secret = new kubernetes.core.v1.Secret(
       `${name}-server-password`,
       { metadata: { ...metadata, name: `${name}-password` }, stringData: { password } },
-      child,
+      { ...child, ...disposable },
     );
     const certificateSecretName = `${name}-certificate`;
     const certificate = new Certificate(
@@ -113,7 +113,7 @@ export class DragonflyEngine extends pulumi.ComponentResource {
         deleteBeforeReplace: true,
         // Its status doesn't say which generation it describes.
         hooks: {
-          afterUpdate: notAwaited(name, () => "The update doesn't wait for the cache's restart. To wait for it"),
+          afterUpdate: notAwaited(name, child, () => "The update doesn't wait for the cache's restart. To wait for it"),
         },
       },
     );
@@ -154,13 +154,13 @@ export class DragonflyEngine extends pulumi.ComponentResource {
           ],
         },
       },
-      child,
+      { ...child, ...disposable },
     );
 
     new CertificateReload(name, { namespace, pods, serviceAccountName: account.metadata.name }, child);
 
     if (monitoring !== undefined) {
-      new PodMonitor(`${name}-monitor`, { metadata, spec: cacheMonitorSpec(name) }, child);
+      new PodMonitor(`${name}-monitor`, { metadata, spec: cacheMonitorSpec(name) }, { ...child, ...disposable });
       new PrometheusRule(
         `${name}-alerts`,
         {
@@ -171,7 +171,7 @@ export class DragonflyEngine extends pulumi.ComponentResource {
             ),
           },
         },
-        child,
+        { ...child, ...disposable },
       );
     }
 
@@ -205,7 +205,7 @@ function restartForPassword(
   const first = new kubernetes.core.v1.ConfigMap(
     `${name}-first-password-version`,
     { metadata: { name: `${name}-first-password-version`, namespace }, data: { version } },
-    { ...child, ignoreChanges: ["data"] },
+    { ...child, ...disposable, ignoreChanges: ["data"] },
   );
   return derived({ version, first: first.data }, (known) =>
     known.version === known.first?.version ? undefined : { annotations: { [credentialsAnnotation]: known.version } },

@@ -1,6 +1,7 @@
 import * as aws from "@pulumi/aws";
 import type * as pulumi from "@pulumi/pulumi";
 import { derived, text } from "../../shared/inputs";
+import { disposable } from "../../shared/protection";
 
 interface AlarmArgs {
   clusterName: pulumi.Input<string>;
@@ -123,7 +124,7 @@ export function createAlarms(name: string, args: AlarmArgs, options: pulumi.Cust
         alarmActions: actions,
         okActions: actions,
       },
-      options,
+      { ...options, ...disposable },
     );
   }
   if (args.alarmTopicArn === undefined) return;

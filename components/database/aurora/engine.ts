@@ -24,6 +24,7 @@ import {
   withKnown,
 } from "../engine";
 import { derived } from "../../shared/inputs";
+import { disposable } from "../../shared/protection";
 
 export interface AuroraEngineArgs extends EngineArgs {
   connection: AuroraConnection;
@@ -85,7 +86,11 @@ export class AuroraEngine implements DatabaseEngineAccess {
     const group = withKnown(args, (known) =>
       alertGroup("omega-database", [drillAlert(name, known)], known.runbooksUrl),
     );
-    new PrometheusRule(`${name}-alerts`, { metadata: { name, namespace }, spec: { groups: [group] } }, options);
+    new PrometheusRule(
+      `${name}-alerts`,
+      { metadata: { name, namespace }, spec: { groups: [group] } },
+      { ...options, ...disposable },
+    );
   }
 
   accessOf({ service, keyspace }: Required<DatabaseClient>): ClientAccess {

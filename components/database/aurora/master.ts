@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { text } from "../../shared/inputs";
 import { unknownIfMissing } from "../../shared/missing-values";
 import { createPassword } from "../../shared/password";
+import { disposable } from "../../shared/protection";
 
 const username = "omega_admin";
 
@@ -47,7 +48,7 @@ export function masterCredentials(
     `${name}-master`,
     { secretId: secret.arn, secretString: pulumi.secret(pulumi.jsonStringify({ username, password })) },
     // A rotation writes a new version, which an update must not undo.
-    { ...options, ignoreChanges: ["secretString"] },
+    { ...options, ...disposable, ignoreChanges: ["secretString"] },
   );
   return { clusterArgs: { masterUsername: username, masterPassword: password }, secretArnOf: () => secret.arn };
 }

@@ -6,6 +6,7 @@ import { proxyPercent } from "./sizes";
 import { iamRole } from "../../foundation/iam-role";
 import { text } from "../../shared/inputs";
 import { unknownIfMissing } from "../../shared/missing-values";
+import { disposable } from "../../shared/protection";
 
 export interface DatabaseProxyArgs {
   /** Name of the proxy, unique in the account and region. */
@@ -54,7 +55,7 @@ export class DatabaseProxy extends pulumi.ComponentResource {
           Statement: [{ Effect: "Allow", Action: ["rds-db:connect"], Resource: [accounts] }],
         }),
       },
-      child,
+      { ...child, ...disposable },
     );
     const proxy = new aws.rds.Proxy(
       `${name}-proxy`,

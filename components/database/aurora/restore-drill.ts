@@ -8,6 +8,7 @@ import { jobPod } from "../jobs";
 import { databasesOf, partsOf, TenantIsolation, tenantIdentifier } from "../tenancy";
 import { derived } from "../../shared/inputs";
 import { unknownIfMissing } from "../../shared/missing-values";
+import { disposable } from "../../shared/protection";
 import type { AuroraConnection } from "./aurora-cluster";
 
 interface DrillArgs extends Pick<EngineArgs, "namespace" | "keyspaces" | "tenants" | "tenantIsolations"> {
@@ -67,7 +68,7 @@ export function restoreDrills(
           },
         },
       },
-      options,
+      { ...options, ...disposable },
     );
   });
 }

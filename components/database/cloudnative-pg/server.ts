@@ -5,7 +5,7 @@ import { Certificate, type IssuerReference, serverCertificateSpec } from "../../
 import { recoveryAnnotations } from "../../data/recovery";
 import { triggerAnnotation } from "../../kubernetes/trigger";
 import { PodMonitor, PrometheusRule } from "../../observability/prometheus-operator";
-import { dataOptions } from "../../shared/protection";
+import { dataOptions, disposable } from "../../shared/protection";
 import type { StoreEndpoint } from "../../shared/store-connection";
 import { cloudNativePgAlerts, monitorSpec } from "./alerts";
 import { backupSpec, objectStoreSpec, scheduledBackupSpec } from "./backups";
@@ -56,7 +56,7 @@ export class CloudNativePgServer {
     const wanted = { instances: instancesOf(args), size: text`${args.gibibytes}Gi` };
     this.cluster = this.createCluster(spec, [
       this.createCertificate(),
-      new kubernetes.networking.v1.NetworkPolicy(`${name}-network`, network, options),
+      new kubernetes.networking.v1.NetworkPolicy(`${name}-network`, network, { ...options, ...disposable }),
       ...(backups ? [this.createObjectStore(backups, credentials)] : []),
       this.jobs.run("prepare", { settings: wanted }),
     ]);
@@ -64,8 +64,12 @@ export class CloudNativePgServer {
     this.ready = this.jobs.run("ready", { content: spec, dependsOn: [this.cluster] });
     if (backups !== undefined) this.createBackups(backups, credentials);
     if (isMonitored) {
-      new PodMonitor(`${name}-monitor`, { metadata, spec: monitorSpec(name) }, after);
-      new PrometheusRule(`${name}-alerts`, { metadata, spec: { groups: withKnown(args, cloudNativePgAlerts) } }, after);
+      new PodMonitor(`${name}-monitor`, { metadata, spec: monitorSpec(name) }, { ...after, ...disposable });
+      new PrometheusRule(
+        `${name}-alerts`,
+        { metadata, spec: { groups: withKnown(args, cloudNativePgAlerts) } },
+        { ...after, ...disposable },
+      );
     }
   }
 
@@ -77,7 +81,11 @@ export class CloudNativePgServer {
     const dependsOn = databases.map((each) => {
       const metadata = { name: nameOf(each.database), namespace: args.namespace };
       const object = { apiVersion, kind: "Database", metadata, spec: databaseSpec(cluster, each) };
-      return new CustomResource(`${cluster}-${metadata.name}`, object, { ...options, dependsOn: [setup] });
+      return new CustomResource(`${cluster}-${metadata.name}`, object, {
+        ...options,
+        ...disposable,
+        dependsOn: [setup],
+      });
     });
     const settings = databases.map(({ database }) => nameOf(database));
     this.jobs.run("extensions", { settings, content: databases, dependsOn });
@@ -119,7 +127,11 @@ export class CloudNativePgServer {
     if (accessKeyId === undefined || secretAccessKey === undefined) return undefined;
     const metadata = { name: credentialsSecretName, namespace: this.args.namespace };
     const stringData = { [credentialKeys.accessKeyId]: accessKeyId, [credentialKeys.secretAccessKey]: secretAccessKey };
-    return new kubernetes.core.v1.Secret(`${this.name}-backup-credentials`, { metadata, stringData }, this.options);
+    return new kubernetes.core.v1.Secret(
+      `${this.name}-backup-credentials`,
+      { metadata, stringData },
+      { ...this.options, ...disposable },
+    );
   }
 
   /** WAL is of no use without a base backup of the same place and major version. A new key is tested by one too. */
@@ -144,7 +156,11 @@ export class CloudNativePgServer {
   private createShape(): pulumi.Output<string> {
     const { highAvailability, settings } = this.args;
     const keepers = { highAvailability: String(highAvailability), isRestored: String(settings.restore !== undefined) };
-    const { hex } = new random.RandomId(`${this.name}-shape`, { byteLength: 4, keepers }, this.options);
+    const { hex } = new random.RandomId(
+      `${this.name}-shape`,
+      { byteLength: 4, keepers },
+      { ...this.options, ...disposable },
+    );
     return hex.apply(() => JSON.stringify(keepers));
   }
 

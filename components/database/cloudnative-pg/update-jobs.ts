@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { images } from "../../shared/images";
 import { derived } from "../../shared/inputs";
+import { disposable } from "../../shared/protection";
 import { apiAccount, apiMount, apiVariables, apiVolume } from "../api-access";
 import { envOf, runJob } from "../jobs";
 import { bundlePrograms, programFile } from "../program-bundle";
@@ -54,8 +55,8 @@ export class UpdateJobs {
     const data = { [programFile]: bundlePrograms("cloudnative-pg") };
     this.needed = [
       ...apiAccount(name, namespace, rules, options),
-      new kubernetes.networking.v1.NetworkPolicy(`${name}-network`, network, options),
-      new kubernetes.core.v1.ConfigMap(name, { metadata, data }, options),
+      new kubernetes.networking.v1.NetworkPolicy(`${name}-network`, network, { ...options, ...disposable }),
+      new kubernetes.core.v1.ConfigMap(name, { metadata, data }, { ...options, ...disposable }),
     ];
   }
 

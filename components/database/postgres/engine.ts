@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { createPassword } from "../../shared/password";
+import { disposable } from "../../shared/protection";
 import type { StoreEndpoint } from "../../shared/store-connection";
 import { type ClientPassword, passwordVersion } from "../../shared/secret-version";
 import { administrationBy, type DatabaseAdministration } from "../administration";
@@ -114,7 +115,7 @@ export class PostgresEngine implements DatabaseEngineAccess {
         metadata: { name: `database-login-${service}`, namespace },
         stringData: { password, url: login.apply(databaseUrl), "jdbc-url": login.apply(jdbcUrlWithLogin) },
       },
-      this.options,
+      { ...this.options, ...disposable },
     );
     this.secretNames.set(service, secret.metadata.name);
     return { name, password, namespace, secret };
@@ -127,7 +128,7 @@ export class PostgresEngine implements DatabaseEngineAccess {
     const logins = new kubernetes.core.v1.Secret(
       `${name}-logins`,
       { metadata: { name, namespace }, stringData: verifiers },
-      this.options,
+      { ...this.options, ...disposable },
     );
     const path = this.writer.pods === undefined ? [allowJobEgress(name, namespace, this.writer, this.options)] : [];
     const mount = { name: "logins", mountPath: "/logins", readOnly: true };

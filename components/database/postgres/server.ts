@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { RecoveryObjectives } from "../../data/recovery";
+import { disposable } from "../../shared/protection";
 import type { StoreEndpoint } from "../../shared/store-connection";
 import type { AuthoritySource } from "../administration";
 import type { EngineArgs } from "../engine";
@@ -56,5 +57,5 @@ export const createAdminSecret = (
       type: "kubernetes.io/basic-auth",
       stringData: { username: adminUsername, password },
     },
-    options,
+    { ...options, ...disposable },
   );

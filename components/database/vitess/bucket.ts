@@ -3,6 +3,7 @@ import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { images } from "../../shared/images";
 import { ignoringDisruptions } from "../../shared/jobs";
+import { disposable } from "../../shared/protection";
 import { shellScript } from "../../shared/script-files";
 import type { BackupArgs } from "../backups";
 import { drillTimes } from "../drills";
@@ -101,6 +102,6 @@ export function backupPruning(
         },
       },
     },
-    options,
+    { ...options, ...disposable },
   );
 }

@@ -2,7 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { Certificate, serverCertificateSpec } from "../../certificates/certificates";
 import type { StoreEndpoint } from "../../shared/store-connection";
-import { dataOptions } from "../../shared/protection";
+import { dataOptions, disposable } from "../../shared/protection";
 import { recoveryAnnotations } from "../../data/recovery";
 import { Bulkhead } from "../../mesh/bulkheads";
 import { TcpBoundary } from "../../mesh/tcp-boundary";
@@ -125,7 +125,7 @@ export class VitessEngine implements DatabaseEngineAccess {
     const initScript = new kubernetes.core.v1.Secret(
       `${name}-init-script`,
       { metadata: { name: `${name}-init-script`, namespace }, stringData: { "init_db.sql": initDatabaseScript } },
-      options,
+      { ...options, ...disposable },
     );
     const certificateSecretName = `${name}-gateway-certificate`;
     const certificate = new Certificate(
@@ -141,7 +141,7 @@ export class VitessEngine implements DatabaseEngineAccess {
     const networkPolicy = new kubernetes.networking.v1.NetworkPolicy(
       `${name}-operator-network`,
       { metadata: { name: `${name}-operator`, namespace }, spec: operatorPolicySpec(name, args.operatorNamespace) },
-      options,
+      { ...options, ...disposable },
     );
     const backupStorageAccount = this.createBackupStorageAccount();
     const keyspaces = this.keyspacePlans();
@@ -220,7 +220,7 @@ export class VitessEngine implements DatabaseEngineAccess {
                   ...(access.queryRules === undefined ? {} : { [accessFiles.queryRules]: file(access.queryRules) }),
                 },
               },
-              options,
+              { ...options, ...disposable },
             );
             const { shards, reshardTo, reshardStep } = keyspace;
             return {
@@ -252,7 +252,7 @@ export class VitessEngine implements DatabaseEngineAccess {
       new kubernetes.policy.v1.PodDisruptionBudget(
         `${name}-${suffix}`,
         { metadata: { name: `${name}-${suffix}`, namespace }, spec },
-        options,
+        { ...options, ...disposable },
       );
     }
     // For clients without limits of their own. A service's limit is the size of its pool.
@@ -276,18 +276,18 @@ export class VitessEngine implements DatabaseEngineAccess {
           args.clientNamespaces,
         ),
       },
-      options,
+      { ...options, ...disposable },
     );
   }
 
   private createWatch(options: pulumi.CustomResourceOptions): void {
     const { name, args } = this;
     const metadata = { name, namespace: args.namespace };
-    new PodMonitor(`${name}-monitor`, { metadata, spec: monitorSpec(name) }, options);
+    new PodMonitor(`${name}-monitor`, { metadata, spec: monitorSpec(name) }, { ...options, ...disposable });
     new PrometheusRule(
       `${name}-alerts`,
       { metadata, spec: { groups: withKnown(args, (known) => vitessAlerts(name, known)) } },
-      options,
+      { ...options, ...disposable },
     );
   }
 }

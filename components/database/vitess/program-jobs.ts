@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { images } from "../../shared/images";
 import { derived } from "../../shared/inputs";
+import { disposable } from "../../shared/protection";
 import type { WithInputs } from "../engine";
 import { type DatabaseJob, envOf, initContainer } from "../jobs";
 import { bundlePrograms, programFile } from "../program-bundle";
@@ -31,7 +32,11 @@ export class ProgramJobs {
     this.configMapName = `${cluster}-programs`;
     const metadata = { name: this.configMapName, namespace: args.namespace };
     const data = { [programFile]: bundlePrograms("vitess") };
-    this.configMap = new kubernetes.core.v1.ConfigMap(this.configMapName, { metadata, data }, options);
+    this.configMap = new kubernetes.core.v1.ConfigMap(
+      this.configMapName,
+      { metadata, data },
+      { ...options, ...disposable },
+    );
   }
 
   /** For a program that needs only Node. */

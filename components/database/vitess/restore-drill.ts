@@ -17,6 +17,7 @@ import {
 } from "./scratch-tablet";
 import { type WithInputs, withKnown } from "../engine";
 import { derived } from "../../shared/inputs";
+import { disposable } from "../../shared/protection";
 
 /**
  * Restores the newest backup of each shard every week, also of tenants' databases, and compares its tables and rows with a live
@@ -48,7 +49,7 @@ export function restoreDrills(
         metadata: { name, namespace: args.namespace, annotations: { "pulumi.com/skipAwait": "true" } },
         spec: withKnown(args, scratchClaim),
       },
-      options,
+      { ...options, ...disposable },
     );
     new kubernetes.batch.v1.CronJob(
       name,
@@ -80,7 +81,7 @@ export function restoreDrills(
           },
         },
       },
-      options,
+      { ...options, ...disposable },
     );
   });
 }

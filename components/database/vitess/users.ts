@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { createPassword } from "../../shared/password";
+import { disposable } from "../../shared/protection";
 import { type ClientPassword, passwordVersion } from "../../shared/secret-version";
 import { type EngineArgs, usersOf, type WithInputs } from "../engine";
 import { userNames } from "./access";
@@ -29,7 +30,11 @@ export function createUsers(
     const passwordName = `${name}-password-${user.name}`;
     const password = createPassword(passwordName, 32, options);
     const metadata = { name: `database-${user.name}`, namespace: clientNamespaces[user.name] ?? clientsNamespace };
-    const secret = new kubernetes.core.v1.Secret(passwordName, { metadata, stringData: { password } }, options);
+    const secret = new kubernetes.core.v1.Secret(
+      passwordName,
+      { metadata, stringData: { password } },
+      { ...options, ...disposable },
+    );
     logins.set(user.name, { name: passwordName, password, namespace: metadata.namespace, secret });
     secretNames.set(user.name, secret.metadata.name);
     const keyspace = keyspaces.find((each) => each.name === user.keyspace);
@@ -44,7 +49,7 @@ export function createUsers(
   const ofGateways = new kubernetes.core.v1.Secret(
     `${name}-users`,
     { metadata: { name: `${name}-users`, namespace }, stringData: { [key]: pulumi.secret(users) } },
-    options,
+    { ...options, ...disposable },
   );
   const passwordVersions = new Map(
     [...logins].map(([service, login]) => [service, passwordVersion(login, [ofGateways], options)]),

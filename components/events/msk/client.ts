@@ -1,5 +1,6 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
+import { disposable } from "../../shared/protection";
 import { TriggerAuthentication } from "../trigger-authentication";
 
 export interface MskClientArgs {
@@ -18,7 +19,11 @@ export class MskClient extends pulumi.ComponentResource {
     const child = { parent: this };
     const metadata = { name: args.authentication, namespace: args.namespace };
     const data = { sasl: "oauthbearer", saslTokenProvider: "aws_msk_iam" };
-    const parameters = new kubernetes.core.v1.ConfigMap(`${name}-scaling`, { metadata, data }, child);
+    const parameters = new kubernetes.core.v1.ConfigMap(
+      `${name}-scaling`,
+      { metadata, data },
+      { ...child, ...disposable },
+    );
     this.triggerAuthentication = new TriggerAuthentication(
       `${name}-authentication`,
       {
@@ -32,7 +37,7 @@ export class MskClient extends pulumi.ComponentResource {
           })),
         },
       },
-      child,
+      { ...child, ...disposable },
     );
     this.registerOutputs({});
   }

@@ -7,6 +7,7 @@ import type { DeliveryRequest } from "../engine";
 import { TopicKind } from "../topics";
 import { mskArn } from "./access";
 import { iamRole } from "../../foundation/iam-role";
+import { disposable } from "../../shared/protection";
 
 export interface MskDeliveryArgs extends DeliveryRequest {
   clusterArn: pulumi.Input<string>;
@@ -85,7 +86,7 @@ export class MskDelivery extends pulumi.ComponentResource {
           })),
         }),
       },
-      child,
+      { ...child, ...disposable },
     );
     for (const { name: topic, kind, resource } of topics) {
       const { name: logStreamName } = new aws.cloudwatch.LogStream(

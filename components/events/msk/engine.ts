@@ -5,6 +5,7 @@ import { type AwsPlacement, placementFields } from "../../data/placement";
 import {
   dataOptions,
   deletableAnnotations,
+  disposable,
   keptForEverAnnotations,
   type ProtectionArgs,
 } from "../../shared/protection";
@@ -173,7 +174,13 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
     this.hosts = Array.from({ length: brokers.replicas }, (_, index) => nodes.apply((list) => hostOf(list, index)));
     if (readers.length > 0) {
       const policy = readersPolicy(this.clusterArn, readers);
-      this.access.push(new aws.msk.ClusterPolicy(`${name}-cluster-policy`, { clusterArn: cluster.arn, policy }, child));
+      this.access.push(
+        new aws.msk.ClusterPolicy(
+          `${name}-cluster-policy`,
+          { clusterArn: cluster.arn, policy },
+          { ...child, ...disposable },
+        ),
+      );
     }
     this.exporterRole = new PodRole(
       `${name}-exporter`,

@@ -10,6 +10,7 @@ import { limitDisruption, podAccount } from "../../service/platform-pods";
 import { exporterMonitorSpec } from "../monitoring";
 import { images } from "../../shared/images";
 import { text } from "../../shared/inputs";
+import { disposable } from "../../shared/protection";
 import { awaitedDeployment } from "../../updates/deployment";
 
 /** Also the name of its ServiceAccount, which has an IAM role. */
@@ -103,9 +104,9 @@ export class KafkaExporter extends pulumi.ComponentResource {
           ],
         },
       },
-      child,
+      { ...child, ...disposable },
     );
-    new PodMonitor(`${name}-monitor`, { metadata, spec: exporterMonitorSpec(selector) }, child);
+    new PodMonitor(`${name}-monitor`, { metadata, spec: exporterMonitorSpec(selector) }, { ...child, ...disposable });
     this.registerOutputs({});
   }
 }

@@ -5,6 +5,7 @@ import { createAlarm } from "../../foundation/alarm";
 import type { MirrorRequest } from "../engine";
 import { mskArn } from "./access";
 import { iamRole } from "../../foundation/iam-role";
+import { disposable } from "../../shared/protection";
 
 export interface MskReplicatorArgs extends MirrorRequest {
   clusterArn: pulumi.Input<string>;
@@ -50,7 +51,7 @@ export class MskReplicator extends pulumi.ComponentResource {
             })),
           }),
         },
-        child,
+        { ...child, ...disposable },
       );
       const replicatorName = `${source.region}-to-${region}`;
       const replicator = new aws.msk.Replicator(

@@ -6,6 +6,7 @@ import { toPlatform } from "../../service/network-policy";
 import { storeHost } from "../../shared/store-connection";
 import { storeAnnotations, storeEgress } from "../../service/stores";
 import { onlyReaching, podAccount } from "../../service/platform-pods";
+import { disposable, disposableByDefault } from "../../shared/protection";
 import type { Unstated } from "../../shared/results";
 import type { BusConnection, EventBus } from "../event-bus";
 import type { Subscription } from "../subscriptions";
@@ -45,7 +46,7 @@ export class EventOperator<Given = Unstated> extends pulumi.ComponentResource {
   readonly cronJob: kubernetes.batch.v1.CronJob | undefined;
 
   constructor(name: string, args: EventOperatorArgs<Given>, options?: pulumi.ComponentResourceOptions) {
-    super("omega:index:EventOperator", name, {}, options);
+    super("omega:index:EventOperator", name, {}, disposableByDefault(options));
     const { bus, namespace, subscriptions, image } = args;
     const isEmpty = subscriptions.length === 0;
     assertNoProblems(
@@ -70,7 +71,7 @@ export class EventOperator<Given = Unstated> extends pulumi.ComponentResource {
           egress: [...toPlatform, ...storeEgress([store])],
         },
       },
-      child,
+      { ...child, ...disposable },
     );
     const sidecar = onlyReaching(name, metadata, store.endpoints.map(storeHost), child);
     if (image !== undefined) {
@@ -96,7 +97,7 @@ export class EventOperator<Given = Unstated> extends pulumi.ComponentResource {
             },
           },
         },
-        { ...child, dependsOn: [policy, sidecar] },
+        { ...child, ...disposable, dependsOn: [policy, sidecar] },
       );
     }
     this.registerOutputs({});

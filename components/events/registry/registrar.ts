@@ -9,6 +9,7 @@ import { onlyReaching, podAccount } from "../../service/platform-pods";
 import { type Registrations, registrationScript } from "./registrations";
 import { registryName } from "./storage";
 import { images } from "../../shared/images";
+import { disposable, disposableByDefault } from "../../shared/protection";
 import { withJobRecovery } from "../../updates/job";
 
 export interface RegistrarArgs {
@@ -29,7 +30,7 @@ const deadlineSeconds = 600;
 /** Registers all schemas whenever they have changed. */
 export class Registrar extends pulumi.ComponentResource {
   constructor(name: string, args: RegistrarArgs, options: pulumi.ComponentResourceOptions) {
-    super("omega:index:Registrar", name, {}, options);
+    super("omega:index:Registrar", name, {}, disposableByDefault(options));
     const { namespace, bodies, url, host } = args;
     const script = registrationScript("/content");
     const digest = createHash("sha256")
@@ -40,7 +41,11 @@ export class Registrar extends pulumi.ComponentResource {
     const labels = { "app.kubernetes.io/name": args.name };
     const metadata = { name: args.name, namespace, labels };
     const account = podAccount(name, metadata, child);
-    const content = new kubernetes.core.v1.ConfigMap(`${name}-content`, { metadata, data: bodies }, child);
+    const content = new kubernetes.core.v1.ConfigMap(
+      `${name}-content`,
+      { metadata, data: bodies },
+      { ...child, ...disposable },
+    );
     const policy = new kubernetes.networking.v1.NetworkPolicy(
       `${name}-network-policy`,
       {
@@ -57,7 +62,7 @@ export class Registrar extends pulumi.ComponentResource {
           ],
         },
       },
-      child,
+      { ...child, ...disposable },
     );
     const sidecar = onlyReaching(name, metadata, [pulumi.interpolate`./${host}`], child);
     // A Job can't be changed, so other schemas need a new one.
@@ -108,7 +113,13 @@ export class Registrar extends pulumi.ComponentResource {
       },
       withJobRecovery(
         { namespace: metadata.namespace, prefix: args.name },
-        { ...child, ...jobOptions, dependsOn: [policy, sidecar], customTimeouts: { create: `${deadlineSeconds}s` } },
+        {
+          ...child,
+          ...jobOptions,
+          ...disposable,
+          dependsOn: [policy, sidecar],
+          customTimeouts: { create: `${deadlineSeconds}s` },
+        },
       ),
     );
     this.registerOutputs({});

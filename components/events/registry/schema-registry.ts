@@ -14,6 +14,7 @@ import { registrations } from "./registrations";
 import { registryName } from "./storage";
 import { images } from "../../shared/images";
 import type { WithLiterals } from "../../shared/literals";
+import { disposable } from "../../shared/protection";
 
 export interface SchemaRegistryArgs {
   /** Name of the services' namespace, which must be in the mesh. */
@@ -111,7 +112,7 @@ export class SchemaRegistry extends pulumi.ComponentResource {
           ],
         },
       },
-      { parent: this },
+      { parent: this, ...disposable },
     );
     this.url = pulumi.interpolate`http://${service.host}:8080`;
     new Registrar(

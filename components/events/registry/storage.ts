@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ConnectionValues, SecretVariable, StoreConnection } from "../../shared/store-connection";
-import { dataOptions, type ProtectionArgs } from "../../shared/protection";
+import { dataOptions, disposable, type ProtectionArgs } from "../../shared/protection";
 import { asResult, type Inferring, type Result, type Unstated } from "../../shared/results";
 import type { BusConnection, EventBus } from "../event-bus";
 import { clusterLabel, secretPrefix } from "../strimzi/cluster";
@@ -60,7 +60,7 @@ export class RegistryTopics<Given = Unstated> extends pulumi.ComponentResource {
           quotas: { producerByteRate: 2 ** 20, consumerByteRate: 10 * 2 ** 20 },
         },
       },
-      { parent: this },
+      { parent: this, ...disposable },
     );
     const { endpoints, connectionsPerReplica, authoritySecretName, environment } = bus.connectionOf({
       service: registryName,

@@ -6,6 +6,7 @@ import { type EventClientPlan, TopicRight } from "../event-plan";
 import { TriggerAuthentication } from "../trigger-authentication";
 import { type DeepInput, derived } from "../../shared/inputs";
 import { createPassword } from "../../shared/password";
+import { disposable } from "../../shared/protection";
 import { passwordVersion } from "../../shared/secret-version";
 import { clusterLabel, secretPrefix, whenReady } from "./cluster";
 import { type Acl, type AclOperation, KafkaUser } from "./resources";
@@ -55,7 +56,7 @@ export class StrimziClient extends pulumi.ComponentResource {
           quotas: derived(quotas, kafkaQuotas),
         },
       },
-      { ...child, dependsOn: password?.secrets ?? [] },
+      { ...child, ...disposable, dependsOn: password?.secrets ?? [] },
     );
     this.credentialsVersion = password && passwordVersion(password.ofClient, [this.user], child);
     this.createLogin = () => login(name, { ...args, secretName }, this.user, child);
@@ -77,7 +78,11 @@ function login(
 ): TriggerAuthentication {
   const metadata = { name: secretName, namespace };
   const data = { sasl: "scram_sha512", username: client.service };
-  const parameters = new kubernetes.core.v1.ConfigMap(`${name}-scaling`, { metadata, data }, child);
+  const parameters = new kubernetes.core.v1.ConfigMap(
+    `${name}-scaling`,
+    { metadata, data },
+    { ...child, ...disposable },
+  );
   return new TriggerAuthentication(
     `${name}-authentication`,
     {
@@ -90,7 +95,7 @@ function login(
         ],
       },
     },
-    { ...child, dependsOn: [user] },
+    { ...child, ...disposable, dependsOn: [user] },
   );
 }
 
@@ -108,7 +113,11 @@ function passwordIn(
 ) {
   const password = createPassword(`${name}-password`, 32, options);
   const createSecret = (suffix: string, metadata: kubernetes.types.input.meta.v1.ObjectMeta) =>
-    new kubernetes.core.v1.Secret(`${name}-password-${suffix}`, { metadata, stringData: { password } }, options);
+    new kubernetes.core.v1.Secret(
+      `${name}-password-${suffix}`,
+      { metadata, stringData: { password } },
+      { ...options, ...disposable },
+    );
   const ofOperator = createSecret("given", { name: given, namespace: usersNamespace });
   const secret = createSecret("own", { name: secretName, namespace });
   return {

@@ -1,7 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { Certificate, type IssuerReference, serverCertificateSpec } from "../../certificates/certificates";
-import { dataOptions, keptForEverAnnotations, type ProtectionArgs } from "../../shared/protection";
+import { dataOptions, disposable, keptForEverAnnotations, type ProtectionArgs } from "../../shared/protection";
 import { recoveryAnnotations, type RecoveryObjectives } from "../../data/recovery";
 import { charts } from "../../foundation/operators/charts";
 import { PodMonitor } from "../../observability/prometheus-operator";
@@ -128,7 +128,7 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
         },
         spec: {},
       },
-      child,
+      { ...child, ...disposable },
     );
     const peersOf = (clients: string[]) =>
       listenerPeers(clientsNamespace, clients, charts.keda.namespace, args.clientNamespaces);
@@ -147,7 +147,7 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
               return networkPolicySpecs(served)[caller];
             }),
           },
-          child,
+          { ...child, ...disposable },
         ),
     );
     this.kafka = new Kafka(
@@ -220,11 +220,11 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
 
   createMonitor(name: string, options: pulumi.ComponentResourceOptions): void {
     const metadata = { name: "kafka", namespace: this.args.namespace };
-    new PodMonitor(`${name}-monitor`, { metadata, spec: strimziMonitorSpec }, options);
+    new PodMonitor(`${name}-monitor`, { metadata, spec: strimziMonitorSpec }, { ...options, ...disposable });
     new PodMonitor(
       `${name}-operator-monitor`,
       { metadata: { ...metadata, name: "strimzi-operator" }, spec: strimziOperatorMonitorSpec },
-      options,
+      { ...options, ...disposable },
     );
   }
 

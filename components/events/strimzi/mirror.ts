@@ -4,6 +4,7 @@ import { resourceRequirements } from "../../service/size";
 import { type ClientQuotas, eventPorts, type MirrorRequest } from "../engine";
 import { type DeepInput, derived, isPending, picked, type Plain } from "../../shared/inputs";
 import { createPassword } from "../../shared/password";
+import { disposable } from "../../shared/protection";
 import { kafkaQuotas } from "./client";
 import { clusterLabel, heap, podTemplate, restrictedContainer, whenReady } from "./cluster";
 import { KafkaMirrorMaker2, type KafkaMirrorMaker2Args } from "./mirror-maker";
@@ -66,7 +67,7 @@ export class StrimziMirror extends pulumi.ComponentResource {
         new kubernetes.core.v1.Secret(
           `${name}-password-${isPending(each) ? whose : each}`,
           { metadata: { name: passwordSecretName, namespace: each }, stringData: { password } },
-          child,
+          { ...child, ...disposable },
         ),
     );
     const quotas = derived(picked(args, "quotas", "publishers"), (known) => mirrorQuotas({ ...known, sources }));
@@ -88,7 +89,7 @@ export class StrimziMirror extends pulumi.ComponentResource {
           quotas,
         },
       },
-      { ...child, dependsOn: passwords },
+      { ...child, ...disposable, dependsOn: passwords },
     );
     if (args.isRead) {
       new KafkaUser(
@@ -104,7 +105,7 @@ export class StrimziMirror extends pulumi.ComponentResource {
             quotas,
           },
         },
-        child,
+        { ...child, ...disposable },
       );
     }
     this.mirrorMaker = new KafkaMirrorMaker2(
@@ -129,7 +130,7 @@ export class StrimziMirror extends pulumi.ComponentResource {
           })),
         },
       },
-      child,
+      { ...child, ...disposable },
     );
     this.registerOutputs({});
   }

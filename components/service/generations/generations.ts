@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { copyAnnotation } from "../../kubernetes/copies";
+import { disposable } from "../../shared/protection";
 import { type StoredResources, storedResources } from "../../shared/stored-resources";
 import { hasEngine } from "../../updates/engine";
 import type { Source, SourceKind, SourceRole, Sources } from "./sources";
@@ -36,7 +37,7 @@ export function keepWith(service: pulumi.Resource, former: FormerObjects): void 
 }
 
 /** Old copies must be deleted, even if the service is protected or retained. */
-const disposable = { protect: false, retainOnDelete: false };
+const copyOptions = { ...disposable, retainOnDelete: false };
 
 /**
  * Gives each release of a service immutable copies of its ConfigMaps and Secrets. The originals keep their names, for patches and for
@@ -97,7 +98,7 @@ export class Generations {
       ({ kind, resourceName }) => !this.current.has(`${kind}/${resourceName}`),
     );
     for (const object of own.filter(isKept))
-      keep(object, { ...this.service.child, ...disposable, dependsOn: [account] });
+      keep(object, { ...this.service.child, ...copyOptions, dependsOn: [account] });
     const resources = await this.state;
     for (const former of this.formerObjects) {
       for (const object of former.find(resources).filter(isKept))
@@ -156,7 +157,7 @@ export class Generations {
     original: pulumi.Output<Original>,
   ): pulumi.Output<string> {
     const { name, metadata: ofService, child } = this.service;
-    const options = { ...child, ...disposable };
+    const options = { ...child, ...copyOptions };
     const copyName = original.apply(async (known) => {
       const { data, binaryData, stringData } = known;
       const { copies } = await this.history;

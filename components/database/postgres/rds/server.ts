@@ -7,6 +7,7 @@ import { createAdminSecret, type PostgresServer, type PostgresServerArgs } from 
 import type { RdsConnection } from "./rds-postgres";
 import type { WithInputs } from "../../engine";
 import { derived } from "../../../shared/inputs";
+import { disposable } from "../../../shared/protection";
 
 /** What an RDS instance needs in the cluster: a way through the mesh, its CA, and the administrator's password. */
 export function rdsServer(
@@ -23,7 +24,7 @@ export function rdsServer(
   const { metadata } = new kubernetes.core.v1.ConfigMap(
     own,
     { metadata: { name: own, namespace }, data: { "ca.crt": certificate } },
-    options,
+    { ...options, ...disposable },
   );
   return {
     writer,
