@@ -229,7 +229,9 @@ export class AuroraCluster<Given = Unstated> extends pulumi.ComponentResource {
         skipFinalSnapshot: false,
         // Otherwise a change waits for the maintenance window, and the update ends before it is done.
         applyImmediately: true,
-        finalSnapshotIdentifier: derived([clusterName, key.keyId], (known) => finalSnapshotName(...known)),
+        finalSnapshotIdentifier: derived([clusterName, unknownIfMissing(key.keyId)], (known) =>
+          finalSnapshotName(...known),
+        ),
         enabledCloudwatchLogsExports: ["postgresql"],
         performanceInsightsEnabled: true,
         performanceInsightsKmsKeyId: key.arn,

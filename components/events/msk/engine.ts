@@ -167,7 +167,7 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
     );
     this.clusterArn = unknownIfMissing(cluster.arn);
     this.securityGroupId = group.id;
-    this.source = { clusterArn: cluster.arn, subnetIds: placement.subnetIds, securityGroupIds: [group.id] };
+    this.source = { clusterArn: this.clusterArn, subnetIds: placement.subnetIds, securityGroupIds: [group.id] };
     this.bootstrapServers = unknownIfMissing(cluster.bootstrapBrokersSaslIam);
     const listed = aws.msk.getBrokerNodesOutput({ clusterArn: this.clusterArn }, child);
     const nodes = unknownIfMissing(listed.nodeInfoLists);
@@ -188,7 +188,7 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
         clusterName: placement.clusterName,
         namespace: args.namespace,
         serviceAccount: exporterName,
-        statements: observerStatements(cluster.arn),
+        statements: observerStatements(this.clusterArn),
       },
       child,
     );

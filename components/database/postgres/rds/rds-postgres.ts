@@ -22,6 +22,7 @@ import { postgresBounds, postgresDefaults, type PostgresSettings } from "../sett
 import { postgresSize } from "../sizes";
 import { type DeepInput, derived, field, type FieldInputs, text } from "../../../shared/inputs";
 import type { WithLiterals } from "../../../shared/literals";
+import { unknownIfMissing } from "../../../shared/missing-values";
 import { createPassword } from "../../../shared/password";
 import { createAlarms } from "./alarms";
 import { storagePerformance } from "./storage";
@@ -194,7 +195,9 @@ export class RdsPostgres extends pulumi.ComponentResource {
         deleteAutomatedBackups: forceDestroy(args) ?? false,
         deletionProtection: protectData,
         skipFinalSnapshot: false,
-        finalSnapshotIdentifier: derived([identifier, key.keyId], (known) => finalSnapshotName(...known)),
+        finalSnapshotIdentifier: derived([identifier, unknownIfMissing(key.keyId)], (known) =>
+          finalSnapshotName(...known),
+        ),
         // Otherwise a change waits for the maintenance window, and the update ends before it is done.
         applyImmediately: true,
         enabledCloudwatchLogsExports: ["postgresql"],
