@@ -49,7 +49,13 @@ function uniquelyNamed<Hook extends pulumi.ResourceHook | pulumi.ErrorHook>(
   options: pulumi.ResourceOptions,
   kind: "__pulumiResourceHook" | "__pulumiErrorHook",
   register: (name: string) => Hook,
-): Hook {
+): Hook;
+function uniquelyNamed(
+  name: string,
+  options: pulumi.ResourceOptions,
+  kind: string,
+  register: (name: string) => object,
+): object {
   const owner = hookOwner(options);
   const scope = owner ?? currentRun();
   const count = (hookCounts.get(scope) ?? 0) + 1;
@@ -57,13 +63,13 @@ function uniquelyNamed<Hook extends pulumi.ResourceHook | pulumi.ErrorHook>(
   if (owner === undefined) return register(`${name}-${count}`);
 
   // A hook's name can't be an Output, but the SDK reads it only after `__registered` has resolved.
-  const standIn = { [kind]: true } as unknown as Hook;
-  const registered = valuesOf<string>(owner.urn).then(async (urn) => {
+  const standIn: Record<string, unknown> = { [kind]: true };
+  standIn.__registered = valuesOf<string>(owner.urn).then((urn): unknown => {
     const hook = register(`${urn}/${name}-${count}`);
-    await Reflect.get(hook, "__registered");
     Object.assign(standIn, hook);
+    return standIn.__registered;
   });
-  return Object.assign(standIn, { __registered: registered });
+  return standIn;
 }
 
 // The engine calls hooks from outside the program's async context, where they couldn't log. So both kinds are bound to it.
