@@ -100,7 +100,7 @@ export const longParts: Record<string, LongPart> = {
       "a command, `package.json`, an export, how the pack is run, a template, an example, `provider/`, or `release.yml`",
     files: [
       ...["packages-commands", "examples", "policies-elsewhere", "packages", "packages-programs", "packages-projects"],
-      ...["plain-up", "remote-component", "build", "release"],
+      ...["plain-up", "remote-component", "remote-hooks", "build", "release"],
     ],
     tools: ["pulumi-language-nodejs", "pulumi-language-yaml", "node-20", "node-24", "pnpm"],
     nodeTools: builder,

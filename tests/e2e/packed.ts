@@ -58,3 +58,15 @@ export async function install(archive: string, folder: string): Promise<string> 
   }
   return folder;
 }
+
+/** Installs the provider for other languages. Returns `plugin` in this folder, from which the engine starts it. */
+export async function installPlugin(folder: string): Promise<string> {
+  const provider = await installed("provider", await pack(folder), join(folder, "provider"));
+  const plugin = join(folder, "plugin");
+  mkdirSync(plugin);
+  // As newer language hosts start the folder of a PulumiPlugin.yaml; the one that can be had here is too old to.
+  const runner = join(provider, "node_modules/@pulumi/pulumi/cmd/run-plugin/index.js");
+  const script = `#!/bin/sh\ncd '${provider}' && exec '${process.execPath}' '${runner}' '${provider}' "$@"\n`;
+  writeFileSync(join(plugin, "pulumi-resource-omega"), script, { mode: 0o700 });
+  return plugin;
+}

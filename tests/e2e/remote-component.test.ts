@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
 import { LiteralCli } from "./literal";
-import { installed, pack } from "./packed";
+import { installPlugin } from "./packed";
 import { TestRehearsal } from "./support";
 
 jest.setTimeout(900_000);
@@ -13,7 +13,6 @@ const folder = mkdtempSync(join(tmpdir(), "omega-remote-"));
 const program = join(folder, "program");
 /** What the engine starts; its folder is named in the program. */
 const plugin = join(folder, "plugin");
-const executable = join(plugin, "pulumi-resource-omega");
 let cli: LiteralCli;
 
 const zone = { id: "fedcba9876543210fedcba9876543210", name: "saas.example" };
@@ -40,12 +39,7 @@ interface State {
 }
 
 beforeAll(async () => {
-  const provider = await installed("provider", await pack(folder), join(folder, "provider"));
-  mkdirSync(plugin);
-  // As newer language hosts start the folder of a PulumiPlugin.yaml; the one that can be had here is too old to.
-  const runner = join(provider, "node_modules/@pulumi/pulumi/cmd/run-plugin/index.js");
-  const script = `#!/bin/sh\ncd '${provider}' && exec '${process.execPath}' '${runner}' '${provider}' "$@"\n`;
-  writeFileSync(executable, script, { mode: 0o700 });
+  await installPlugin(folder);
   cli = await LiteralCli.of(rehearsal, ["pulumi-language-yaml"]);
   mkdirSync(program);
   write([tenant]);
