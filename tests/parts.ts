@@ -41,6 +41,7 @@ export const longParts: Record<string, LongPart> = {
     covers: "how a program is run, planned or updated, the protection of data, jobs, previews, or `--manifests`",
     files: [
       ...["changes", "program-endings", "data-safety", "manifests", "workloads", "own-program", "environments"],
+      "classes",
       ...["small-stack", "previous-layout", "rewritten-stack-files", "encrypted-configuration", "one-reader"],
     ],
     tools: ["pulumi-language-nodejs"],
