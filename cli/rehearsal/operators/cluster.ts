@@ -71,6 +71,13 @@ export class OperatedCluster {
     await this.setStatus(object, { observedGeneration: object.metadata.generation, conditions });
   }
 
+  /** Says why an object can't become what is declared. */
+  async setNotReady(object: ClusterObject, reason: string, message: string): Promise<void> {
+    const lastTransitionTime = new Date().toISOString();
+    const conditions = [{ type: "Ready", status: "False", reason, message, lastTransitionTime }];
+    await this.setStatus(object, { observedGeneration: object.metadata.generation, conditions });
+  }
+
   async areReady(namespace: string, statefulSet: string): Promise<boolean> {
     const found = await this.find<ClusterObject<{ replicas: number }>>(
       "apps/v1",

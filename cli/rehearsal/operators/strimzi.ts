@@ -5,9 +5,9 @@ import type { Kafka } from "kafkajs";
 import { z } from "zod";
 import { writePrivateFile } from "../../shared/files";
 import { CertificateAuthority } from "../shared/certificates";
-import { type AdministratorConnection, setPasswords } from "./kafka/accounts";
+import { setPasswords } from "./kafka/accounts";
 import { administratorClient } from "./kafka/cluster";
-import { applyObjects, type DeclaredObject } from "./kafka/operators";
+import { type Administrator, applyObjects, deleteObjects } from "./kafka/operators";
 import { type Broker, brokerName, brokerProperties, javaOptions, propertiesOf } from "./kafka/properties";
 import {
   type ClusterObject,
@@ -65,9 +65,9 @@ export function administratorIn(folder: string): Kafka {
   return administratorClient(brokers, ssl);
 }
 
-interface Administrator {
-  client: Kafka;
-  connection: AdministratorConnection;
+interface ManagedKafka extends Administrator {
+  /** Topics and users that the brokers may have, by their UID. */
+  known: Map<string | undefined, ClusterObject>;
 }
 
 const ports = { replication: 9091, controller: 9090 };
@@ -77,10 +77,11 @@ const user = 1001;
 /**
  * In the place of Strimzi's operators, which are in no registry: starts brokers in pods for a Kafka object, and gives them the topics
  * and users that are declared. The names of Services, pods, Secrets and their labels are Strimzi's. Each broker is a controller too,
- * its data lives as long as its pod, and changes of what exists are refused.
+ * and its data lives as long as its pod. Topics and users follow their objects at once, also when that takes a right or a topic
+ * from a running pod. Of a changed Kafka object only the listener's peers are applied.
  */
 export class Strimzi {
-  private readonly administrators = new Map<string, Administrator>();
+  private readonly administrators = new Map<string, ManagedKafka>();
 
   /** @param folder gets the authority of the brokers' certificates */
   constructor(
@@ -153,6 +154,7 @@ export class Strimzi {
       this.administrators.set(name, {
         client: administratorIn(this.folder),
         connection: { host: first?.host ?? "", servername: first?.host ?? "", port: ports.replication, ...ssl },
+        known: new Map(),
       });
       this.log(`Kafka ${name}: ${brokers.length} brokers are starting`);
     }
@@ -163,25 +165,43 @@ export class Strimzi {
     this.log(`Kafka ${name}: ready`);
   }
 
-  /** What was declared since the last time, all at once. */
-  private async applyDeclared(kafka: ClusterObject, administrator: Administrator): Promise<void> {
+  /** What was declared, changed or deleted since the last time, all at once. */
+  private async applyDeclared(kafka: ClusterObject, managed: ManagedKafka): Promise<void> {
+    if (!isReady(kafka)) return;
     const { name } = kafka.metadata;
-    const { secretPrefix } = kafkaSpec.parse(kafka.spec).entityOperator.userOperator;
     const declared = [
       ...(await this.cluster.list(apiVersion, "KafkaTopic")),
-      ...(await this.cluster.list<UserSpec>(apiVersion, "KafkaUser")),
-    ].filter((object) => object.metadata.labels?.["strimzi.io/cluster"] === name && !isReady(object));
-    if (declared.length === 0 || !isReady(kafka)) return;
-    const changed = declared.find(({ status }) => status?.observedGeneration !== undefined);
-    if (changed !== undefined)
-      throw new Error(`${changed.kind} ${changed.metadata.name}: a change of it isn't rehearsed.`);
-    const users = declared.filter((object): object is ClusterObject<UserSpec> => object.kind === "KafkaUser");
+      ...(await this.cluster.list(apiVersion, "KafkaUser")),
+    ].filter((object) => object.metadata.labels?.["strimzi.io/cluster"] === name);
+    // Deletions come first, because a new object may have the name of a deleted one.
+    await this.applyDeletions(kafka, managed, declared);
+    for (const object of declared) managed.known.set(object.metadata.uid, object);
+    const changed = declared.filter(({ metadata, status }) => status?.observedGeneration !== metadata.generation);
+    if (changed.length > 0) await this.applyChanges(kafka, managed, changed);
+  }
+
+  private async applyDeletions(kafka: ClusterObject, managed: ManagedKafka, declared: ClusterObject[]): Promise<void> {
+    const present = new Set(declared.map(({ metadata }) => metadata.uid));
+    const deleted = [...managed.known.values()].filter(({ metadata }) => !present.has(metadata.uid));
+    if (deleted.length === 0) return;
+    await deleteObjects(managed, deleted);
+    for (const { metadata } of deleted) managed.known.delete(metadata.uid);
+    this.log(`Kafka ${kafka.metadata.name}: deleted ${namesOf(deleted)}`);
+  }
+
+  private async applyChanges(kafka: ClusterObject, managed: ManagedKafka, changed: ClusterObject[]): Promise<void> {
+    const { secretPrefix } = kafkaSpec.parse(kafka.spec).entityOperator.userOperator;
+    const users = changed.filter((object): object is ClusterObject<UserSpec> => object.kind === "KafkaUser");
     const passwords = new Map<string, string>();
     for (const each of users) passwords.set(each.metadata.name, await this.passwordOf(each, secretPrefix));
-    if (passwords.size > 0) await setPasswords(administrator.connection, passwords);
-    await applyObjects(administrator, declared as DeclaredObject[]);
-    for (const object of declared) await this.cluster.setReady(object);
-    this.log(`Kafka ${name}: ${declared.length - users.length} topics and ${users.length} users created`);
+    if (passwords.size > 0) await setPasswords(managed.connection, passwords);
+    const refusals = await applyObjects(managed, changed);
+    for (const object of changed) {
+      const refusal = object.kind === "KafkaTopic" ? refusals.get(object.metadata.name) : undefined;
+      if (refusal === undefined) await this.cluster.setReady(object);
+      else await this.cluster.setNotReady(object, "NotSupported", refusal);
+    }
+    this.log(`Kafka ${kafka.metadata.name}: reconciled ${namesOf(changed)}`);
   }
 
   /** The one that the user's object names, or one of its own in the Secret that its service reads. */
@@ -196,6 +216,9 @@ export class Strimzi {
     return password;
   }
 }
+
+const namesOf = (objects: readonly ClusterObject[]): string =>
+  objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`).join(", ");
 
 const podLabels = (name: string) => ({ "strimzi.io/cluster": name, "strimzi.io/name": `${name}-kafka` });
 

@@ -20,6 +20,7 @@ export interface Quotas {
 
 const scramSha512 = 2;
 const iterations = 4096;
+const resourceNotFound = 91;
 
 /** Creates users for SCRAM-SHA-512, or changes their passwords. */
 export async function setPasswords(
@@ -31,11 +32,23 @@ export async function setPasswords(
     const salted = pbkdf2Sync(password, salt, iterations, 64, "sha512");
     return structure(text(name), int8(scramSha512), int32(iterations), compactBytes(salt), compactBytes(salted));
   });
-  const answer = await ask(connection, { api: 51, version: 0, body: structure(array([]), array(users)) });
+  await alterPasswords(connection, structure(array([]), array(users)));
+}
+
+/** Nobody can sign in as these users afterwards. Their open connections stay. */
+export async function deletePasswords(connection: AdministratorConnection, names: readonly string[]): Promise<void> {
+  const users = names.map((name) => structure(text(name), int8(scramSha512)));
+  await alterPasswords(connection, structure(array(users), array([])));
+}
+
+async function alterPasswords(connection: AdministratorConnection, body: Buffer): Promise<void> {
+  const answer = await ask(connection, { api: 51, version: 0, body });
   answer.skip(4);
   answer.refuseErrors(() => {
     const user = answer.text();
-    return { what: `the password of ${user}`, ...answer.outcome() };
+    const { code, reason } = answer.outcome();
+    // A password that is to be deleted may be gone already.
+    return { what: `the password of ${user}`, code: code === resourceNotFound ? 0 : code, reason };
   });
 }
 

@@ -5,11 +5,12 @@ import {
   AclPermissionTypes,
   AclResourceTypes,
   type Admin,
+  ConfigResourceTypes,
   type Kafka,
   ResourcePatternTypes,
 } from "kafkajs";
 import { z } from "zod";
-import { type AdministratorConnection, setQuotas } from "./accounts";
+import { type AdministratorConnection, deletePasswords, setQuotas } from "./accounts";
 import { KafkaCluster } from "./cluster";
 
 /** Strict: a field that is not translated here is an error, so that nothing declared counts as tried that wasn't. */
@@ -137,37 +138,140 @@ export async function startStrimzi(
   return { cluster, passwords };
 }
 
-/** Creates topics, and gives users their rights and quotas. */
+/** Both ways to the brokers. */
+export interface Administrator {
+  client: Kafka;
+  connection: AdministratorConnection;
+}
+
+/**
+ * Creates or changes topics, and gives users exactly their rights and quotas. Other topics and users stay as they are.
+ *
+ * @returns why a topic can't become what is declared, by its name
+ */
 export async function applyObjects(
-  { client, connection }: { client: Kafka; connection: AdministratorConnection },
+  { client, connection }: Administrator,
+  objects: readonly DeclaredObject[],
+): Promise<Map<string, string>> {
+  const users = usersIn(objects);
+  const refusals = await withAdmin(client, async (admin) => {
+    await setRights(admin, [...users.keys()], rightsIn(objects));
+    return applyTopics(admin, topicsIn(objects));
+  });
+  if (users.size === 0) return refusals;
+  const quotas = new Map([...users].map(([name, user]) => [name, user.quotas ?? {}]));
+  await setQuotas(connection, quotas);
+  // Brokers learn of rights a moment after the controller has stored them. Until then they refuse the users.
+  await sleep(5_000);
+  return refusals;
+}
+
+/** Deletes topics with their records, and the rights, passwords and quotas of users. */
+export async function deleteObjects(
+  { client, connection }: Administrator,
   objects: readonly DeclaredObject[],
 ): Promise<void> {
+  const users = ofKind(objects, "KafkaUser").map(({ metadata }) => metadata.name);
+  const topics = ofKind(objects, "KafkaTopic").map(({ metadata }) => metadata.name);
+  await withAdmin(client, async (admin) => {
+    await setRights(admin, users, []);
+    await deleteTopics(admin, topics);
+  });
+  if (users.length === 0) return;
+  await deletePasswords(connection, users);
+  await setQuotas(connection, new Map(users.map((name) => [name, {}])));
+}
+
+/** Connects for the time of the work. */
+export async function withAdmin<Result>(client: Kafka, work: (admin: Admin) => Promise<Result>): Promise<Result> {
   const admin = client.admin();
   await admin.connect();
   try {
-    const topics = topicsIn(objects);
-    if (topics.size > 0) await createTopics(admin, topics);
-    const rights = rightsIn(objects);
-    if (rights.length > 0) await admin.createAcls({ acl: rights });
+    return await work(admin);
   } finally {
     await admin.disconnect();
   }
-  const quotas = [...usersIn(objects)].flatMap(([name, user]) =>
-    user.quotas === undefined ? [] : [[name, user.quotas] as const],
-  );
-  if (quotas.length > 0) await setQuotas(connection, new Map(quotas));
-  // Brokers learn of rights a moment after the controller has stored them. Until then they refuse the users.
-  if (usersIn(objects).size > 0) await sleep(5_000);
+}
+
+/** The rights of all users, as the brokers have them. */
+export async function rightsOnBrokers(admin: Admin): Promise<Right[]> {
+  const { resources } = await admin.describeAcls({
+    resourceType: AclResourceTypes.ANY,
+    resourcePatternType: ResourcePatternTypes.ANY,
+    operation: AclOperationTypes.ANY,
+    permissionType: AclPermissionTypes.ANY,
+  });
+  return resources.flatMap(({ acls, ...resource }) => acls.map((entry) => ({ ...resource, ...entry })));
+}
+
+/** Afterwards the users have these rights and no others. A right that stays is never interrupted. */
+async function setRights(admin: Admin, users: readonly string[], rights: Right[]): Promise<void> {
+  if (users.length === 0) return;
+  const principals = new Set(users.map((name) => `User:${name}`));
+  const declared = new Set(rights.map(keyOf));
+  const existing = await rightsOnBrokers(admin);
+  const revoked = existing.filter((right) => principals.has(right.principal) && !declared.has(keyOf(right)));
+  if (rights.length > 0) await admin.createAcls({ acl: rights });
+  if (revoked.length > 0) await admin.deleteAcls({ filters: revoked });
+}
+
+function keyOf(right: Right): string {
+  const { principal, host, resourceType, resourceName, resourcePatternType, operation, permissionType } = right;
+  return JSON.stringify([principal, host, resourceType, resourceName, resourcePatternType, operation, permissionType]);
+}
+
+/** @returns the reasons of refusals, by topic */
+async function applyTopics(admin: Admin, topics: Map<string, TopicSpec>): Promise<Map<string, string>> {
+  const refusals = new Map<string, string>();
+  if (topics.size === 0) return refusals;
+  const existing = new Set(await admin.listTopics());
+  const added = new Map([...topics].filter(([name]) => !existing.has(name)));
+  if (added.size > 0) await createTopics(admin, added);
+  for (const [name, spec] of topics) {
+    if (added.has(name)) continue;
+    const refusal = await changeTopic(admin, name, spec);
+    if (refusal !== undefined) refusals.set(name, refusal);
+  }
+  return refusals;
+}
+
+/** @returns the reason if it is refused */
+async function changeTopic(admin: Admin, name: string, spec: TopicSpec): Promise<string | undefined> {
+  const { topics } = await admin.fetchTopicMetadata({ topics: [name] });
+  const partitions = topics.flatMap((found) => found.partitions);
+  if (spec.partitions < partitions.length) return "Decreasing partitions not supported";
+  // Strimzi leaves that to Cruise Control, which doesn't run here.
+  if (spec.replicas !== partitions[0]?.replicas.length) return "A change of replicas isn't rehearsed";
+  // This request replaces the whole configuration, so a key that is left out gets its default again.
+  const resource = { type: ConfigResourceTypes.TOPIC, name, configEntries: entriesOf(spec) };
+  await admin.alterConfigs({ validateOnly: false, resources: [resource] });
+  if (spec.partitions > partitions.length) {
+    await admin.createPartitions({ topicPartitions: [{ topic: name, count: spec.partitions }] });
+  }
+  return undefined;
+}
+
+async function deleteTopics(admin: Admin, names: readonly string[]): Promise<void> {
+  if (names.length === 0) return;
+  const remaining = async (): Promise<string[]> => (await admin.listTopics()).filter((name) => names.includes(name));
+  const topics = await remaining();
+  if (topics.length > 0) await admin.deleteTopics({ topics });
+  // Otherwise a new topic of the same name would be taken for the old one.
+  while ((await remaining()).length > 0) await sleep(200);
+}
+
+function entriesOf({ config }: TopicSpec): { name: string; value: string }[] {
+  return Object.entries(config).map(([name, value]) => ({ name, value: String(value) }));
 }
 
 async function createTopics(admin: Admin, topics: Map<string, TopicSpec>): Promise<void> {
   await admin.createTopics({
     waitForLeaders: false,
-    topics: [...topics].map(([name, { partitions, replicas, config }]) => ({
+    topics: [...topics].map(([name, spec]) => ({
       topic: name,
-      numPartitions: partitions,
-      replicationFactor: replicas,
-      configEntries: Object.entries(config).map(([key, value]) => ({ name: key, value: String(value) })),
+      numPartitions: spec.partitions,
+      replicationFactor: spec.replicas,
+      configEntries: entriesOf(spec),
     })),
   });
   // A broker that hasn't heard of a new topic yet denies it, and the client's own wait takes that for an answer.
