@@ -266,6 +266,13 @@ export const longParts: Record<string, LongPart> = {
     nodeTools: [...toolsOfNodes, ...kafka, ...vitess, "redis-server"],
     isSerial: true,
   },
+  "update-order": {
+    covers:
+      "when routes, rights or network paths are granted or revoked, or Strimzi's emulator. Services change under traffic",
+    files: ["long/update-order", "kafka/changes"],
+    nodeTools: [...toolsOfNodes, ...kafka, "vtctldclient"],
+    isSerial: true,
+  },
   orders: {
     covers: "events, the outbox or sagas. The shop takes orders while pods and a broker are killed",
     files: ["long/shop"],
