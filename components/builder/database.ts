@@ -19,6 +19,7 @@ import { Bulkhead } from "../mesh/bulkheads";
 import { addressesWithout, linkLocal } from "../service/network-policy";
 import { ClusterSecret } from "../shared/cluster-secret";
 import { derived } from "../shared/inputs";
+import { disposable } from "../shared/protection";
 import type { StoreConnection } from "../shared/store-connection";
 import { type DatabaseModel, type DatabaseUser, namespacesElsewhere, storeClients } from "./model";
 import { criticalPriority } from "./operators";
@@ -158,7 +159,7 @@ function reachBucket(
     const to = [...addressesWithout(linkLocal), { namespaceSelector: {} }];
     const spec = { podSelector: {}, policyTypes: ["Egress"], egress: [{ to, ports: [{ port, protocol: "TCP" }] }] };
     const metadata = { name: `${name}-bucket`, namespace };
-    new kubernetes.networking.v1.NetworkPolicy(metadata.name, { metadata, spec }, { parent });
+    new kubernetes.networking.v1.NetworkPolicy(metadata.name, { metadata, spec }, { parent, ...disposable });
   }
   if (key === undefined) return vitess;
   const secretName = `${name}-bucket-key`;

@@ -90,12 +90,12 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
     this.writerEndpoint = asResult(access.writer);
     this.readerEndpoint = asResult(access.reader);
     this.administration = asResult(access.administration);
-    const { keyspaces, clients } = this.filled;
+    const { keyspaces, clients } = this.#filled;
     this.registerOutputs({
       writerHost: access.writer.host,
       readerHost: access.reader.host,
       // For the guards and the order of the next update.
-      layout: { shards: shardLayout(keyspaces), reshardings: reshardingsOf(this.filled, this) },
+      layout: { shards: shardLayout(keyspaces), reshardings: reshardingsOf(this.#filled, this) },
       accounts: clients.map(({ service, keyspace, consistency }) => ({ service, keyspace, consistency })),
     });
   }

@@ -4,6 +4,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { Gateway } from "../../gateway/gateway";
 import { allBackends, type GatewayRoute } from "../../gateway/routes";
+import { disposable } from "../../shared/protection";
 import { kindOf, listAt, type StoredResource, textAt } from "../../shared/stored-state";
 import type { History } from "../history/history";
 import type { RegionModel } from "../model";
@@ -76,7 +77,7 @@ export function detachFormerRoutes(
   return leaving.map(([, { name: resourceName, outputs }]) => {
     const metadata = { name: textAt(outputs, "metadata", "name"), namespace };
     const args = { apiVersion: "gateway.networking.k8s.io/v1", kind: "HTTPRoute", metadata, spec: { parentRefs: [] } };
-    const options = { parent: gateway, dependsOn: Object.values(gateway.routes), protect: false };
+    const options = { parent: gateway, dependsOn: Object.values(gateway.routes), ...disposable };
     new kubernetes.apiextensions.CustomResource(resourceName, args, options);
     return `HTTPRoute ${String(metadata.name)}, detached from the gateway`;
   });
