@@ -15,14 +15,14 @@ export function warnOfRelations({ inMesh, workloads }: RegionModel, reporter: Re
   const warnings: ArgumentProblem[] = [];
   const report = (found: pulumi.Input<ArgumentProblem[]>): void => {
     if (!isPending(found)) warnings.push(...found);
-    else derived(found, (known) => known.length > 0 && reporter.warn(known));
+    else void derived(found, (known) => known.length > 0 && reporter.warn(known));
   };
   workloads.forEach((workload, index) => {
     // A tier's pool has the settings of its service.
     if (workload.poolOf !== undefined) return;
     const at = `workloads[${index}]`;
     report(clusterHostWarnings(at, workload, reporter.callsKey));
-    unwrapped(workload.settings.configuration ?? {}, (variables) => {
+    void unwrapped(workload.settings.configuration ?? {}, (variables) => {
       for (const [variable, value] of Object.entries(variables)) {
         const undeclared = derived(value, (text) => undeclaredCallees(variable, String(text), workload, serving));
         const reasonOf = (name: string): string =>

@@ -47,7 +47,11 @@ export function mskSubscriptionsOf(resources: readonly Resource[]): MskSubscript
 const isLasting = (statement: Value): boolean => !textOf(at(statement, "Sid")).startsWith("KeptUntilNextUpdate");
 
 /** @param counts picks the statements. Default: all */
-export function allowedResources(policy: Resource, action: string, counts = (_: Value): boolean => true): Value[] {
+export function allowedResources(
+  policy: Resource,
+  action: string,
+  counts: (statement: Value) => boolean = () => true,
+): Value[] {
   return statementsIn(policy, "policy")
     .filter(counts)
     .flatMap((statement): Value[] => {
