@@ -115,7 +115,9 @@ export class RunningStack {
   private async observe(services: Services, update: () => Promise<Outcome>): Promise<ObservedUpdate> {
     const { kubectl } = await provideTools(["kubectl"]);
     const flags = ["--kubeconfig", this.paths.kubeconfig, "--namespace", stackName];
-    const watch = new PodWatch([kubectl, ...flags], await this.pods());
+    // Those of a failed release crash already.
+    const serving = (await this.pods()).filter(isReady);
+    const watch = new PodWatch([kubectl, ...flags], serving);
     const traffic = new Traffic(this.entrance(), paths);
     this.deployed = undefined;
     try {
