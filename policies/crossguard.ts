@@ -211,9 +211,9 @@ function toStack(resources: readonly PolicyResource[]): readonly ResourceUnderTe
   if (!isLatest) {
     const stack = withGivenNames(subjects, givenNames).map((each, index) => {
       // The engine sends these only with the whole stack.
-      const propertyDependencies = sourcesOf(resources[index]);
+      const further = { propertyDependencies: sourcesOf(resources[index]), provider: resources[index]?.provider?.urn };
       const declared = inputs.get(each.urn);
-      return { ...each, propertyDependencies, declared: declared && { ...declared, propertyDependencies } };
+      return { ...each, ...further, declared: declared && { ...declared, ...further } };
     });
     latest = { subjects, stack };
   }

@@ -11,6 +11,7 @@ import { MeshComponent } from "./member";
 import { present } from "./present";
 import { nameProblems, Relations } from "./relations";
 
+/** What a `Mesh` takes. */
 export interface MeshArgs extends Pick<MeshNamespaceArgs, "labels" | "imageRegistry"> {
   /** Namespace that is created for the services. Changing it replaces the stores, and with them their data. Default: the component's name. */
   namespace?: string;

@@ -71,6 +71,7 @@ function record(
     urn,
     parent,
     type: request.getType(),
+    provider: request.getProvider(),
     outputs: response.getObject()?.toJavaScript(),
     protect: declared.protect ?? resources.get(parent)?.protect,
     propertyDependencies,

@@ -6,6 +6,7 @@ export interface Stored {
   urn?: unknown;
   type?: unknown;
   parent?: unknown;
+  provider?: string;
   inputs?: unknown;
   outputs?: unknown;
   protect?: unknown;
@@ -113,12 +114,12 @@ function fromStates(states: readonly Stored[]): Omit<StackContent, "unchangedRes
 }
 
 function toResource(
-  { urn, type, protect, ignoreChanges, propertyDependencies }: Named,
+  { urn, type, protect, ignoreChanges, provider, propertyDependencies }: Named,
   given: unknown,
 ): ResourceUnderTest {
   const props = typeof given === "object" && given !== null ? { ...given } : {};
   const name = urn.split("::").slice(3).join("::");
-  return { type, name, urn, props, isProtected: protect === true, ignoreChanges, propertyDependencies };
+  return { type, name, urn, props, isProtected: protect === true, ignoreChanges, provider, propertyDependencies };
 }
 
 function originOf(state: Stored): Origin {

@@ -2,6 +2,7 @@ import type { Severity } from "@pulumi/policy";
 import { type Finding, isLater, later, type Resource, type Version } from "../resources/resource";
 import { append, isRecord, matchesPattern, toValue, unknown } from "../resources/values";
 import { workloadKindOf } from "../workload-kinds";
+import { withinClusters } from "./clusters";
 import {
   assertConfig,
   defaultsOf,
@@ -52,6 +53,8 @@ export interface ResourceUnderTest {
   declared?: ResourceUnderTest;
   /** Paths in the option `ignoreChanges`. */
   ignoreChanges?: readonly string[];
+  /** Anything that is the same for the resources of one provider instance, such as its URN. */
+  provider?: string;
   /** For each property the URNs of the resources that its value comes from. */
   propertyDependencies?: Record<string, readonly string[] | null>;
 }
@@ -132,7 +135,8 @@ export function definePolicy<C>({ settings: own, resource, stack, ...metadata }:
     ...(stack && {
       stack: (subjects, given, today, onExempt) => {
         const config = parse(given);
-        const findings = markingNewTypes(toResources(subjects), (all) => stack(all, config));
+        const rule = (resources: Resource[]): Finding[] => markingNewTypes(resources, (all) => stack(all, config));
+        const findings = withinClusters(toResources(subjects), rule);
         return toViolations(metadata, findings, config.exemptions, today, onExempt);
       },
     }),
@@ -175,6 +179,7 @@ export function toResource(subject: ResourceUnderTest): Resource {
     isProtected,
     declared,
     ignoreChanges: subject.ignoreChanges,
+    provider: subject.provider,
     propertyDependencies: subject.propertyDependencies,
   };
   converted.set(subject, resource);

@@ -11,6 +11,8 @@ export interface Resource {
   declared?: Resource;
   /** Paths in the option `ignoreChanges`. */
   ignoreChanges?: readonly string[];
+  /** Anything that is the same for the resources of one provider instance, such as its URN. */
+  provider?: string;
   /** For each property the URNs of the resources that its value comes from. */
   propertyDependencies?: Record<string, readonly string[] | null>;
 }

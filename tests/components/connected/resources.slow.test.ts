@@ -87,7 +87,7 @@ describe("meshes with the same names in several clusters", () => {
     both = await updateOf(regions("east", "west"));
   });
 
-  test("have the same objects in each cluster, and no open path", () => {
+  test("have the same objects in each cluster, and the findings of each cluster alone", async () => {
     const namesIn = (region: string) =>
       ["Deployment", "Cluster", "Kafka", "Dragonfly", "KafkaUser", "Namespace"].flatMap((kind) =>
         objectsOf(inCluster(both, region), kind).map(
@@ -96,7 +96,10 @@ describe("meshes with the same names in several clusters", () => {
       );
     expect(namesIn("east")).toEqual(expect.arrayContaining(["Deployment shop/api", "Cluster shop-data/data"]));
     expect(namesIn("west").sort()).toEqual(namesIn("east").sort());
-    expect(findingsOf(both.resources).filter((finding) => finding.startsWith("open-paths"))).toEqual([]);
+    const alone = [await updateOf(regions("east")), await updateOf(regions("west"))];
+    const policiesOf = ({ resources }: Update) => findingsOf(resources).map((finding) => finding.split(":")[0]);
+    expect(policiesOf(both).sort()).toEqual(alone.flatMap(policiesOf).sort());
+    expect(policiesOf(both)).not.toContain("open-paths");
   });
 
   test("keep their URNs when a mesh is added before them, removed or moved", async () => {

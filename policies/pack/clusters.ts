@@ -1,0 +1,38 @@
+/** A stack may have the same objects in several clusters. A rule that reads them as one cluster would find everything twice. */
+
+import { kindOf, namespaceOf, objectName, perList } from "../resources/kubernetes";
+import type { Finding, Resource } from "../resources/resource";
+import { textOf } from "../resources/values";
+
+/**
+ * The resources as each cluster has them. Empty for one cluster. Two providers may lead to the same cluster, so they count as two only
+ * if both have an object of the same kind and name.
+ */
+const byCluster = perList((resources): Resource[][] => {
+  const objects = resources.filter(({ type }) => type.startsWith("kubernetes:"));
+  if (new Set(objects.map(({ provider }) => provider)).size < 2) return [];
+  const firstProviders = new Map<string, string>();
+  const separate = new Set<string | undefined>();
+  for (const object of objects) {
+    const { provider = "" } = object;
+    const name = objectName(object);
+    if (typeof name !== "string") continue;
+    const identity = `${kindOf(object)} ${textOf(namespaceOf(object))}/${name}`;
+    const first = firstProviders.get(identity) ?? provider;
+    firstProviders.set(identity, first);
+    if (first !== provider) separate.add(first).add(provider);
+  }
+  const isIn = (cluster: string | undefined, { type, provider = "" }: Resource): boolean =>
+    !type.startsWith("kubernetes:") || provider === cluster || !separate.has(provider);
+  return [...separate].map((cluster) => resources.filter((resource) => isIn(cluster, resource)));
+});
+
+/** Runs a rule, and drops the findings that no single cluster has. It adds none, so a stack that passed goes on passing. */
+export function withinClusters(resources: Resource[], rule: (resources: Resource[]) => Finding[]): Finding[] {
+  const findings = rule(resources);
+  const clusters = findings.length === 0 ? [] : byCluster(resources);
+  if (clusters.length === 0) return findings;
+  const placeOf = ({ resource, path }: Finding): string => `${resource.urn} ${path}`;
+  const confirmed = new Set(clusters.flatMap((cluster) => rule(cluster)).map(placeOf));
+  return findings.filter((finding) => confirmed.has(placeOf(finding)));
+}
