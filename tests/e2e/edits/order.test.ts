@@ -83,7 +83,7 @@ describe.each(frontEnds)("a %s that 0.4.0 deployed", (frontEnd) => {
     const withCall = withService(sketch, "web", { calls: ["prices"] });
     await update({ ...withCall, services: [{ name: "prices", paths: ["/prices"] }, ...withCall.services] });
     const ready = await versionOf("deployment/prices");
-    expect(await versionOf("httproute/gateway-prices")).toBeGreaterThan(ready);
+    expect(await versionOf("httproute/gateway-prices-prices")).toBeGreaterThan(ready);
     const newest = ["get", "replicasets", "-l", "app.kubernetes.io/name=web", "--sort-by=.metadata.creationTimestamp"];
     const created = await project.kubectl(
       "-n",
