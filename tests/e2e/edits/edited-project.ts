@@ -55,6 +55,12 @@ export class EditedProject extends ProjectCopy {
   /** Everything that an update could change in the state, except the stack's own outputs. */
   state(): string[] {
     const resources = storedResources(rehearsalPaths(this.rehearsal), "dev").filter(({ custom }) => custom);
-    return resources.map(({ urn, id, inputs }) => JSON.stringify([urn, id, inputs])).sort();
+    // Pulumi encrypts each secret anew whenever it writes the state. The time of the last change stands for its value.
+    const withoutCiphertext = (key: string, value: unknown): unknown => (key === "ciphertext" ? undefined : value);
+    const lines = resources.map((resource) => {
+      const { urn, id, inputs } = resource;
+      return JSON.stringify([urn, id, Reflect.get(resource, "modified"), inputs], withoutCiphertext);
+    });
+    return lines.sort();
   }
 }
