@@ -55,7 +55,11 @@ export function sectionsOf(sketch: Sketch): Record<string, unknown> {
   const sections = {
     ...others,
     database: database && { ...ofDatabase, vitess },
-    events: events && { ...events, brokers: { size: "small", ...events.brokers } },
+    events: events && {
+      ...events,
+      namespace: `${sketch.namespace}-events`,
+      brokers: { size: "small", ...events.brokers },
+    },
     gateway: hasRoutes(sketch) ? { hosts, sources: ["internet"], size: "small" } : undefined,
     services: services.map((service) => ({
       ...settingsOf(service),

@@ -1,3 +1,4 @@
+import { ColumnType, type TableDefinition } from "../../../components/database/tables";
 import { type Sketch, withService } from "../../components/builder/front-ends";
 import { succeeded } from "../support";
 import { EditedProject, frontEnds } from "./edited-project";
@@ -5,9 +6,15 @@ import { EditedProject, frontEnds } from "./edited-project";
 jest.setTimeout(900_000);
 
 const orders = { name: "orders", events: ["order.*"], partitions: 24 };
+const table = (name: string): TableDefinition => ({
+  name,
+  columns: [{ name: "id", type: ColumnType.Identifier }],
+  primaryKey: ["id"],
+});
+const keyspace = { name: "app", shards: 2, tables: [table("books")] };
 const shop: Sketch = {
   namespace: "shop",
-  database: { engine: "vitess", folder: "first", keyspaces: [{ name: "app", shards: 2 }] },
+  database: { engine: "vitess", folder: "first", keyspaces: [keyspace] },
   events: { topics: [orders], brokers: { gibibytes: 20 } },
   cache: { gibibytes: 2, snapshots: {} },
   services: [
@@ -20,7 +27,7 @@ const strict: Sketch = { ...shop, allowDataRenames: false };
 
 const withKeyspace = (change: object, sketch = shop): Sketch => ({
   ...sketch,
-  database: { ...shop.database!, keyspaces: [{ name: "app", shards: 2, ...change }] },
+  database: { ...shop.database!, keyspaces: [{ ...keyspace, ...change }] },
 });
 const atStep = (reshardStep: string): Sketch => withKeyspace({ reshardTo: 4, reshardStep });
 const renamedKeyspace = (sketch: Sketch): Sketch =>
@@ -142,7 +149,7 @@ describe.each(frontEnds)("a %s that 0.4.0 deployed", (frontEnd) => {
     await expectRefusal(atStep("complete"), "needs a successful update with reshardStep: switch first");
     await succeeded(project.apply(atStep("switch")));
     await expectRefusal(withKeyspace({ shards: 4 }), "a resharding is under way");
-    const tables = [{ name: "notes", columns: [{ name: "id", type: "identifier" }], primaryKey: ["id"] }];
+    const tables = [...keyspace.tables, table("notes")];
     const withTable = withKeyspace({ reshardTo: 4, reshardStep: "complete", tables });
     await expectRefusal(withTable, "can't change during a resharding");
     await succeeded(project.apply(atStep("complete")));
