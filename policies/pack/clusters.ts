@@ -4,6 +4,13 @@ import { kindOf, namespaceOf, objectName, perList } from "../resources/kubernete
 import type { Finding, Resource } from "../resources/resource";
 import { textOf } from "../resources/values";
 
+/** States and plans have a text in `provider`, and CrossGuard has an object. The exported type leaves it out, so that it fits both. */
+export function providerOf(subject: object): string | undefined {
+  const provider: unknown = Reflect.get(subject, "provider");
+  const urn: unknown = typeof provider === "string" ? provider : Reflect.get(Object(provider), "urn");
+  return typeof urn === "string" ? urn : undefined;
+}
+
 /**
  * The resources as each cluster has them. Empty for one cluster. Two providers may lead to the same cluster, so they count as two only
  * if both have an object of the same kind and name.

@@ -116,7 +116,7 @@ function fromStates(states: readonly Stored[]): Omit<StackContent, "unchangedRes
 function toResource(
   { urn, type, protect, ignoreChanges, provider, propertyDependencies }: Named,
   given: unknown,
-): ResourceUnderTest {
+): ResourceUnderTest & Pick<Stored, "provider"> {
   const props = typeof given === "object" && given !== null ? { ...given } : {};
   const name = urn.split("::").slice(3).join("::");
   return { type, name, urn, props, isProtected: protect === true, ignoreChanges, provider, propertyDependencies };

@@ -2,7 +2,7 @@ import type { Severity } from "@pulumi/policy";
 import { type Finding, isLater, later, type Resource, type Version } from "../resources/resource";
 import { append, isRecord, matchesPattern, toValue, unknown } from "../resources/values";
 import { workloadKindOf } from "../workload-kinds";
-import { withinClusters } from "./clusters";
+import { providerOf, withinClusters } from "./clusters";
 import {
   assertConfig,
   defaultsOf,
@@ -53,8 +53,6 @@ export interface ResourceUnderTest {
   declared?: ResourceUnderTest;
   /** Paths in the option `ignoreChanges`. */
   ignoreChanges?: readonly string[];
-  /** Anything that is the same for the resources of one provider instance, such as its URN. */
-  provider?: string;
   /** For each property the URNs of the resources that its value comes from. */
   propertyDependencies?: Record<string, readonly string[] | null>;
 }
@@ -179,7 +177,7 @@ export function toResource(subject: ResourceUnderTest): Resource {
     isProtected,
     declared,
     ignoreChanges: subject.ignoreChanges,
-    provider: subject.provider,
+    provider: providerOf(subject),
     propertyDependencies: subject.propertyDependencies,
   };
   converted.set(subject, resource);
