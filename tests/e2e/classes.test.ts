@@ -55,7 +55,8 @@ test("--target of a Deployment releases only that service", async () => {
   ]);
 });
 
-test("`protect` lets a service give up its stores", async () => {
+test("`protect` lets a service give up its stores, in two updates", async () => {
+  expect(await succeeded(up("no uses"))).toContain("Run pulumi up again");
   await succeeded(up("no uses"));
   expect(rehearsal.kubectl("-n books get secret database-login-web --ignore-not-found")).toBe("");
 });
@@ -73,8 +74,8 @@ test("`protect` lets a new service use the stores", async () => {
   expect(imageOf("reports")).toMatch(/reports/);
 });
 
-test("`protect` refuses to delete a consumer's dead letters", async () => {
+test("`protect` refuses to remove a service", async () => {
   const { code, output } = await cli.run(project, "preview");
-  expect(output).toMatch(/KafkaTopic::\S*dead\S*" cannot be deleted/);
+  expect(output).toMatch(/::reports-\S*" cannot be deleted/);
   expect(code).not.toBe(0);
 });
