@@ -70,7 +70,8 @@ export function movedAccounts({ databases, workloads }: RegionModel, history: Hi
   );
   return databases.flatMap((database) =>
     database.users.flatMap(({ name, database: { keyspace } }) => {
-      const [from, to] = [before.get(name), placeOf(database, keyspace)];
+      const from = before.get(name);
+      const to = placeOf(database, keyspace);
       const index = workloads.findIndex((each) => each.name === name && each.job === undefined);
       if (from === undefined || from === to || index < 0) return [];
       const reason =

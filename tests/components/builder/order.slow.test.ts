@@ -73,7 +73,8 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
     "a swapped subscription keeps its rights for one update that the policies pass, if its topic %s",
     async (_, wanted) => {
       const sketch = swapped(shop, wanted);
-      const [update, fresh] = [await next(sketch), await sketchUpdate(frontEnd, sketch)];
+      const update = await next(sketch);
+      const fresh = await sketchUpdate(frontEnd, sketch);
       expect(textOf(update, userOf("mail"))).toMatch(/"refunds".*"orders"/);
       expect(update.warnings).toContain("the old rules of KafkaUser mail");
       expect(findingsOf(update.resources)).toEqual(findingsOf(fresh.resources));
@@ -124,7 +125,8 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
   ])(
     "%s keeps its stores and callees for one update that the policies pass, and the second is like a first",
     async (_, sketch) => {
-      const [update, fresh] = [await next(sketch), await sketchUpdate(frontEnd, sketch)];
+      const update = await next(sketch);
+      const fresh = await sketchUpdate(frontEnd, sketch);
       for (const name of [
         "stock-network-policy",
         "gateway-network-policy",
