@@ -213,6 +213,8 @@ function toResourceUnderTest({ type, name, urn, props, opts, provider }: Deliver
   const properties = withoutProxy(props);
   const before = known.get(properties);
   if (before?.isProtected === opts.protect) return before;
+  // The SDK's proxy would throw for a value that isn't known yet.
+  const version: unknown = provider && withoutProxy(provider.props).version;
   const subject = {
     type,
     name,
@@ -222,6 +224,7 @@ function toResourceUnderTest({ type, name, urn, props, opts, provider }: Deliver
     ignoreChanges: opts.ignoreChanges,
     parent: opts.parent || undefined,
     provider: provider?.urn,
+    providerVersion: typeof version === "string" ? version : undefined,
   };
   known.set(properties, subject);
   return subject;

@@ -26,6 +26,7 @@ export const guardedInstances = definePolicy<object>({
 const tokenRequirement: Requirement = [
   "metadataOptions.httpTokens",
   isOneOf("required"),
+  "so it may answer without a token, and a flaw in a web server can then reveal the credentials of its role",
   "so an attacker can get the role's credentials through a web server",
 ];
 

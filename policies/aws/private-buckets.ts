@@ -47,7 +47,7 @@ export const privateBuckets = definePolicy<object>({
             bucket,
             blocks,
             "BucketPublicAccessBlock",
-            publicReason,
+            unblockedReason,
             `${publicAccessBlocks.join(", ")}: true`,
           )),
       ...(keepsVersions(bucket) === false
@@ -62,6 +62,9 @@ export const privateBuckets = definePolicy<object>({
     ]);
   },
 });
+
+/** AWS blocks public access to new buckets by default. */
+const unblockedReason = "so only the defaults of AWS and of the account keep its files from becoming public";
 
 const publicReason = "so a policy or an ACL can make files public";
 
@@ -104,7 +107,9 @@ function checkCompanion(
   const own = at(bucket.props, "bucket") ?? unknown;
   const has: Answer = some(others.map(({ props }) => equal(at(props, "bucket"), own)));
   const fix = `add a ${name} for this bucket, with ${how}`;
-  return has === false ? [{ resource: bucket, path: "bucket", reason: `has no ${name}, ${why}`, fix }] : [];
+  const reason = `has no ${name}, ${why}`;
+  const formerReason = reason.replace(unblockedReason, publicReason);
+  return has === false ? [{ resource: bucket, path: "bucket", reason, formerReason, fix }] : [];
 }
 
 /** Whether the bucket's own properties turn versioning on. */

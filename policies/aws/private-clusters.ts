@@ -59,7 +59,12 @@ function allowsOnlyNamedNetworks(cluster: Resource): boolean {
 const endpointRequirements: Requirements = {
   [aws.eksCluster]: [
     // EKS opens it by default.
-    ["vpcConfig.endpointPublicAccess", isFalse, "so the internet can reach the API server"],
+    [
+      "vpcConfig.endpointPublicAccess",
+      isFalse,
+      "so the API server has a public address",
+      "so the internet can reach the API server",
+    ],
   ],
 };
 

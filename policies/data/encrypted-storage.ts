@@ -41,14 +41,13 @@ export const encryptedStorage = definePolicy<StorageConfig>({
     },
   },
   resource: (resource, { requireOwnKeys }) => [
-    ...checkStore(resource, requirements),
+    ...checkEncryption(resource, requireOwnKeys),
     // A read replica has the encryption of its source.
     ...ofKind([resource], stores.rdsInstance)
       .filter(({ props }) => isFilled(at(props, "replicateSourceDb")) === false)
       .flatMap((database) =>
         checkStore(database, { [stores.rdsInstance]: [["storageEncrypted", isTrue, unencryptedReason]] }),
       ),
-    ...(requireOwnKeys ? checkStore(resource, ownKeyRequirements) : []),
     ...ofKind([resource], stores.storageClass).flatMap(checkClass),
   ],
   // S3 always encrypts, by default with its own key.
@@ -68,6 +67,7 @@ export const encryptedStorage = definePolicy<StorageConfig>({
               resource,
               path: "bucket",
               reason: `has no BucketServerSideEncryptionConfiguration, ${sharedKeyReason}`,
+              formerReason: `has no BucketServerSideEncryptionConfiguration, ${formerKeyReason}`,
               fix: "add a BucketServerSideEncryptionConfiguration with a kmsMasterKeyId for this bucket",
             }))
         : []),
@@ -81,9 +81,21 @@ const changedInPlace = /^aws:(s3|sqs|kinesis|redshift|ec2\/launchTemplate)/;
 const checkStore = (store: Resource, wanted: Requirements): Finding[] =>
   checkRequirements(store, wanted, changedInPlace.test(store.type) ? undefined : replacementWarning);
 
+/** A store without encryption uses no key. Its fix names the key too, because adding that later would replace the store again. */
+function checkEncryption(store: Resource, requireOwnKeys: boolean): Finding[] {
+  const keys = requireOwnKeys ? ownKeyRequirements : {};
+  const unencrypted = checkStore(store, requirements);
+  if (unencrypted.length === 0) return checkStore(store, keys);
+  const [missingKey] = checkRequirements(store, keys);
+  if (missingKey === undefined) return unencrypted;
+  return checkRequirements(store, requirements, `${missingKey.fix}; ${replacementWarning}`);
+}
+
 const unencryptedReason = "so everybody with access to a disk or a snapshot can read the data";
 
-const sharedKeyReason = "so it uses the account's default key, which can't be revoked or monitored for only this store";
+const sharedKeyReason = "so it uses a key of AWS, which can't be revoked or monitored for only this store";
+
+const formerKeyReason = "so it uses the account's default key, which can't be revoked or monitored for only this store";
 
 const requirements: Requirements = {
   [stores.rdsCluster]: [["storageEncrypted", isTrue, unencryptedReason]],
@@ -114,12 +126,16 @@ const diskRequirements: Requirements = {
 const encryptionDefault = "applyServerSideEncryptionByDefault";
 
 const ownKeyRequirements: Requirements = {
-  [stores.rdsCluster]: [["kmsKeyId", isKmsKey, sharedKeyReason]],
-  [stores.elasticacheGroup]: [["kmsKeyId", isKmsKey, sharedKeyReason]],
-  [stores.elasticacheServerless]: [["kmsKeyId", isKmsKey, sharedKeyReason]],
-  [stores.mskCluster]: [["encryptionInfo.encryptionAtRestKmsKeyArn", isKmsKey, sharedKeyReason]],
-  [stores.bucketEncryption]: [[`rules[].${encryptionDefault}.kmsMasterKeyId`, isKmsKey, sharedKeyReason]],
-  [stores.bucketEncryptionV2]: [[`rules[].${encryptionDefault}.kmsMasterKeyId`, isKmsKey, sharedKeyReason]],
+  [stores.rdsCluster]: [["kmsKeyId", isKmsKey, sharedKeyReason, formerKeyReason]],
+  [stores.elasticacheGroup]: [["kmsKeyId", isKmsKey, sharedKeyReason, formerKeyReason]],
+  [stores.elasticacheServerless]: [["kmsKeyId", isKmsKey, sharedKeyReason, formerKeyReason]],
+  [stores.mskCluster]: [["encryptionInfo.encryptionAtRestKmsKeyArn", isKmsKey, sharedKeyReason, formerKeyReason]],
+  [stores.bucketEncryption]: [
+    [`rules[].${encryptionDefault}.kmsMasterKeyId`, isKmsKey, sharedKeyReason, formerKeyReason],
+  ],
+  [stores.bucketEncryptionV2]: [
+    [`rules[].${encryptionDefault}.kmsMasterKeyId`, isKmsKey, sharedKeyReason, formerKeyReason],
+  ],
 };
 
 /**

@@ -144,9 +144,11 @@ function holdsData(resource: Resource): boolean {
 }
 
 function checkProtection(resource: Resource): Finding[] {
-  const reason = "is off, so an update without this resource deletes the data";
+  // A provider may still refuse, as AWS does for a bucket with files.
+  const reason = "is off, so an update without this resource tries to delete it, with its data";
+  const formerReason = "is off, so an update without this resource deletes the data";
   const fix = withAlternative("set the option protect: true", deletableExplanation(resource));
-  return resource.isProtected === false ? [{ resource, path: "options.protect", reason, fix }] : [];
+  return resource.isProtected === false ? [{ resource, path: "options.protect", reason, formerReason, fix }] : [];
 }
 
 /** Whether the resource, its namespace or a topic's MSK cluster says why the data may be deleted. */

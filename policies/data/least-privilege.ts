@@ -47,7 +47,11 @@ export const leastPrivilege = definePolicy<object>({
 
 const unrestrictedReason = "so every client may do everything";
 
-const publicReason = "so the internet can reach it";
+/** Today's words, and the released ones. */
+const publicReasons = [
+  "so only its firewall rules and its network keep the internet out",
+  "so the internet can reach it",
+] as const;
 
 const requirements: Requirements = {
   [stores.kafka]: [
@@ -60,13 +64,13 @@ const requirements: Requirements = {
     ],
   ],
   [stores.mskCluster]: [
-    ["brokerNodeGroupInfo.connectivityInfo.publicAccess.type", isMissingOr(isOneOf("DISABLED")), publicReason],
+    ["brokerNodeGroupInfo.connectivityInfo.publicAccess.type", isMissingOr(isOneOf("DISABLED")), ...publicReasons],
   ],
-  [stores.rdsClusterInstance]: [["publiclyAccessible", isNotTrue, publicReason]],
-  [stores.rdsInstance]: [["publiclyAccessible", isNotTrue, publicReason]],
-  [stores.neptuneInstance]: [["publiclyAccessible", isNotTrue, publicReason]],
-  [stores.redshiftCluster]: [["publiclyAccessible", isNotTrue, publicReason]],
-  [stores.mqBroker]: [["publiclyAccessible", isNotTrue, publicReason]],
+  [stores.rdsClusterInstance]: [["publiclyAccessible", isNotTrue, ...publicReasons]],
+  [stores.rdsInstance]: [["publiclyAccessible", isNotTrue, ...publicReasons]],
+  [stores.neptuneInstance]: [["publiclyAccessible", isNotTrue, ...publicReasons]],
+  [stores.redshiftCluster]: [["publiclyAccessible", isNotTrue, ...publicReasons]],
+  [stores.mqBroker]: [["publiclyAccessible", isNotTrue, ...publicReasons]],
 };
 
 /** For each type the property with its resource policy. */

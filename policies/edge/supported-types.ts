@@ -1,4 +1,5 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { isMissing, isRecord } from "../resources/values";
 
 export const supportedTypes = definePolicy<object>({
   name: "supported-types",
@@ -31,8 +32,18 @@ export const supportedTypes = definePolicy<object>({
 /** Before version 6 the types that these replace were the only ones. */
 const addedInVersion6 = ["DnsRecord", "ManagedTransforms"];
 
-/** Only a default provider has its version in its name. */
-const hasOlderProvider = ({ provider = "" }: Resource): boolean => /:cloudflare::default_[1-5]_\d/.test(provider);
+/** A default provider has its version in its name too. Without any version, the inputs may tell. */
+function hasOlderProvider(resource: Resource): boolean {
+  const { provider = "", providerVersion = "" } = resource;
+  const major = /^v?(\d+)\./.exec(providerVersion)?.[1] ?? /:cloudflare::default_(\d+)_\d/.exec(provider)?.[1];
+  return major === undefined ? isOlderRecord(resource) : Number(major) < 6;
+}
+
+/** Version 6 has neither `value` nor `allowOverwrite`, and requires `ttl`. */
+function isOlderRecord({ type, props }: Resource): boolean {
+  if (!type.endsWith(":Record") || !isRecord(props)) return false;
+  return !isMissing(props.value) || !isMissing(props.allowOverwrite) || isMissing(props.ttl);
+}
 
 /** Types that @pulumi/cloudflare 6 or Cloudflare has deprecated, with their replacements. Types only for Zero Trust aren't included. */
 const replacements: Record<string, string> = {

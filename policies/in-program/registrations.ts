@@ -96,6 +96,7 @@ function stateOf(
     parent,
     type: request.getType(),
     provider: request.getProvider(),
+    providerVersion: request.getVersion() || undefined,
     protect: declared.protect ?? resources.get(parent)?.protect,
     propertyDependencies,
   };

@@ -20,7 +20,7 @@ export function fixFor({ resource, path, needsObject, chartFix }: Finding, fix: 
   const isFixed = ifFixed(resource, path) !== undefined;
   if (isFixed && chartFix !== undefined) return `change the values of the Helm release ${release.name}: ${chartFix}`;
   if (isFixed)
-    return `the chart of ${release.name} has no value for this field, so take another way or another version: ${fix}`;
+    return `by the values of the Helm release ${release.name}, or in another way, because its templates seem to have no value for this field: ${fix}`;
   return `change the values of the Helm release ${release.name}. In what ${release.template ?? "its chart"} renders, ${fix}`;
 }
 

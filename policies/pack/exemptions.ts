@@ -56,7 +56,7 @@ export function describeExempt(exempt: readonly Exempt[]): string[] {
 }
 
 const editableHint =
-  "They have no value for it, need it, or would gain little. If you can edit a chart, list its release in pack.helm.editable.";
+  "They seem to have no value for it, to need it, or to gain little. If you can edit a chart, list its release in pack.helm.editable.";
 
 function byPolicy(exempt: readonly Exempt[]): string {
   const names = [...new Set(exempt.map(({ policy }) => policy))].sort();

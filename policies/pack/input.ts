@@ -7,6 +7,8 @@ export interface Stored {
   type?: unknown;
   parent?: unknown;
   provider?: string;
+  /** Only a running program has it: the option `version`, or else the version of the resource's SDK. */
+  providerVersion?: string;
   inputs?: unknown;
   outputs?: unknown;
   protect?: unknown;
@@ -103,7 +105,8 @@ const isNamed = (state: Stored | null): state is Named =>
 function fromStates(states: readonly Stored[]): Omit<StackContent, "unchangedResources"> {
   const kept = states.filter(isNamed).filter((state) => state.delete !== true);
   // A replaced resource has several steps.
-  const all = [...new Map(kept.map((state) => [state.urn, state])).values()];
+  const byUrn = new Map(kept.map((state) => [state.urn, state]));
+  const all = [...byUrn.values()].map((state) => ({ ...state, providerVersion: providerVersionOf(state, byUrn) }));
   const managed = all.filter(({ external }) => external !== true);
   return {
     inputs: managed.map((state) => toResource(state, withPlaintexts(state.inputs))),
@@ -113,8 +116,14 @@ function fromStates(states: readonly Stored[]): Omit<StackContent, "unchangedRes
   };
 }
 
+/** A state names its provider as `<urn>::<id>`. The engine writes a provider's version into its inputs. */
+function providerVersionOf(state: Stored, byUrn: ReadonlyMap<string, Stored>): string | undefined {
+  const provider = byUrn.get(textIn(state, "provider")?.replace(/::[^:]*$/, "") ?? "");
+  return textIn(provider?.inputs, "version") ?? state.providerVersion;
+}
+
 function toResource(state: Named, given: unknown): ResourceUnderTest & Pick<Stored, "provider"> {
-  const { urn, type, protect, ignoreChanges, provider, propertyDependencies } = state;
+  const { urn, type, protect, ignoreChanges, provider, providerVersion, propertyDependencies } = state;
   const props = typeof given === "object" && given !== null ? { ...given } : {};
   const name = urn.split("::").slice(3).join("::");
   const parent = textIn(state, "parent");
@@ -126,6 +135,7 @@ function toResource(state: Named, given: unknown): ResourceUnderTest & Pick<Stor
     isProtected: protect === true,
     ignoreChanges,
     provider,
+    providerVersion,
     propertyDependencies,
     parent,
   };

@@ -69,6 +69,8 @@ export interface ResourceUnderTest {
   propertyDependencies?: Record<string, readonly string[] | null>;
   /** Its parent, or that one's URN. A chart or another component whose children are known has no row of its own. */
   parent?: string | { urn: string };
+  /** The version of its provider's plug-in. Leave it out if you don't know. */
+  providerVersion?: string;
   /** Whether all that it creates is among the resources, e.g. the rendered objects of a Helm release. */
   isOpened?: boolean;
   /** Why what it creates isn't among the resources, in a few words for its row. */
@@ -233,6 +235,7 @@ export function toResource(subject: ResourceUnderTest): Resource {
     declared,
     ignoreChanges: subject.ignoreChanges,
     provider: providerOf(subject),
+    providerVersion: subject.providerVersion,
     propertyDependencies: subject.propertyDependencies,
     parent: typeof subject.parent === "object" ? subject.parent?.urn : subject.parent,
     isOpened: subject.isOpened,

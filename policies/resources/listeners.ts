@@ -141,7 +141,11 @@ function checkIngress(resource: Resource): Finding[] {
   const hasOther = some(certificateAnnotations.map((name) => present(at(annotations, name))));
   if (tls === unknown || hasOther !== false || isInternal(resource, annotations) !== false) return [];
   const fix = "set spec.tls to a secretName and the hosts of its certificate";
-  if (empty(tls) === true) return [{ resource, path: "spec.tls", reason: `is not set, ${plainTextReason}`, fix }];
+  const because = (fact: string): Pick<Finding, "reason" | "formerReason"> => ({
+    reason: `${fact}, ${plainTextReason}, unless its controller or a proxy adds TLS`,
+    formerReason: `${fact}, ${plainTextReason}`,
+  });
+  if (empty(tls) === true) return [{ resource, path: "spec.tls", ...because("is not set"), fix }];
   const covered = list(tls).flatMap((each): Value[] =>
     isMissing(at(each, "hosts")) ? [unknown] : list(at(each, "hosts")),
   );
@@ -150,9 +154,9 @@ function checkIngress(resource: Resource): Finding[] {
     const host = at(rule, "host");
     const isCovered =
       typeof host !== "string" || covered.includes(host) || covered.includes(host.replace(/^[^.]+/, "*"));
-    const reason = `is ${textOf(host)}, which isn't in spec.tls, ${plainTextReason}`;
+    const reasons = because(`is ${textOf(host)}, which isn't in spec.tls`);
     const fix = "add it to the hosts of spec.tls";
-    return isCovered ? [] : [{ resource, path: `spec.rules[${index}].host`, reason, fix }];
+    return isCovered ? [] : [{ resource, path: `spec.rules[${index}].host`, ...reasons, fix }];
   });
 }
 

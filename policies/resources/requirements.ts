@@ -5,8 +5,9 @@ import { type Answer, at, empty, isMissing, list, numberOf, stepsOf, textOf, unk
 /**
  * A requirement for a property: its path, a condition, and the reason, which follows the current value in the message ("is not set, so …").
  * `spec.cells[].name` means the name of every cell. Quote a key that has dots: `spec.config["a.b"]`.
+ * A reason that was released in other words has those last, because baselines store their hash.
  */
-export type Requirement = [path: string, fits: Expectation, why: string];
+export type Requirement = [path: string, fits: Expectation, why: string, formerWhy?: string];
 
 /** A condition for a value, and the fix for a property that doesn't meet it. */
 export interface Expectation {
@@ -19,13 +20,14 @@ export type Requirements = Record<string, readonly Requirement[]>;
 
 /** Reports the properties that don't meet their requirements. Unknown values aren't reported. */
 export function checkRequirements(resource: Resource, requirements: Requirements, alternative?: string): Finding[] {
-  return (entryForKind(requirements, resource) ?? []).flatMap(([path, fits, why]) =>
+  return (entryForKind(requirements, resource) ?? []).flatMap(([path, fits, why, formerWhy]) =>
     valuesAt(resource.props, path)
       .filter(({ value }) => value !== unknown && !fits(value))
       .map((place) => ({
         resource,
         path: place.path,
         reason: `${describeValue(place.value)}, ${why}`,
+        formerReason: formerWhy && `${describeValue(place.value)}, ${formerWhy}`,
         fix: withAlternative(fits.fix(place.path), alternative),
         // The reason says only that it is set.
         extent: Array.isArray(place.value) && isSet(place.value) ? place.value : undefined,

@@ -14,6 +14,8 @@ export interface Resource {
   ignoreChanges?: readonly string[];
   /** Anything that is the same for the resources of one provider instance, such as its URN. */
   provider?: string;
+  /** The version of its provider's plug-in. */
+  providerVersion?: string;
   /** For each property the URNs of the resources that its value comes from. */
   propertyDependencies?: Record<string, readonly string[] | null>;
   /** The URN of its parent. */
@@ -73,8 +75,10 @@ export interface FindingGroup {
   /** Identifies the group within its resource. */
   path: string;
   /** The reason and the fix for two or more of its findings. */
-  sumUp: (findings: readonly Finding[]) => { reason: string; fix?: string };
+  sumUp: (findings: readonly Finding[]) => Summary;
 }
+
+export type Summary = Pick<Finding, "reason" | "fix" | "chartFix">;
 
 /** The versions of the pack that added checks, oldest first. */
 export const versions = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"] as const;

@@ -1,4 +1,4 @@
-/** A second replica of a database would corrupt its disk, or answer with other data. So no fix may ask for one. */
+/** A second replica of a store may corrupt its disk, or answer with other data. The pack can't see whether it replicates, so no fix just asks for one. */
 
 import { isDataVolume } from "./data-volumes";
 import { kindOf } from "./kubernetes";
@@ -117,4 +117,4 @@ export function taskHoldsData(props: Value, containers: readonly Value[]): boole
 }
 
 export const storeFix =
-  "don't just add a replica, which would corrupt or split its data: move the data to a managed store, or to an operator that replicates it";
+  "don't just add a replica, which is safe only if the program replicates its data or can share it: set that up first, or move the data to a managed store or an operator";

@@ -46,8 +46,10 @@ function checkRanges(resource: Resource): Finding[] {
       const isAnnotated = empty(ranges) === true;
       const ports = list(at(resource.props, "spec", "ports")).map((port) => at(port, "port"));
       if (isAnnotated && isMissing(annotated)) {
-        const reason = "is not set, so everybody can reach it and bypass the edge";
-        return [{ resource, path, reason, evidence: ports }];
+        const reason =
+          "is not set, so it accepts callers from every network, and they can bypass an edge if there is one";
+        const formerReason = "is not set, so everybody can reach it and bypass the edge";
+        return [{ resource, path, reason, formerReason, evidence: ports }];
       }
       const given = isAnnotated && typeof annotated === "string" ? annotated.split(",") : list(ranges);
       const open = wholeInternet(given);

@@ -73,7 +73,8 @@ function checkListener(resource: Resource, listener: Value, path: string): Findi
       {
         resource,
         path: `${path}.protocol`,
-        reason: "is TCP, which isn't encrypted",
+        reason: "is TCP, so the gateway doesn't encrypt it",
+        formerReason: "is TCP, which isn't encrypted",
         fix: `set ${path}.protocol: TLS`,
       },
     ];

@@ -5,7 +5,9 @@ import { hasReason } from "../resources/kubernetes";
 import { checkConfinement } from "../resources/confinement";
 import { type Container, containersOf, type Pod, podOf } from "../resources/pods";
 import { valuesAt, withAlternative } from "../resources/requirements";
+import type { Summary } from "../resources/resource";
 import { at, isMissing, list, textOf, unknown, type Value } from "../resources/values";
+import { selectsWindows } from "../resources/windows";
 
 export const hardenedContainers = definePolicy<object>({
   name: "hardened-containers",
@@ -30,8 +32,9 @@ export const hardenedContainers = definePolicy<object>({
     const system = at(pod.spec, "os", "name");
     if (system === unknown) return confinement;
     // Windows has none of the other fields.
-    if (system === "windows") {
-      return [...addedIn("0.2.0", check(applicable.filter(({ field }) => field === "runAsNonRoot"))), ...confinement];
+    if (runsOnWindows(pod)) {
+      const asAdministrator = check(applicable.filter(({ field }) => field === "runAsNonRoot"));
+      return [...(system === "windows" ? addedIn("0.2.0", asAdministrator) : asAdministrator), ...confinement];
     }
     const found = check(applicable);
     const overridden = applicable
@@ -41,6 +44,11 @@ export const hardenedContainers = definePolicy<object>({
   },
   excuse: excuseField,
 });
+
+function runsOnWindows(pod: Pod): boolean {
+  const system = at(pod.spec, "os", "name");
+  return isMissing(system) ? selectsWindows(pod) : system === "windows";
+}
 
 function excuseField({ resource, path }: Finding): Excuse | undefined {
   if (ifAgent(resource) && ifNetworkPlugin(resource)) return "needed by its chart";
@@ -71,6 +79,8 @@ interface FieldRequirement {
   wanted: string;
   /** What a wrong value allows. */
   risk: string;
+  /** The released wording of the risk, whose hash baselines store. */
+  formerRisk?: string;
   /** An example, if several values are accepted. */
   example?: string;
   fits: (value: Value) => boolean;
@@ -102,7 +112,8 @@ const requirements: readonly FieldRequirement[] = [
   {
     field: "capabilities.drop",
     wanted: "[ALL]",
-    risk: "it has kernel capabilities that it doesn't need",
+    risk: "it keeps default capabilities of the kernel",
+    formerRisk: "it has kernel capabilities that it doesn't need",
     fits: (value) => list(value).some((name) => name === "ALL" || name === unknown),
   },
   {
@@ -154,7 +165,7 @@ function checkField(
   { container, path, isInjected }: Container,
   requirement: FieldRequirement,
 ): Finding[] {
-  const { field, part, wanted, risk, example = wanted, fits, isInherited = false, isAboutRoot = false } = requirement;
+  const { field, part, wanted, example = wanted, fits, isInherited = false, isAboutRoot = false } = requirement;
   const steps = field.split(".");
   const own = at(container, "securityContext", ...steps);
   const shared = isInherited ? at(pod.spec, "securityContext", ...steps) : undefined;
@@ -166,20 +177,40 @@ function checkField(
   const place = [isOwn ? path : pod.path, "securityContext", field, part].filter(Boolean).join(".");
   const shown = Array.isArray(value) ? `[${value.map(String).join()}]` : textOf(value ?? "not set");
   const fix = withAlternative(`set ${place}: ${example}`, isAboutRoot ? rootExplanation : undefined);
+  const because = (text: string): string => `is ${shown}, must be ${wanted}; otherwise ${text}`;
+  const reason = because(riskOf(requirement, pod, container));
+  const formerReason = because(requirement.formerRisk ?? requirement.risk);
+  const chartFix = isInherited && isMissing(own) ? `${inheritedFix} ${settingOf(requirement)}` : undefined;
   // A field of the pod is wrong once for all of its containers.
   const group = isOwn ? { path: `${path}.securityContext`, sumUp } : undefined;
-  return [{ resource, path: place, reason: `is ${shown}, must be ${wanted}; otherwise ${risk}`, fix, group }];
+  return [{ resource, path: place, reason, formerReason, fix, chartFix, group }];
+}
+
+const inheritedFix = "give the pod's own securityContext, which its containers inherit,";
+
+const settingOf = ({ field, part, wanted, example = wanted }: FieldRequirement): string =>
+  `${field}${part ? `.${part}` : ""}: ${example}`;
+
+/** What runAsNonRoot prevents depends on the system, and on the container's user. */
+function riskOf({ field, risk }: FieldRequirement, pod: Pod, container: Value): string {
+  if (field !== "runAsNonRoot") return risk;
+  if (runsOnWindows(pod)) return "it may run as an administrator";
+  const user = at(container, "securityContext", "runAsUser") ?? at(pod.spec, "securityContext", "runAsUser");
+  if (user === 0) return "it runs as root";
+  return typeof user === "number"
+    ? "the Pod Security Standard restricted refuses it, although its user isn't root"
+    : risk;
 }
 
 /** One finding for all fields of a securityContext. */
-function sumUp(findings: readonly Finding[]): { reason: string; fix: string } {
+function sumUp(findings: readonly Finding[]): Summary {
   const unmet = requirements.filter(({ field }) => findings.some(({ path }) => path.includes(`Context.${field}`)));
-  const values = unmet.map(
-    ({ field, part, wanted, example = wanted }) => `${field}${part ? `.${part}` : ""}: ${example}`,
-  );
-  const fix = `give it ${values.join(", ")}. Try the image with these first: it may need a runAsUser, or an emptyDir where it writes`;
+  const risks = new Set(findings.map(({ reason }) => reason.replace(/^.*; otherwise /, "")));
+  const values = unmet.map(settingOf).join(", ");
+  const fix = `give it ${values}. Try the image with these first: it may need a runAsUser, or an emptyDir where it writes`;
   return {
-    reason: `isn't hardened: ${unmet.map(({ risk }) => risk).join("; ")}`,
+    reason: `isn't hardened: ${[...risks].join("; ")}`,
     fix: withAlternative(fix, unmet.some(({ isAboutRoot }) => isAboutRoot) ? rootExplanation : undefined),
+    chartFix: findings.every(({ chartFix }) => chartFix !== undefined) ? `${inheritedFix} ${values}` : undefined,
   };
 }

@@ -76,6 +76,12 @@ const consequences: Record<string, string> = {
   livenessProbe: "it isn't restarted when it hangs",
 };
 
+/** A container without a port may get no requests. */
+const consequencesWithoutPort: Record<string, string> = {
+  ...consequences,
+  readinessProbe: "it counts as ready before it works",
+};
+
 const probeHandlers = ["exec", "grpc", "httpGet", "tcpSocket"];
 
 /** A worker without a port may have nothing to probe. Kubernetes restarts it when its process ends. */
@@ -84,21 +90,24 @@ const hasUnprobedReason = ({ props }: Resource): Answer => hasReason(at(props, "
 const checkProbes = (resource: Resource, probes: readonly string[]): Finding[] =>
   longRunningContainers(resource).flatMap(({ container, path }) => {
     const hasLiveness = !isMissing(at(container, "livenessProbe"));
-    const group = { path, sumUp: sumUpProbes };
+    const results = portsOf(container).length > 0 ? consequences : consequencesWithoutPort;
+    const group = { path, sumUp: (findings: readonly Finding[]) => sumUpProbes(findings, results) };
     return probes.flatMap((probe): Finding[] => {
       const problem = problemOfProbe(at(container, probe));
       if (problem === undefined) return [];
       if (probe === "readinessProbe" && servesNoRequests(resource, container)) return [];
       const formerReason = `${problem}, so ${consequences[probe]}`;
       const isStartAlone = probe === "startupProbe" && !hasLiveness;
-      const reason = isStartAlone ? `${problem}, so it isn't restarted if its start hangs` : formerReason;
+      const reason = isStartAlone
+        ? `${problem}, so it isn't restarted if its start hangs`
+        : `${problem}, so ${results[probe]}`;
       return [{ resource, path: `${path}.${probe}`, reason, formerReason, group }];
     });
   });
 
-function sumUpProbes(findings: readonly Finding[]): { reason: string } {
+function sumUpProbes(findings: readonly Finding[], effects: Record<string, string>): { reason: string } {
   const probes = findings.map(({ path }) => path.replace(/.*\./, ""));
-  const results = probes.filter((probe) => probe !== "startupProbe").map((probe) => consequences[probe]);
+  const results = probes.filter((probe) => probe !== "startupProbe").map((probe) => effects[probe]);
   return { reason: `has no working ${probes.join(" or ")}, so ${results.join(", and ")}` };
 }
 

@@ -40,6 +40,8 @@ export const hostAccess = definePolicy<object>({
 
 const nodeReason = "so an attacker in a container can take over the node";
 
+const filesReason = "so its containers reach files of their node";
+
 const isUnsetUnless = (fits: (value: Value) => boolean): Expectation => expectation(fits, isAbsent.fix);
 
 const isNotHostNamespace = isUnsetUnless((value) => value !== "host");
@@ -81,7 +83,8 @@ function checkPod(resource: Resource): Finding[] {
     .map((path) => ({
       resource,
       path,
-      reason: `is true, ${nodeReason}`,
+      reason: "is true, so its containers aren't isolated from their node",
+      formerReason: `is true, ${nodeReason}`,
       fix: withAlternative(isAbsent.fix(path), agentExplanation),
     }));
   const volumes = valuesAt(pod.spec, "volumes[].hostPath.path")
@@ -92,7 +95,8 @@ function checkPod(resource: Resource): Finding[] {
       resource,
       since: isAgent && !isNodeDirectory(value) ? "0.2.0" : undefined,
       path: `${pod.path}.${path}`,
-      reason: `is ${textOf(value)}, ${nodeReason}`,
+      reason: `is ${textOf(value)}, ${isNodeDirectory(value) || isAboveNodeDirectory(value) ? nodeReason : filesReason}`,
+      formerReason: `is ${textOf(value)}, ${nodeReason}`,
       extent: mountsOf(pod, valuesAt(pod.spec, path.replace("hostPath.path", "name"))[0]?.value),
       fix: withAlternative(
         "copy the files of hostPath to a persistentVolumeClaim and use that, or an emptyDir if they may be lost",
@@ -124,7 +128,7 @@ function sumUpAgent(findings: readonly Finding[]): { reason: string; fix: string
     return typeof value === "string" ? value : path.replace(/.*\./, "");
   });
   return {
-    reason: `uses its node's ${uses.join(", ")}, ${nodeReason}`,
+    reason: `uses its node's ${uses.join(", ")}, so its containers aren't isolated from it`,
     fix: withAlternative("leave out those that the agent doesn't need", agentExplanation),
   };
 }

@@ -41,7 +41,10 @@ export const pinnedImages = definePolicy<ImageConfig>({
           const problem = problemOfImage(at(container, "image"), requireDigest);
           const fix = versionFix("each image of containerDefinitions");
           const since = sinceOf(resource, at(container, "image"), requireDigest);
-          return problem ? [{ resource, path: "containerDefinitions", reason: `an image ${problem}`, fix, since }] : [];
+          if (problem === undefined) return [];
+          const formerReason = `an image ${problem}`;
+          const reason = formerReason.replace("each pod", "each deployment");
+          return [{ resource, path: "containerDefinitions", reason, formerReason, fix, since }];
         }),
       ...checkRequirements(resource, {
         [aws.ecrRepository]: [["imageTagMutability", isImmutable, "so a version can be overwritten"]],

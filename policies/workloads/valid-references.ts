@@ -43,7 +43,7 @@ export const validReferences = definePolicy<object>({
   },
   // A chart names its own Service there, and many have none. Only the pods' own host names are missing then.
   excuse: ({ resource, path }) =>
-    resource.foreignChart && path === "spec.serviceName" ? "fixed in its chart" : undefined,
+    resource.foreignChart && path === "spec.serviceName" ? "usual for its role" : undefined,
 });
 
 type Rule = (resource: Resource, resources: readonly Resource[]) => Finding[];
@@ -69,8 +69,12 @@ function checkName(
 ): Finding[] {
   if (typeof name !== "string" || mayBeUnseen(resources, namespace, name)) return [];
   const since = hasUnseenObjects(resources, namespace) ? "0.3.0" : undefined;
-  const reason = `is ${name}, and the namespace ${textOf(namespace)} has no such ${kind.split(":")[1]}`;
-  return byName(resources, kind)(namespace, name) === undefined ? [{ resource, path, reason, since }] : [];
+  const [, title] = kind.split(":");
+  const reason = `is ${name}, and the stack has no such ${title} in the namespace ${textOf(namespace)}`;
+  const formerReason = `is ${name}, and the namespace ${textOf(namespace)} has no such ${title}`;
+  return byName(resources, kind)(namespace, name) === undefined
+    ? [{ resource, path, reason, formerReason, since }]
+    : [];
 }
 
 const scalableKinds = new Map<Value, string>([

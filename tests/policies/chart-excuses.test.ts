@@ -61,8 +61,8 @@ test.each([
 });
 
 test.each([
-  ["bulkhead-limits", deployment({}), /^the chart of blog has no value for this field.*LimitRange/],
-  ["cpu-requests", deployment({}), /^the chart of blog has no value for this field.*LimitRange/],
+  ["bulkhead-limits", deployment({}), /seem to have no value for this field.*LimitRange/],
+  ["cpu-requests", deployment({}), /seem to have no value for this field.*LimitRange/],
   ["disruption-budget", deployment({ replicas: 2 }), /^in the program, or by the values/],
 ])("%s reports what an object of the program can put right", (policy, own, fix) => {
   expect(judge([foreign(own)], enforced(policy)).verdicts).toMatchObject([{ fix: expect.stringMatching(fix) }]);
@@ -93,6 +93,21 @@ test("the fix for a child of a Chart names its values and a transform", () => {
   const { verdicts } = judge([childOfChart(deployment({}))], enforced("limited-volumes"));
   expect(verdicts).toMatchObject([
     { fix: expect.stringMatching(/^by the values of its Chart, or else by a transform/) },
+  ]);
+});
+
+test("the fix names the pod's securityContext if only that has a value", () => {
+  const { runAsNonRoot: _user, seccompProfile: _profile, ...ofContainer } = hardened;
+  const own = deployment({}, { securityContext: ofContainer });
+  const text = stringify({ kind: "Deployment", ...own.props });
+  const template = `${text}      securityContext:\n        {{- toYaml .Values.podSecurityContext | nindent 8 }}`;
+  const outlines = new Outlines(new Map([["templates/all.yaml", template]])).of(
+    "blog/templates/all.yaml",
+    "Deployment",
+  );
+  const resource = { ...ofChart(own), foreignChart: { isOperator: false, isNetworkPlugin: false, outlines } };
+  expect(judge([resource], enforced("hardened-containers")).verdicts).toMatchObject([
+    { fix: expect.stringMatching(/^change the values .* the pod's own securityContext.* runAsNonRoot: true/) },
   ]);
 });
 

@@ -11,5 +11,5 @@ export const places = (stack: readonly ResourceUnderTest[], policy: string, conf
 
 export function deprecated(type: string): ResourceUnderTest[] {
   const token = `cloudflare:index/${type}`;
-  return [{ type: token, name: "old", urn: `urn:pulumi:dev::shop::${token}::old`, props: { zoneId: "zone" } }];
+  return [{ type: token, name: "old", urn: `urn:pulumi:dev::shop::${token}::old`, props: { zoneId: "zone", ttl: 1 } }];
 }

@@ -30,3 +30,12 @@ test.each([
   expect(reply).toHaveBeenCalledTimes(calls);
   expect(recorded.hasFailed).toBe(!isAdmitted);
 });
+
+test("a resource has the version that it asks of its provider", async () => {
+  const { monitor, sdk } = connect();
+  const { resources } = recordRegistrations(sdk);
+  const request = new RegisterResourceRequest().setType("cloudflare:index/record:Record").setVersion("5.49.1");
+  monitor.registerResource(request, jest.fn());
+  await nextTurn();
+  expect([...resources.values()]).toMatchObject([{ providerVersion: "5.49.1" }]);
+});

@@ -2,6 +2,7 @@ import { is } from "../edge-places";
 import { evaluate } from "../evaluate";
 import { compliant, mutant } from "../fixture";
 import { reports } from "../reports";
+import { testReworded } from "../reworded";
 
 describe("data at the edge in production", () => {
   const unprotected = (target: string) =>
@@ -24,4 +25,11 @@ describe("data at the edge in production", () => {
       "WorkerVersion/edge migrations.steps[1].deletedClasses",
     ]);
   });
+});
+
+testReworded("kept-data", {
+  type: "aws:s3/bucket:Bucket",
+  props: { bucket: "files" },
+  words: "tries to delete it",
+  fingerprint: "96f87818035ee0a4",
 });

@@ -1,4 +1,6 @@
+import { stackIn } from "../../../policies/pack/input";
 import type { ResourceUnderTest } from "../../../policies/rules";
+import { alone, unknown } from "../cases";
 import { one } from "../defects";
 import { deprecated } from "../edge-places";
 import { evaluate } from "../evaluate";
@@ -40,4 +42,34 @@ test.each([
   const resource = { ...ofType(type), provider: `${one("pulumi:providers:cloudflare", name, {}).urn}::id` };
   const found = evaluate([resource]).filter(({ policy }) => policy === "supported-types");
   expect(found.map(({ fix }) => fix)).toEqual(fixes);
+});
+
+const record = (props: Record<string, unknown>, name = "www") => one("cloudflare:index/record:Record", name, props);
+
+const ofBothVersions = { content: "192.0.2.1", ttl: 1 };
+
+test.each([
+  [{ value: "192.0.2.1", ttl: 1 }, 0],
+  [{ ...ofBothVersions, allowOverwrite: true }, 0],
+  [{ content: "192.0.2.1" }, 0],
+  [{ content: "192.0.2.1", ttl: unknown }, 1],
+  [ofBothVersions, 1],
+])("without its provider's version, a record with %j has %i violations", (props, count) => {
+  expect(evaluate([record(props)], alone("supported-types"))).toHaveLength(count);
+});
+
+describe.each([
+  ["5.49.1", 0],
+  ["6.2.0", 1],
+])("with an explicit provider of version %s", (version, count) => {
+  const provider = { ...one("pulumi:providers:cloudflare", "main", {}), inputs: { version } };
+  const state = { ...record({}), inputs: ofBothVersions, provider: `${provider.urn}::${unknown}` };
+
+  test.each([
+    ["a state", { deployment: { resources: [provider, state] } }],
+    ["a preview", { steps: [provider, state].map((newState) => ({ op: "create", newState })) }],
+    ["a running program", { deployment: { resources: [{ ...state, providerVersion: version }] } }],
+  ])(`a record in %s has ${count} violations`, (_, content) => {
+    expect(evaluate(stackIn(content).inputs, alone("supported-types"))).toHaveLength(count);
+  });
 });

@@ -3,6 +3,7 @@ import { tables } from "../cases";
 import { childOfChart, ofChart } from "../chart-objects";
 import { one } from "../defects";
 import { object } from "../reliability-fixture";
+import { testReworded } from "../reworded";
 
 const balancers = tables("closed-load-balancers");
 const entry = (...ports: number[]) =>
@@ -35,4 +36,11 @@ for (const bucket of ["files.r2.cloudflarestorage.com", "files.s3-website.eu-wes
 
 test("closed-load-balancers refuses the program's own web ports before they are created", () => {
   expect(closedLoadBalancers.resource?.(entry(80, 443), {}, new Date())).toHaveLength(1);
+});
+
+testReworded("closed-load-balancers", {
+  type: "kubernetes:core/v1:Service",
+  props: { metadata: { name: "app", namespace: "shop" }, spec: { type: "LoadBalancer", ports: [{ port: 80 }] } },
+  words: "an edge if there is one",
+  fingerprint: "d34edf2d38ae5934",
 });

@@ -1,5 +1,6 @@
 import { type Stack, tables, unknown } from "../cases";
 import { object } from "../reliability-fixture";
+import { testReworded } from "../reworded";
 
 const listeners = tables("encrypted-listeners");
 
@@ -52,3 +53,17 @@ listeners.finds(
   plain("regression-tests"),
   "Gateway/shop spec.servers[0].tls.httpsRedirect",
 );
+
+testReworded("encrypted-listeners", {
+  type: "kubernetes:gateway.networking.k8s.io/v1:Gateway",
+  props: { metadata: { name: "app", namespace: "shop" }, spec: { listeners: [{ name: "raw", protocol: "TCP" }] } },
+  words: "the gateway doesn't encrypt it",
+  fingerprint: "b35a667e0c2eee1e",
+});
+
+testReworded("encrypted-listeners", {
+  type: "kubernetes:networking.k8s.io/v1:Ingress",
+  props: { metadata: { name: "app", namespace: "shop" }, spec: { rules: [{ host: "example.com" }] } },
+  words: "unless its controller or a proxy adds TLS",
+  fingerprint: "14a0df4e147510e1",
+});

@@ -5,6 +5,7 @@ import { one } from "../defects";
 import { mutant } from "../fixture";
 import { object, variables } from "../reliability-fixture";
 import { testDisconnected, testWeakened } from "../reports";
+import { testReworded } from "../reworded";
 
 const probes = tables("health-probes");
 const liveness = `${app}.livenessProbe`;
@@ -124,3 +125,13 @@ testDisconnected([
     ...["readiness", "liveness"].map((kind) => ["Pod/shell", `spec.containers[0].${kind}Probe`] as const),
   ],
 ]);
+
+testReworded("health-probes", {
+  type: "kubernetes:apps/v1:Deployment",
+  props: {
+    metadata: { name: "app", namespace: "shop" },
+    spec: { template: { spec: { containers: [{ name: "worker" }] } } },
+  },
+  words: "counts as ready before it works",
+  fingerprint: "a7c5b8deb3ddcda7",
+});

@@ -1,6 +1,7 @@
 import { alone, changed, fixesOf, pod, tables, web } from "../cases";
 import { agent, ofChart } from "../chart-objects";
 import { evaluate } from "../evaluate";
+import { testReworded } from "../reworded";
 
 test("the fix for a node's directory keeps its files", () => {
   const stack = changed([[web, `${pod}.volumes`, [{ name: "data", hostPath: { path: "/srv/data" } }]]]);
@@ -35,4 +36,21 @@ access.finds(
 test("a chart's DaemonSet with the node's network and /proc has one violation, which names both", () => {
   const found = evaluate([ofChart(agent("/proc"))], alone("host-access"));
   expect(found.map(({ message }) => message)).toEqual([expect.stringContaining("uses its node's hostNetwork, /proc")]);
+});
+
+testReworded("host-access", {
+  type: "kubernetes:apps/v1:Deployment",
+  props: { metadata: { name: "app", namespace: "shop" }, spec: { template: { spec: { hostNetwork: true } } } },
+  words: "aren't isolated from their node",
+  fingerprint: "e38ee06900af0b4e",
+});
+
+testReworded("host-access", {
+  type: "kubernetes:apps/v1:Deployment",
+  props: {
+    metadata: { name: "app", namespace: "shop" },
+    spec: { template: { spec: { volumes: [{ name: "files", hostPath: { path: "/srv/files" } }] } } },
+  },
+  words: "reach files of their node",
+  fingerprint: "d208f15f84721ba7-e3b0c44298fc1c14",
 });

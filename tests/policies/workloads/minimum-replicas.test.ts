@@ -280,3 +280,9 @@ testDisconnected([
     ],
   ),
 ]);
+
+test("the fix for one ZooKeeper doesn't claim that a second would harm its data", () => {
+  const template = { spec: { containers: [{ name: "main", image: "bitnami/zookeeper:3.7.1" }] } };
+  const stack = [one("kubernetes:apps/v1:StatefulSet", "keeper", { spec: { replicas: 1, template } })];
+  expect(fixesOf("minimum-replicas", stack)).toEqual([expect.stringContaining("safe only if the program replicates")]);
+});

@@ -1,5 +1,6 @@
 import { images } from "../../../components/shared/images";
 import { evaluate } from "../../../policies/rules";
+import { testReworded } from "../reworded";
 
 const type = "kubernetes:batch/v1:Job";
 const ofPlatform = "omega:index:ShardedDatabase$";
@@ -28,4 +29,11 @@ test.each([
   ["the platform's image in the user's own resource", "", images.node, "0.1.0"],
 ])("a missing digest stops %s", (_, parent, image, enforceVersion) => {
   expect(levelsOf(parent, image, enforceVersion)).toEqual(["mandatory"]);
+});
+
+testReworded("pinned-images", {
+  type: "aws:ecs/taskDefinition:TaskDefinition",
+  props: { containerDefinitions: '[{"image":"app:latest"}]' },
+  words: "each deployment may run",
+  fingerprint: "0a0260823862bffb",
 });

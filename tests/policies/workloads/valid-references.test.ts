@@ -1,5 +1,6 @@
 import { app, changed, orders, pod, release, type Stack, tables, web, why } from "../cases";
 import { object, selecting } from "../reliability-fixture";
+import { testReworded } from "../reworded";
 
 const references = tables("valid-references");
 const backend = "spec.rules[0].http.paths[0].backend";
@@ -60,3 +61,13 @@ references.catches(
   besideStore("cachet"),
   `${web} ${pod}.serviceAccountName`,
 );
+
+testReworded("valid-references", {
+  type: "kubernetes:autoscaling/v2:HorizontalPodAutoscaler",
+  props: {
+    metadata: { name: "app", namespace: "shop" },
+    spec: { scaleTargetRef: { kind: "Deployment", name: "web" } },
+  },
+  words: "the stack has no such Deployment",
+  fingerprint: "249acd90de733871",
+});
