@@ -7,6 +7,7 @@ import type { Location, Project } from "./pack/locations";
 import { isEnforced, packName } from "./pack/pack-settings";
 import type { PrincipleSum } from "./pack/principles";
 import { markAdded, type Production, productionsOf } from "./pack/production";
+import { joinedByCause } from "./pack/shared-causes";
 import { type Unchecked, uncheckedIn } from "./pack/unchecked";
 import { byPrinciple, evaluate, judge, unreadTypes, type Verdict, type WorkloadRow, workloadsOf } from "./rules";
 
@@ -53,7 +54,8 @@ export function check(stack: StackContent, config: PackConfig, options: CheckOpt
           isEnforced(verdict.since, pack) ? verdict : { ...verdict, level: "advisory" },
         );
   // Violations that differ only in their evidence read the same.
-  const verdicts = [...new Map(judged.map((each) => [`${each.level} ${each.urn} ${each.message}`, each])).values()];
+  const distinct = new Map(judged.map((each) => [`${each.level} ${each.urn} ${each.message}`, each]));
+  const verdicts = joinedByCause([...distinct.values()], pack);
   const all = uncheckedIn(resources, unreadTypes(resources), stack.unchangedResources);
   const level = unreadTypesLevel(config);
   const unchecked = level === "disabled" ? { ...all, unreadTypes: {} } : all;

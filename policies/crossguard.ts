@@ -20,6 +20,7 @@ import {
 } from "./pack/production";
 import { withoutProxy } from "./pack/properties";
 import { announcePack, demandsOf } from "./pack/running-packs";
+import { joinedByCause } from "./pack/shared-causes";
 import { describeUnchecked, describeUnreadTypes, uncheckedIn } from "./pack/unchecked";
 import { describeWorkloads, workloadRows } from "./pack/workload-table";
 import { printable } from "./resources/values";
@@ -78,7 +79,7 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
         const subjects = charts.subjectsOf(subject);
         const found = run((given) => subjects.flatMap((each) => resource(each, given, new Date(), onExempt)));
         for (const violation of found) ofResources.add(keyOf(violation));
-        found.forEach(reportTo(report));
+        reportAll(found, report);
       },
     }),
     ...(stack && {
@@ -87,9 +88,8 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
         const run = runnerFor([...new Set(subjects.map(stackOf))], () => args.getConfig());
         const found = run((given) => stack(subjects, given, new Date(), onExempt));
         const others = (): Violation[] => (mandatory.has(metadata.name) ? [] : [...reported.values(), ...exempt()]);
-        withoutRepeats(found, metadata, others)
-          .filter((violation) => !ofResources.has(keyOf(violation)))
-          .forEach(reportTo(report));
+        const fresh = withoutRepeats(found, metadata, others).filter((violation) => !ofResources.has(keyOf(violation)));
+        reportAll(fresh, report);
         ofResources.clear();
         enabled.add(metadata.name);
       },
@@ -97,7 +97,8 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
     ...(table && {
       validateStack: (args, report) => {
         const resources = toStack(args.resources);
-        table({ rows: rowsOf(resources), resources }, args.getConfig(), new Date(), onExempt).forEach(reportTo(report));
+        const found = table({ rows: rowsOf(resources), resources }, args.getConfig(), new Date(), onExempt);
+        reportAll(found, report);
       },
     }),
   };
@@ -269,15 +270,15 @@ function sourcesOf(resource: PolicyResource | undefined): Record<string, string[
   return Object.fromEntries(properties.map(([property, sources]) => [property, sources.map(({ urn }) => urn)]));
 }
 
-function reportTo(report: ReportViolation): (violation: Violation) => void {
-  return (violation) => {
-    if (isDropped(violation, pack)) return;
+function reportAll(violations: readonly Violation[], report: ReportViolation): void {
+  const current = violations.filter((violation) => !isDropped(violation, pack));
+  for (const violation of joinedByCause(current, pack)) {
     const { message, urn, since } = violation;
     reported.set(`${urn} ${message}`, violation);
     const owner = violation.release?.urn ?? urn;
     if (since === undefined || isEnforced(since, pack)) report(message, owner);
     else advise(report, `${message} ${advisoryUntil(since)}`, owner);
-  };
+  }
 }
 
 /** Reports an advisory violation whatever the policy's level. The SDK accepts this form, although its types leave it out. */

@@ -2,6 +2,7 @@ import type { LocatedVerdict, Report } from "./check";
 import { describeExceptions } from "./pack/exceptions";
 import { describeExempt } from "./pack/exemptions";
 import { advisoryUntil } from "./pack/pack-settings";
+import { partsOf } from "./pack/policy";
 import { describePrinciples } from "./pack/principles";
 import { describeProduction } from "./pack/production";
 import { describeUnchecked, describeUnreadTypes, firstThree } from "./pack/unchecked";
@@ -30,7 +31,7 @@ function summarize(verdicts: readonly Verdict[]): Line[] {
       const own = verdicts.filter((verdict) => verdict.policy === metadata.name && verdict.level === level);
       const [first] = own;
       if (first === undefined) return [];
-      const resources = [...new Set(own.map(({ resource }) => resource))];
+      const resources = [...new Set(own.flatMap(partsOf).map(({ resource }) => resource))];
       const fixes = [...new Set(own.map(({ fix }) => fix))];
       const { name: policy, severity = "medium" } = metadata;
       return [{ policy, severity, level: first.level, count: own.length, resources, fixes }];
@@ -40,7 +41,7 @@ function summarize(verdicts: readonly Verdict[]): Line[] {
 
 function headline({ violations, resources }: Report): string {
   const stopping = violations.filter(({ level }) => level === "mandatory").length;
-  const concerned = new Set(violations.map(({ urn }) => urn)).size;
+  const concerned = new Set(violations.flatMap(partsOf).map(({ urn }) => urn)).size;
   return violations.length === 0
     ? `No violations in ${count(resources, "resource")}.`
     : `${stopping} mandatory and ${violations.length - stopping} advisory violations, in ${concerned} of ${count(resources, "resource")}.`;

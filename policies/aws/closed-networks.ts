@@ -79,9 +79,14 @@ function checkIngress(resources: readonly Resource[]): Finding[] {
     if (open.length === 0) return [];
     // One rule may be open for both versions of IP.
     const rule = /^ingress\[\d+\]/.exec(path)?.[0] ?? "networks";
-    return asOne(rule, [{ resource, path, reason: `has ${describeInternet(open)}`, fix, evidence }]);
+    const cause = isForWeb(valuesAt(resource.props, rule)[0]?.value) ? `HTTP and HTTPS of ${resource.urn}` : undefined;
+    return asOne(rule, [{ resource, path, reason: `has ${describeInternet(open)}`, fix, evidence, cause }]);
   });
 }
+
+/** Whether a group serves visitors is one decision, although it takes two rules. */
+const isForWeb = (rule: Value): boolean =>
+  [80, 443].some((port) => at(rule, "fromPort") === port && at(rule, "toPort") === port);
 
 /** A group whose id isn't known yet could be any, so each of its rules is checked by itself. */
 function rulesByGroup(rules: readonly Resource[]): Resource[][] {

@@ -4,6 +4,7 @@ import { mayShareRegion } from "../resources/aws";
 import { checkPostgresClusters } from "../resources/cloudnative-pg";
 import { stores } from "../resources/data-stores";
 import { entryForKind, isSingleReplica, ofKind } from "../resources/kubernetes";
+import { asOne } from "../resources/one-cause";
 import { spreadRules, spreadsOver } from "../resources/pods";
 import {
   checkRequirements,
@@ -52,7 +53,7 @@ export const redundantStores = definePolicy<RedundancyConfig>({
     minZones: { type: "integer", minimum: 1, default: 2, description: "Minimum number of zones with a replica." },
   },
   resource: (resource, config) => [
-    ...checkRequirements(resource, requirementsFor(config)),
+    ...withCacheAsOne(resource, checkRequirements(resource, requirementsFor(config))),
     ...(isInStacks(resource, config.stacks)
       ? [
           ...checkRequirements(resource, productionRequirements),
@@ -73,6 +74,10 @@ export const redundantStores = definePolicy<RedundancyConfig>({
     ),
   ],
 });
+
+/** ElastiCache allows a second zone only with failover, so one change sets both. */
+const withCacheAsOne = ({ type }: Resource, findings: Finding[]): Finding[] =>
+  type === stores.elasticacheGroup ? asOne("failover", findings) : findings;
 
 /** Clusters with separate resources for their instances, as Aurora has. */
 const instanceTypes = { [stores.docdbCluster]: stores.docdbInstance, [stores.neptuneCluster]: stores.neptuneInstance };

@@ -17,6 +17,7 @@ export const supportedTypes = definePolicy<object>({
     const finding = {
       resource,
       path: "type",
+      cause: resource.type,
       reason: `is deprecated, in favour of ${next}`,
       fix: `replace it with ${next}`,
     };

@@ -104,11 +104,15 @@ export interface Violation {
   until?: Version;
   /** The violations that this one sums up. Exemptions name their paths and fingerprints. */
   parts?: Violation[];
+  /** The same for all violations of a policy that one action ends. */
+  cause?: string;
   /** For an object of a chart. The stack has only its release. */
   release?: ChartOrigin;
   /** Why it is exempt without an exemption of the project. */
   excuse?: Excuse;
 }
+
+export const partsOf = (violation: Violation): Violation[] => violation.parts ?? [violation];
 
 /** Gets each violation that isn't reported, with the exemption that covers it. */
 export type OnExempt = (violation: Violation, exemption: Exemption) => void;
@@ -283,8 +287,8 @@ function summedUp(metadata: Metadata, members: readonly Reported[]): Violation[]
   const findings = members.map(({ finding }) => finding);
   const [first] = findings;
   if (first?.group === undefined || parts.length === 1) return parts;
-  const { resource, group, since } = first;
-  const sum = { resource, path: group.path, since, ...group.sumUp(findings) };
+  const { resource, group, since, cause } = first;
+  const sum = { resource, path: group.path, since, cause, ...group.sumUp(findings) };
   const expired = members.flatMap((member) => member.expired);
   return [{ ...violationOf(metadata, sum, expired), parts }];
 }
@@ -307,6 +311,8 @@ function violationOf(metadata: Metadata, finding: Finding, expired: readonly Exe
     fix,
     fingerprint,
     since,
+    // A joined violation would hide the note that its exemption has expired.
+    ...(finding.cause !== undefined && expired.length === 0 && { cause: `${finding.cause}: ${reason}` }),
     ...(finding.until && { until: finding.until }),
     ...(release && { release }),
   };
@@ -318,7 +324,7 @@ export function withoutRepeats<V extends Violation>(own: V[], { yieldsTo }: Meta
   // The containers of a pod are one place.
   const placeOf = ({ urn, path }: Violation): string => `${urn} ${path.replace(/\w*[cC]ontainers\[\d+\]/, "")}`;
   const yieldedTo = others().filter(({ policy }) => policy === yieldsTo);
-  const taken = new Set(yieldedTo.flatMap((other) => other.parts ?? other).map(placeOf));
+  const taken = new Set(yieldedTo.flatMap(partsOf).map(placeOf));
   return own.filter((violation) => !taken.has(placeOf(violation)));
 }
 

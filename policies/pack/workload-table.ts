@@ -7,7 +7,7 @@ import type { Cell, Context, PromiseName, Status, WorkloadKind, WorkloadRow } fr
 import { isOpaque } from "../workload-kinds/opaque";
 import type { PackConfig } from "./config";
 import { settingsOf } from "./levels";
-import { isInStacks, type ResourceUnderTest, toResource, toResources, type Violation } from "./policy";
+import { isInStacks, partsOf, type ResourceUnderTest, toResource, toResources, type Violation } from "./policy";
 import type { Production } from "./production";
 
 /** What a run of the policies has found. */
@@ -22,7 +22,7 @@ export interface Results {
 
 export function workloadRows(subjects: readonly ResourceUnderTest[], results: Results): WorkloadRow[] {
   const resources = toResources(subjects);
-  const violated = new Set(results.violations.map(placeOf));
+  const violated = new Set(results.violations.flatMap(partsOf).map(placeOf));
   const exempted = new Map(results.exempt.map((each) => [placeOf(each), each.excuse ?? "exemption"]));
   const production = results.productions.filter(({ isProduction }) => isProduction).map(({ stack }) => stack);
 

@@ -5,7 +5,7 @@ import { containersOf, podOf } from "./pods";
 import { pathStep } from "./requirements";
 import type { Finding, Resource } from "./resource";
 import { findSecretInVariable, isSecretName, isNamedSecret, sinceOf } from "./secrets";
-import { at, isRecord, list, parsedJson, unknown, type Value } from "./values";
+import { at, isRecord, list, parsedJson, textOf, unknown, type Value } from "./values";
 
 interface Variable {
   variable: Value;
@@ -27,7 +27,10 @@ export function checkEnvironmentVariables(resource: Resource, names: readonly st
     const since = sinceOf((rule) => findSecretInVariable(variable, names, rule) !== undefined);
     const reason = `contains ${inside}, which everybody with read access can see`;
     const fix = fixByType[kindOf(resource)] ?? "put it into a Secret, and refer to that in valueFrom.secretKeyRef";
-    return [{ resource, path, reason, fix, evidence: at(variable, "name"), since }];
+    const name = at(variable, "name");
+    // One Secret serves all containers of a pod, and one value those of a chart.
+    const cause = `${textOf(name)} of ${resource.release?.urn ?? resource.urn}`;
+    return [{ resource, path, reason, fix, evidence: name, cause, since }];
   });
 }
 

@@ -55,6 +55,8 @@ export interface Finding {
   formerReason?: string;
   /** Findings of one group are reported as one violation. Exemptions and baselines still name each. */
   group?: FindingGroup;
+  /** What it shares with other findings that one action ends, such as a type. Reports join those with the same cause and reason. */
+  cause?: string;
   /** Whether another object ends it, which the program can add beside a chart. */
   needsObject?: true;
   /** What the user of a chart can do if no value sets the field itself. */

@@ -1,11 +1,11 @@
 import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { type Excuse, ifAgent, ifFixed, ifNetworkPlugin, ifOfChart } from "../resources/chart-excuses";
-import { isNodePlugin } from "../resources/chart-roles";
+import { isNodePlugin, isOfChart } from "../resources/chart-roles";
 import { hasReason } from "../resources/kubernetes";
 import { checkConfinement } from "../resources/confinement";
 import { type Container, containersOf, type Pod, podOf } from "../resources/pods";
 import { valuesAt, withAlternative } from "../resources/requirements";
-import type { Summary } from "../resources/resource";
+import type { FindingGroup, Summary } from "../resources/resource";
 import { at, isMissing, list, textOf, unknown, type Value } from "../resources/values";
 import { selectsWindows } from "../resources/windows";
 
@@ -182,8 +182,14 @@ function checkField(
   const formerReason = because(requirement.formerRisk ?? requirement.risk);
   const chartFix = isInherited && isMissing(own) ? `${inheritedFix} ${settingOf(requirement)}` : undefined;
   // A field of the pod is wrong once for all of its containers.
-  const group = isOwn ? { path: `${path}.securityContext`, sumUp } : undefined;
+  const group = isOwn ? groupOf(resource, pod, path) : undefined;
   return [{ resource, path: place, reason, formerReason, fix, chartFix, group }];
+}
+
+/** A chart's values often serve several containers at once, so its pod has one violation. */
+function groupOf(resource: Resource, pod: Pod, container: string): FindingGroup {
+  if (isOfChart(resource) && containersOf(pod).length > 1) return { path: pod.path, sumUp: sumUpPod };
+  return { path: `${container}.securityContext`, sumUp };
 }
 
 const inheritedFix = "give the pod's own securityContext, which its containers inherit,";
@@ -213,4 +219,13 @@ function sumUp(findings: readonly Finding[]): Summary {
     fix: withAlternative(fix, unmet.some(({ isAboutRoot }) => isAboutRoot) ? rootExplanation : undefined),
     chartFix: findings.every(({ chartFix }) => chartFix !== undefined) ? `${inheritedFix} ${values}` : undefined,
   };
+}
+
+function sumUpPod(findings: readonly Finding[]): Summary {
+  const names = findings.map(({ resource, path }) => {
+    const [name] = valuesAt(resource.props, path.replace(/\.securityContext.*/, ".name"));
+    return textOf(name?.value);
+  });
+  const summary = sumUp(findings);
+  return { ...summary, reason: `${summary.reason} (in ${[...new Set(names)].join(", ")})` };
 }

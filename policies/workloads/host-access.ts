@@ -1,7 +1,7 @@
 import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { aws } from "../resources/aws";
 import { ifAgent, ifNetworkPlugin } from "../resources/chart-excuses";
-import { isChartDaemonSet, isNodePlugin } from "../resources/chart-roles";
+import { isNodePlugin, isOfChart } from "../resources/chart-roles";
 import { agentExplanation, isNodeAgent } from "../resources/confinement";
 import { kindOf, ofKind } from "../resources/kubernetes";
 import { containersOf, type Pod, podOf } from "../resources/pods";
@@ -116,12 +116,12 @@ function checkPod(resource: Resource): Finding[] {
           })),
       );
   const findings = [...shared, ...volumes, ...ports, ...addedIn("0.2.0", checkProbeHosts(resource, pod))];
-  if (!isChartDaemonSet(resource)) return findings;
+  if (!isOfChart(resource)) return findings;
   const group = { path: pod.path, sumUp: sumUpAgent };
   return findings.map((finding) => ({ ...finding, group }));
 }
 
-/** Whether to trust a chart's agent with its node is one decision. */
+/** Whether to trust a chart's pod with its node is one decision. */
 function sumUpAgent(findings: readonly Finding[]): { reason: string; fix: string } {
   const uses = findings.map(({ resource, path }) => {
     const value = valuesAt(resource.props, path)[0]?.value;
@@ -129,7 +129,7 @@ function sumUpAgent(findings: readonly Finding[]): { reason: string; fix: string
   });
   return {
     reason: `uses its node's ${uses.join(", ")}, so its containers aren't isolated from it`,
-    fix: withAlternative("leave out those that the agent doesn't need", agentExplanation),
+    fix: withAlternative("leave out those that the pod doesn't need", agentExplanation),
   };
 }
 

@@ -45,7 +45,7 @@ export const selectedPods = definePolicy<PacketsConfig>({
       .map((resource): Finding => ({
         resource,
         path: "metadata.namespace",
-        reason: "has no NetworkPolicy that selects these pods, so every other pod reaches them",
+        ...(networkPolicies.length === 0 ? withoutAnyPolicy : { reason: unselectedReason }),
         needsObject: true,
         since: /^apps:(Deployment|StatefulSet|DaemonSet)$/.test(kindOf(resource)) ? undefined : "0.2.0",
         until: listens(resource, resources) ? undefined : "0.5.0",
@@ -55,6 +55,16 @@ export const selectedPods = definePolicy<PacketsConfig>({
 });
 
 const networkPolicy = "networking.k8s.io:NetworkPolicy";
+
+const unselectedReason = "has no NetworkPolicy that selects these pods, so every other pod reaches them";
+
+/** Whether to use NetworkPolicies at all is one decision for the stack. */
+const withoutAnyPolicy = {
+  cause: "the stack",
+  reason: "is in a stack without any NetworkPolicy, so nothing there keeps other pods from these",
+  formerReason: unselectedReason,
+  fix: "add a NetworkPolicy to each namespace, and list all callers of its pods in it, because it refuses the others; begin with the stores; in a stack file of Omega Platform, enable omega:networkPolicy",
+};
 
 const servicesOf = (workload: Resource, resources: readonly Resource[]): Resource[] =>
   servicesByWorkload(resources).get(workload) ?? [];

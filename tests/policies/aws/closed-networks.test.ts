@@ -2,6 +2,7 @@ import { closedNetworks } from "../../../policies/policies";
 import { tables } from "../cases";
 import { one } from "../defects";
 import { testBroken, testSound } from "../reports";
+import { reported } from "../shared-causes";
 
 testBroken([
   [
@@ -45,4 +46,10 @@ finds(
 
 test("closed-networks refuses an open web port before it is created", () => {
   expect(closedNetworks.resource?.(group(rule(443)), {}, new Date())).toHaveLength(1);
+});
+
+test("a report has one violation for a group's HTTP and HTTPS, and another for each other port", () => {
+  const ingress = [80, 22, 443, 5432].map((port) => ({ fromPort: port, toPort: port, cidrBlocks: ["0.0.0.0/0"] }));
+  const found = reported("closed-networks", [one("aws:ec2/securityGroup:SecurityGroup", "web", { ingress })]);
+  expect(found.map(({ path }) => path)).toEqual([0, 1, 3].map((index) => `ingress[${index}].cidrBlocks`));
 });

@@ -1,5 +1,6 @@
 import { type Stack, tables } from "../cases";
 import { one } from "../defects";
+import { reported } from "../shared-causes";
 
 const redundancy = tables("redundant-stores");
 
@@ -15,3 +16,10 @@ redundancy.finds(
   instancesIn("eu-west-1", "us-east-1"),
   "Cluster/orders clusterIdentifier",
 );
+
+test("a cache without failover and without a second zone has one violation", () => {
+  const cache = one("aws:elasticache/replicationGroup:ReplicationGroup", "cache", { engine: "redis" });
+  expect(reported("redundant-stores", [cache])).toMatchObject([
+    { parts: [{ path: "automaticFailoverEnabled" }, { path: "multiAzEnabled" }] },
+  ]);
+});

@@ -5,6 +5,7 @@ import { one } from "../defects";
 import { deprecated } from "../edge-places";
 import { evaluate } from "../evaluate";
 import { testBroken } from "../reports";
+import { reported } from "../shared-causes";
 
 test.each([
   ["record:Record", "DnsRecord"],
@@ -72,4 +73,14 @@ describe.each([
   ])(`a record in %s has ${count} violations`, (_, content) => {
     expect(evaluate(stackIn(content).inputs, alone("supported-types"))).toHaveLength(count);
   });
+});
+
+test("a report has one violation for each type", () => {
+  const stack = [
+    record(ofBothVersions),
+    record(ofBothVersions, "mail"),
+    ofType("pageRule:PageRule"),
+    ofType("filter:Filter"),
+  ];
+  expect(reported("supported-types", stack).map(({ parts }) => parts?.length)).toEqual([2, undefined, undefined]);
 });

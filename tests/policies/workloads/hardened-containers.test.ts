@@ -82,3 +82,11 @@ agents.finds(
   [withPod({ nodeSelector: { "kubernetes.io/os": "windows" } })],
   `Deployment/web ${app}.securityContext.runAsNonRoot`,
 );
+
+test("a chart's pod has one violation for all of its containers", () => {
+  const own = withPod({ initContainers: [{ name: "wait" }] });
+  expect(evaluate([own], alone("hardened-containers"))).toHaveLength(2);
+  expect(evaluate([ofChart(own)], alone("hardened-containers"))).toMatchObject([
+    { message: expect.stringContaining("(in web, wait)") },
+  ]);
+});

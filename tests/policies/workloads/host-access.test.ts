@@ -2,6 +2,7 @@ import { alone, changed, fixesOf, pod, tables, web } from "../cases";
 import { agent, ofChart } from "../chart-objects";
 import { evaluate } from "../evaluate";
 import { testReworded } from "../reworded";
+import { reported } from "../shared-causes";
 
 test("the fix for a node's directory keeps its files", () => {
   const stack = changed([[web, `${pod}.volumes`, [{ name: "data", hostPath: { path: "/srv/data" } }]]]);
@@ -53,4 +54,10 @@ testReworded("host-access", {
   },
   words: "reach files of their node",
   fingerprint: "d208f15f84721ba7-e3b0c44298fc1c14",
+});
+
+test("all that a chart's Deployment uses of its node is one violation", () => {
+  const own = agent("/proc", "Deployment");
+  expect(reported("host-access", [own])).toHaveLength(2);
+  expect(reported("host-access", [ofChart(own)])).toHaveLength(1);
 });
