@@ -1,4 +1,5 @@
 import { definePolicy, type Finding } from "../pack/policy";
+import { ifPathIsFixed } from "../resources/chart-excuses";
 import { cloudflare } from "../resources/cloudflare";
 import { checkEnvironmentVariables } from "../resources/environment-variables";
 import { ofKind } from "../resources/kubernetes";
@@ -47,6 +48,8 @@ export const sealedBindings = definePolicy<BindingConfig>({
       }),
     ),
   ],
+  // A value that is written into a chart's template is none of its user's secrets.
+  excuse: ifPathIsFixed,
 });
 
 const readableReason = "which everybody with read access to the Worker can see";

@@ -1,6 +1,6 @@
 /** Why the user of somebody else's chart can't put a finding right, or would gain little. Such a finding is exempt, and the report lists it. */
 
-import { isController } from "./chart-roles";
+import { isChartHook, isController } from "./chart-roles";
 import { kindOf } from "./kubernetes";
 import { isFixedBy } from "./outline";
 import type { Finding, Resource } from "./resource";
@@ -41,6 +41,18 @@ export const ifAgent = (resource: Resource): Excuse | undefined =>
 /** All parts of a network plug-in must work before the pods' network does. */
 export const ifNetworkPlugin = ({ foreignChart }: Resource): Excuse | undefined =>
   foreignChart?.isNetworkPlugin === true ? "needed by its chart" : undefined;
+
+/** For what the user of somebody else's chart would gain little from. */
+export const ifUsual = ({ foreignChart }: Resource): Excuse | undefined =>
+  foreignChart !== undefined ? "usual for its role" : undefined;
+
+/** A hook is a step of the installation, and then ends. */
+export const ifHook = (resource: Resource): Excuse | undefined =>
+  isChartHook(resource) ? ifUsual(resource) : undefined;
+
+/** A hook that uses its node is reported only if a value can change that. */
+export const ifFixedInHook = (finding: Finding): Excuse | undefined =>
+  isChartHook(finding.resource) ? ifPathIsFixed(finding) : undefined;
 
 /** While a controller restarts, its work only waits. */
 export const ifController = (resource: Resource): Excuse | undefined =>

@@ -37,28 +37,46 @@ export function isNodePlugin(resource: Resource): boolean {
   return mounts(spec, driverDirectories) || installsNetwork(spec);
 }
 
-const portForOperators = /^(https?-)?(metrics|prometheus|monitoring|healthz?|healthcheck|probes?|pprof)$/;
+const portForOperators = /^(https?-)?(metrics|prometheus|monitoring|healthz?|health-?check|probes?|pprof)$/;
 
-const isForOperators = (port: Value): boolean => portForOperators.test(textOf(at(port, "name")));
+/** The options with which most controllers are told where to serve these. */
+const addressForOperators = /^--(?:health-probe|metrics)-(?:bind-)?addr(?:ess)?=.*:(\d+)$/;
+
+const argumentsOf = (container: Value): string[] =>
+  ["command", "args"].flatMap((field) => list(at(container, field))).map(textOf);
+
+/** Whether each port of a container is for metrics or probes, by its name or by the option that opens it. */
+function hasOnlyPortsForOperators(container: Value): boolean {
+  const numbers = argumentsOf(container).flatMap((argument) => addressForOperators.exec(argument)?.[1] ?? []);
+  return portsOf(container).every(
+    (port) => portForOperators.test(textOf(at(port, "name"))) || numbers.includes(textOf(at(port, "containerPort"))),
+  );
+}
+
+const leaderOption = /^--(enable-)?leader-elect(ion)?(=true|-namespace=.*|-id=.*)?$/;
+
+const electsLeader = (container: Value): boolean => argumentsOf(container).some((each) => leaderOption.test(each));
 
 /** A controller whose ports are all for metrics and probes. No request waits for it, and none overloads it. */
 export function servesNoRequests(resource: Resource, container: Value): boolean {
-  const ports = portsOf(container);
-  return isOfChart(resource) && ports.length > 0 && ports.every(isForOperators);
+  return isOfChart(resource) && portsOf(container).length > 0 && hasOnlyPortsForOperators(container);
+}
+
+function containersIn(workload: Resource): Value[] {
+  const pod = podOf(workload);
+  return pod === undefined ? [] : containersOf(pod).map(({ container }) => container);
 }
 
 /** The ports that the containers of a workload declare. */
-export function portsOfPod(workload: Resource): Value[] {
-  const pod = podOf(workload);
-  return pod === undefined ? [] : containersOf(pod).flatMap(({ container }) => portsOf(container));
-}
+export const portsOfPod = (workload: Resource): Value[] => containersIn(workload).flatMap(portsOf);
 
-/** A Deployment of somebody else's chart for which no request waits. One without ports may be any worker, unless its chart manages the cluster. */
+/** A Deployment of somebody else's chart for which no request waits. One without ports may be any worker, unless it elects a leader or its chart manages the cluster. */
 export function isController(workload: Resource): boolean {
   const { foreignChart } = workload;
   if (foreignChart === undefined || kindOf(workload) !== "apps:Deployment" || holdsData(workload)) return false;
-  const ports = portsOfPod(workload);
-  return ports.length === 0 ? foreignChart.isOperator || foreignChart.isNetworkPlugin : ports.every(isForOperators);
+  const containers = containersIn(workload);
+  if (portsOfPod(workload).length > 0) return containers.every(hasOnlyPortsForOperators);
+  return foreignChart.isOperator || foreignChart.isNetworkPlugin || containers.some(electsLeader);
 }
 
 /** A Service whose only ports are those of HTTP and HTTPS. */

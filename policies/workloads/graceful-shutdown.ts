@@ -1,4 +1,5 @@
 import { definePolicy, type Finding } from "../pack/policy";
+import { ifPathIsFixed } from "../resources/chart-excuses";
 import { containersOf, podOf } from "../resources/pods";
 import { at, list, textOf, type Value } from "../resources/values";
 
@@ -35,6 +36,7 @@ export const gracefulShutdown = definePolicy<object>({
         : [];
     });
   },
+  excuse: ifPathIsFixed,
 });
 
 /** Kubernetes' default. */

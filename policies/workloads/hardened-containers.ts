@@ -1,5 +1,14 @@
 import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
-import { type Excuse, ifAgent, ifFixed, ifNetworkPlugin, ifOfChart } from "../resources/chart-excuses";
+import {
+  type Excuse,
+  ifAgent,
+  ifFixed,
+  ifFixedInHook,
+  ifHook,
+  ifNetworkPlugin,
+  ifOfChart,
+  ifUsual,
+} from "../resources/chart-excuses";
 import { isNodePlugin, isOfChart } from "../resources/chart-roles";
 import { hasReason } from "../resources/kubernetes";
 import { checkConfinement } from "../resources/confinement";
@@ -50,7 +59,8 @@ function runsOnWindows(pod: Pod): boolean {
   return isMissing(system) ? selectsWindows(pod) : system === "windows";
 }
 
-function excuseField({ resource, path }: Finding): Excuse | undefined {
+function excuseField(finding: Finding): Excuse | undefined {
+  const { resource, path } = finding;
   if (ifAgent(resource) && ifNetworkPlugin(resource)) return "needed by its chart";
   const [, owner, field] = /^(.*)\.securityContext\.(\w+)/.exec(path) ?? [];
   const ofPod = `${podOf(resource)?.path}.securityContext`;
@@ -58,16 +68,25 @@ function excuseField({ resource, path }: Finding): Excuse | undefined {
   const requirement = requirements.find((each) => each.field === field);
   // Beside these no other field would confine an agent.
   const isPrivileged = valueAt(`${owner}.securityContext.privileged`) === true;
-  const isRoot = (valueAt(`${owner}.securityContext.runAsUser`) ?? valueAt(`${ofPod}.runAsUser`)) === 0;
-  const asAgent = isPrivileged || (isRoot && requirement?.isAboutRoot) ? ifAgent(resource) : undefined;
+  const inherited = (setting: string): Value =>
+    valueAt(`${owner}.securityContext.${setting}`) ?? valueAt(`${ofPod}.${setting}`);
+  const isHostProcess = inherited("windowsOptions.hostProcess") === true;
+  const user = inherited("runAsUser");
+  const asAgent =
+    isPrivileged || isHostProcess || (user === 0 && requirement?.isAboutRoot) ? ifAgent(resource) : undefined;
   // Whoever installs a chart should decide about a privileged service, even if no value can change it.
-  if (asAgent !== undefined || field === "privileged") return asAgent;
+  if (asAgent !== undefined || field === "privileged") return asAgent ?? ifFixedInHook(finding);
+  // A hook may leave out what is safer than the defaults. What it asks for beyond them is reported.
+  const isLeftOut = isMissing(valueAt(path));
+  if (isLeftOut && ifHook(resource)) return ifHook(resource);
+  // The user's number already keeps the container from being root.
+  if (field === "runAsNonRoot" && isLeftOut && typeof user === "number" && user > 0) return ifUsual(resource);
   // A chart gives the user 0 to an init container so that it can prepare a volume.
   const preparesAsRoot = path.includes(".initContainers[") && valueAt(`${owner}.securityContext.runAsUser`) === 0;
   if (preparesAsRoot) return ifOfChart(resource);
   // The default is false too, so a chart says it only for an image that writes there.
   if (field === "readOnlyRootFilesystem" && valueAt(path) === false) return ifOfChart(resource);
-  const mayInherit = requirement?.isInherited && isMissing(valueAt(path));
+  const mayInherit = requirement?.isInherited && isLeftOut;
   return mayInherit ? ifFixed(resource, path, `${ofPod}.${field}`) : ifFixed(resource, path);
 }
 

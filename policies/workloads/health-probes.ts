@@ -1,6 +1,6 @@
 import { stacksSetting } from "../pack/config";
 import { addedIn, definePolicy, type Finding, isInStacks, type Resource } from "../pack/policy";
-import { type Excuse, ifFixed } from "../resources/chart-excuses";
+import { type Excuse, ifFixed, ifUsual } from "../resources/chart-excuses";
 import { isNodePlugin, isOfChart, servesNoRequests } from "../resources/chart-roles";
 import { hasReason } from "../resources/kubernetes";
 import { type Container, containersOf, podOf, portsOf, runsToItsEnd } from "../resources/pods";
@@ -57,14 +57,22 @@ export const healthProbes = definePolicy<ProbesConfig>({
 
 function excuseProbe({ resource, path }: Finding): Excuse | undefined {
   const probe = valuesAt(resource.props, path)[0]?.value;
-  if (!isRecord(probe)) return ifFixed(resource, path);
+  const container = valuesAt(resource.props, path.replace(/\.\w+Probe.*/, ""))[0]?.value;
+  if (!isRecord(probe))
+    return ifFixed(resource, path) ?? (hasNothingToProbe(container) ? ifUsual(resource) : undefined);
   if (resource.foreignChart !== undefined && checksOnlyProcess(probe)) return "usual for its role";
   // A probe that is there fails later if one of its numbers changes.
   return ifFixed(resource, `${path}.failureThreshold`, `${path}.periodSeconds`);
 }
 
+/** Without a port only a command could probe it, and its chart shows none. */
+const hasNothingToProbe = (container: Value): boolean =>
+  isRecord(container) &&
+  portsOf(container).length === 0 &&
+  Object.keys(consequences).every((probe) => isMissing(container[probe]));
+
 /** The paths at which programs answer as long as they run. */
-const processPaths = /^\/$|\/(healthz|healthy|livez?|liveness|alive|ping)$/;
+const processPaths = /^\/$|\/(healthz|healthy|livez?|liveness|alive|ping|metrics)$/;
 
 const checksOnlyProcess = (probe: Value): boolean =>
   isRecord(at(probe, "tcpSocket")) || processPaths.test(textOf(at(probe, "httpGet", "path")));

@@ -1,6 +1,6 @@
 import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { aws } from "../resources/aws";
-import { ifAgent, ifNetworkPlugin } from "../resources/chart-excuses";
+import { ifAgent, ifFixedInHook, ifNetworkPlugin } from "../resources/chart-excuses";
 import { isNodePlugin, isOfChart } from "../resources/chart-roles";
 import { agentExplanation, isNodeAgent } from "../resources/confinement";
 import { kindOf, ofKind } from "../resources/kubernetes";
@@ -35,7 +35,7 @@ export const hostAccess = definePolicy<object>({
     ...checkRequirements(resource, requirements),
     ...ofKind([resource], aws.ecsTaskDefinition).flatMap(checkTasks),
   ],
-  excuse: ({ resource }) => ifAgent(resource) ?? ifNetworkPlugin(resource),
+  excuse: (finding) => ifAgent(finding.resource) ?? ifNetworkPlugin(finding.resource) ?? ifFixedInHook(finding),
 });
 
 const nodeReason = "so an attacker in a container can take over the node";

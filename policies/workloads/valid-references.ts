@@ -1,5 +1,6 @@
 import { addedIn, definePolicy, type Finding, type Resource } from "../pack/policy";
 import { isOfChart } from "../resources/chart-roles";
+import { ifUsual } from "../resources/chart-excuses";
 import { autoscalers, hasReason, namespaceOf, ofKind, perList, rollout, selects } from "../resources/kubernetes";
 import { byLabels, byName, podLabels, podsByLabels, withPods } from "../resources/lookup";
 import { containersOf, podOf, portsOf } from "../resources/pods";
@@ -42,8 +43,7 @@ export const validReferences = definePolicy<object>({
     ];
   },
   // A chart names its own Service there, and many have none. Only the pods' own host names are missing then.
-  excuse: ({ resource, path }) =>
-    resource.foreignChart && path === "spec.serviceName" ? "usual for its role" : undefined,
+  excuse: ({ resource, path }) => (path === "spec.serviceName" ? ifUsual(resource) : undefined),
 });
 
 type Rule = (resource: Resource, resources: readonly Resource[]) => Finding[];

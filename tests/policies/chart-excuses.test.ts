@@ -44,7 +44,7 @@ const role = object("rbac.authorization.k8s.io/v1:ClusterRole", "all", { rules }
 
 test.each([
   ["minimum-replicas", deployment({})],
-  ["health-probes", deployment({})],
+  ["health-probes", deployment({}, { ports: [{ name: "http" }] })],
   ["limited-volumes", deployment({})],
   ["limited-memory", deployment({})],
   ["hardened-containers", deployment({})],
@@ -54,6 +54,8 @@ test.each([
   ["disruption-budget", object("policy/v1:PodDisruptionBudget", "web", { spec: { maxUnavailable: 1 } })],
   ["selected-pods", object("networking.k8s.io/v1:NetworkPolicy", "web", { spec: { ingress: [{ from: [] }] } })],
   ["bounded-roles", role],
+  ["graceful-shutdown", withPod({ terminationGracePeriodSeconds: 0 })],
+  ["sealed-bindings", deployment({}, { env: [{ name: "OPERATOR_SECRET", value: "operator" }] })],
 ])("%s leaves a field to a chart only if no value can set it, and the chart isn't the project's", (policy, own) => {
   expect(resultOf(policy, foreign(own))).toEqual(["fixed in its chart"]);
   expect(resultOf(policy, foreign(own, { isSettable: true }))).toEqual(["reported"]);
@@ -152,6 +154,15 @@ const probed = (path: string): ResourceUnderTest => {
   const probe = { httpGet: { path, port: "http" } };
   return withPod(listening("http", { readinessProbe: probe, livenessProbe: probe }));
 };
+const started = (args: string[], ...ports: number[]): ResourceUnderTest =>
+  deployment({}, { args, ports: ports.map((containerPort) => ({ name: "http", containerPort })) });
+const asUser = (runAsUser: number | undefined): ResourceUnderTest =>
+  deployment({}, { securityContext: { ...hardened, runAsNonRoot: undefined, runAsUser } });
+const hook = (securityContext: object, pod: object = {}): ResourceUnderTest =>
+  object("batch/v1:Job", "setup", {
+    metadata: { name: "setup", annotations: { "helm.sh/hook": "pre-install" } },
+    spec: { template: { spec: { containers: [{ name: "setup", securityContext }], ...pod } } },
+  });
 const apart = (when: string): ResourceUnderTest => {
   const rule = { topologyKey: "kubernetes.io/hostname", labelSelector: { matchLabels: labels } };
   const podAntiAffinity = { [`${when}DuringSchedulingIgnoredDuringExecution`]: [{ ...rule, podAffinityTerm: rule }] };
@@ -165,6 +176,14 @@ test.each([
   ["zone-spread", withPod(metrics, 2), withPod(listening("http"), 2)],
   ["zone-spread", apart("required"), apart("preferred")],
   ["health-probes", probed("/healthz"), probed("/ready")],
+  ["health-probes", probed("/metrics"), probed("/ready")],
+  ["health-probes", deployment({}), deployment({}, { readinessProbe: { exec: { command: ["check"] } } })],
+  ["health-probes", deployment({}), withPod(listening("http"))],
+  ["minimum-replicas", withPod(listening("health-check")), withPod(listening("webhook"))],
+  ["minimum-replicas", started(["--leader-elect"]), started(["--leader-elect=false"])],
+  ["minimum-replicas", started(["--health-probe-bind-address=:8081"], 8081), started(["--leader-elect"], 8081)],
+  ["hardened-containers", hook({}), hook({ ...hardened, capabilities: { drop: ["ALL"], add: ["SYS_ADMIN"] } })],
+  ["hardened-containers", asUser(101), asUser(undefined)],
 ])("%s accepts what is usual for a role, only in somebody else's chart (%#)", (policy, usual, other) => {
   expect(resultOf(policy, foreign(usual, { isSettable: true }))).toEqual(["usual for its role"]);
   expect(resultOf(policy, foreign(other, { isSettable: true }))).toEqual(["reported"]);
@@ -220,4 +239,22 @@ test.each([
 test("an emptyDir for data doesn't excuse one replica", () => {
   const own = withPod({ volumes: [{ name: "data", emptyDir: {} }] });
   expect(resultOf("minimum-replicas", foreign(own, { isSettable: true }))).toEqual(["reported"]);
+});
+
+test.each([
+  ["hardened-containers", hook({ ...hardened, privileged: true })],
+  ["host-access", hook(hardened, { volumes: [{ name: "node", hostPath: { path: "/proc" } }] })],
+])("%s reports a hook that uses its node, unless no value changes that", (policy, own) => {
+  expect(resultOf(policy, foreign(own))).toEqual(["fixed in its chart"]);
+  expect(resultOf(policy, foreign(own, { isSettable: true }))).toEqual(["reported"]);
+});
+
+test.each([
+  ["DaemonSet", "needed by its chart"],
+  ["Deployment", "reported"],
+])("a host process of Windows in a %s is %s", (kind, result) => {
+  const securityContext = { windowsOptions: { hostProcess: true } };
+  const spec = { os: { name: "windows" }, securityContext, containers: [{ name: "exporter" }] };
+  const own = object(`apps/v1:${kind}`, "exporter", { spec: { template: { spec } } });
+  expect(resultOf("hardened-containers", foreign(own, { isSettable: true }))).toEqual([result]);
 });
