@@ -1,6 +1,6 @@
 import type { PackConfig } from "./pack/config";
 import { type Exception, exceptionsIn } from "./pack/exceptions";
-import { type Exempt, shortFingerprintWarnings, staleBaselineWarnings } from "./pack/exemptions";
+import { type Excused, type Exempt, shortFingerprintWarnings, staleBaselineWarnings } from "./pack/exemptions";
 import type { StackContent } from "./pack/input";
 import { packSettingsIn, uncheckedTypesName, unreadTypesLevel } from "./pack/levels";
 import type { Location, Project } from "./pack/locations";
@@ -25,6 +25,7 @@ export interface Report {
   violations: LocatedVerdict[];
   principles: PrincipleSum[];
   exempt: Exempt[];
+  excused: Excused[];
   exceptions: Exception[];
   /** Numbers of violations whose checks aren't enforced yet, by the version that added them. */
   notEnforced: Record<string, number>;
@@ -45,7 +46,7 @@ export function check(stack: StackContent, config: PackConfig, options: CheckOpt
   const { environment, formerly } = stack;
   const pack = packSettingsIn(config);
   const resources = stack[from];
-  const { verdicts: found, exempt } = judge(resources, config, today, { outputs: stack.outputs, environment });
+  const { verdicts: found, exempt, excused } = judge(resources, config, today, { outputs: stack.outputs, environment });
   const isCurrent = isEnforced("0.2.0", pack);
   const judged =
     isCurrent || formerly === undefined || !found.some(isMandatory)
@@ -69,10 +70,11 @@ export function check(stack: StackContent, config: PackConfig, options: CheckOpt
     passed: !verdicts.some(isMandatory) && !stopsForTypes && !(isCurrent && stack.hasFailed),
     resources: resources.filter(({ release }) => release === undefined).length,
     stacks,
-    workloads: workloadsOf(resources, { verdicts, exempt }, config, { outputs: stack.outputs, environment }),
+    workloads: workloadsOf(resources, { verdicts, exempt, excused }, config, { outputs: stack.outputs, environment }),
     violations: verdicts.map((verdict) => ({ ...verdict, location: project?.locate(verdict, stack) })),
     principles: byPrinciple(verdicts),
     exempt,
+    excused,
     exceptions: exceptionsIn(stack.inputs),
     notEnforced,
     unchecked,

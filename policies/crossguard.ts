@@ -32,7 +32,7 @@ let pack = packSettingsIn(config);
 let charts = new Charts(pack, directoriesOfProject);
 /** By stack. */
 const environments = new Map<string, Environments>();
-const { onExempt, all: exempt } = exemptCollector();
+const { onExempt, all: unreported } = exemptCollector();
 /** For the summary. */
 const reported = new Map<string, Violation>();
 /** Names of the policies whose rule for the stack has run, and of those that the configuration makes mandatory. */
@@ -87,7 +87,8 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
         const subjects = toStack(args.resources);
         const run = runnerFor([...new Set(subjects.map(stackOf))], () => args.getConfig());
         const found = run((given) => stack(subjects, given, new Date(), onExempt));
-        const others = (): Violation[] => (mandatory.has(metadata.name) ? [] : [...reported.values(), ...exempt()]);
+        const others = (): Violation[] =>
+          mandatory.has(metadata.name) ? [] : [...reported.values(), ...Object.values(unreported()).flat()];
         const fresh = withoutRepeats(found, metadata, others).filter((violation) => !ofResources.has(keyOf(violation)));
         reportAll(fresh, report);
         ofResources.clear();
@@ -107,7 +108,7 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
 /** The table of workloads, by the violations of the policies that have run. */
 function rowsOf(stack: readonly ResourceUnderTest[]): WorkloadRow[] {
   const productions = [...new Set(stack.map(stackOf))].map(productionIn);
-  return workloadRows(stack, { config, productions, enabled, violations: [...reported.values()], exempt: exempt() });
+  return workloadRows(stack, { config, productions, enabled, violations: [...reported.values()], ...unreported() });
 }
 
 /** The engine would fill in the default, which then looks as if the user had set it. */
@@ -148,7 +149,7 @@ export const packPolicy: StackValidationPolicy = {
     const violations = [...reported.values()];
     const notes = [
       ...describeWorkloads(rowsOf(toStack(resources))),
-      ...sumUp(subjects, { verdicts: violations, exempt: exempt() }),
+      ...sumUp(subjects, { verdicts: violations, ...unreported() }),
       describeProduction(productionIn(name), printable),
       ...staleBaselineWarnings(config, name).map((warning) => `Warning: ${warning}`),
       ...describeUnchecked(uncheckedIn(subjects, unreadTypes(subjects)), printable),

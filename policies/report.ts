@@ -52,7 +52,7 @@ export function notesOf(report: Report, format = printable, list = firstThree): 
   const { stacks, unchecked, warnings, notEnforced } = report;
   return [
     ...describePrinciples(report.principles),
-    ...describeExempt(report.exempt),
+    ...describeExempt(report),
     ...describeExceptions(report.exceptions, format),
     ...Object.entries(notEnforced).map(
       ([since, number]) => `${count(number, "violation")} of new checks. ${advisoryUntil(since)}`,
@@ -73,9 +73,8 @@ export function textReport(report: Report, hasDetails: boolean): string {
   });
   const details = [
     ...violations.map(violationLine),
-    ...report.exempt.map(
-      ({ excuse, exemption, message }) => `  [${excuse ?? `exempt until ${exemption.expires}`}] ${message}`,
-    ),
+    ...report.exempt.map(({ exemption, message }) => `  [exempt until ${exemption.expires}] ${message}`),
+    ...report.excused.map(({ excuse, message }) => `  [${excuse}] ${message}`),
     ...report.exceptions.map(({ name, resource, reason }) => `  [exception] ${name}: ${resource}: ${reason}`),
   ].map(printable);
   return [

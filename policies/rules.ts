@@ -3,7 +3,14 @@ import { programDirectory } from "./helm/directories";
 import { withAssetContents } from "./helm/release";
 import type { Level, PackConfig } from "./pack/config";
 import { describeExceptions, exceptionsIn } from "./pack/exceptions";
-import { describeExempt, type Exempt, exemptCollector, shortFingerprintWarnings } from "./pack/exemptions";
+import {
+  describeExempt,
+  type Excused,
+  type Exempt,
+  exemptCollector,
+  shortFingerprintWarnings,
+  type Unreported,
+} from "./pack/exemptions";
 import { needsPolicy } from "./pack/ignored-types";
 import { about, readJson } from "./pack/json-file";
 import { assertLevels, expandedConfig, levelOf, packSettingsIn, settingsOf } from "./pack/levels";
@@ -19,7 +26,7 @@ import { printable } from "./resources/values";
 import type { WorkloadRow } from "./workload-kinds/kind";
 
 export type { Exemption, Level, PackConfig } from "./pack/config";
-export type { Exempt } from "./pack/exemptions";
+export type { Excused, Exempt } from "./pack/exemptions";
 export type { Policy, ResourceUnderTest, Violation } from "./pack/policy";
 export { describeWorkloads } from "./pack/workload-table";
 export type { WorkloadRow } from "./workload-kinds/kind";
@@ -69,6 +76,8 @@ export async function withCharts(
 export interface Judgement {
   verdicts: Verdict[];
   exempt: Exempt[];
+  /** What is left to the charts of others. */
+  excused?: Excused[];
 }
 
 /** Like `evaluate`, and also has the violations that are exempt. */
@@ -77,7 +86,7 @@ export function judge(
   config: PackConfig = {},
   today: Date = new Date(),
   { outputs, environment }: EvaluateOptions = {},
-): Judgement {
+): Required<Judgement> {
   assertLevels(config, policies);
   // The policies share caches for this list, and the caller may change its own.
   const resources = [...given];
@@ -95,7 +104,7 @@ export function judge(
   if (errors.length > 0) throw new Error(errors.join("\n"));
   const pack = packSettingsIn(config);
   const productions = productionsOf(resources, pack, environment);
-  const { onExempt, all: exempt } = exemptCollector();
+  const { onExempt, all: unreported } = exemptCollector();
   const withLevel = (found: Violation[], level: Verdict["level"]): Verdict[] =>
     found
       .filter((violation) => !isDropped(violation, pack))
@@ -118,7 +127,7 @@ export function judge(
     // Both rules of a policy may report the same violation.
     return withLevel(withoutDuplicates(found), level);
   });
-  const everything = (): Violation[] => [...byPolicy.flat(), ...exempt()];
+  const everything = (): Violation[] => [...byPolicy, ...Object.values(unreported())].flat();
   const verdicts = policies.flatMap(({ metadata }, index) => {
     const own = byPolicy[index] ?? [];
     return levelOf(config, metadata) === "advisory" ? withoutRepeats(own, metadata, everything) : own;
@@ -126,10 +135,10 @@ export function judge(
   const ofTable = configured.flatMap(({ policy: { metadata, table }, settings }): Verdict[] => {
     const level = levelOf(config, metadata);
     if (table === undefined || level === "disabled") return [];
-    const rows = rowsOf(whole, { verdicts, exempt: exempt() }, config, productions);
+    const rows = rowsOf(whole, { verdicts, ...unreported() }, config, productions);
     return withLevel(table({ rows, resources: whole }, settings, today, onExempt), level);
   });
-  return { verdicts: [...verdicts, ...ofTable], exempt: exempt() };
+  return { verdicts: [...verdicts, ...ofTable], ...unreported() };
 }
 
 /** What the rules for the whole stack get. */
@@ -154,13 +163,13 @@ export function workloadsOf(
 
 function rowsOf(
   stack: readonly ResourceUnderTest[],
-  { verdicts, exempt }: Judgement,
+  { verdicts, exempt, excused }: Judgement,
   config: PackConfig,
   productions: readonly Production[],
 ): WorkloadRow[] {
   const running = policies.filter(({ metadata }) => levelOf(config, metadata) !== "disabled");
   const enabled = new Set(running.map(({ metadata }) => metadata.name));
-  return workloadRows(stack, { config, productions, enabled, violations: verdicts, exempt });
+  return workloadRows(stack, { config, productions, enabled, violations: verdicts, exempt, excused });
 }
 
 const principleByPolicy = new Map(policies.map(({ metadata }) => [metadata.name, metadata.principle]));
@@ -171,11 +180,11 @@ export const byPrinciple = (violations: readonly Violation[]): PrincipleSum[] =>
 /** Sums up the violations by principle, and counts exemptions and exceptions: one line for each. */
 export function sumUp(
   resources: readonly ResourceUnderTest[],
-  { verdicts, exempt }: { verdicts: readonly Violation[]; exempt: readonly Exempt[] },
+  { verdicts, exempt, excused }: Unreported & { verdicts: readonly Violation[] },
 ): string[] {
   return [
     ...describePrinciples(byPrinciple(verdicts)),
-    ...describeExempt(exempt),
+    ...describeExempt({ exempt, excused }),
     ...describeExceptions(exceptionsIn(resources), printable),
     ...shortFingerprintWarnings(exempt).map((warning) => `Warning: ${warning}`),
   ];

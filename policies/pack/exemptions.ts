@@ -1,3 +1,4 @@
+import type { Excuse } from "../resources/chart-excuses";
 import { count } from "../resources/values";
 import type { Exemption, PackConfig } from "./config";
 import { withoutExtent } from "./fingerprint";
@@ -32,33 +33,43 @@ export interface Exempt extends Violation {
   exemption: Exemption;
 }
 
-/** Collects exempt violations. Several rules or runs may find the same one. */
-export function exemptCollector(): { onExempt: OnExempt; all: () => Exempt[] } {
-  const found = new Map<string, Exempt>();
+/** A violation that is left to somebody else's chart, and why. */
+export interface Excused extends Violation {
+  excuse: Excuse;
+}
+
+/** The violations that aren't reported. */
+export interface Unreported {
+  exempt: readonly Exempt[];
+  excused?: readonly Excused[];
+}
+
+/** Collects them. Several rules or runs may find the same one. */
+export function exemptCollector(): { onExempt: OnExempt; all: () => { exempt: Exempt[]; excused: Excused[] } } {
+  const exempt = new Map<string, Exempt>();
+  const excused = new Map<string, Excused>();
   return {
-    onExempt: (violation, exemption) =>
-      void found.set(`${violation.urn} ${violation.message} ${withoutExtent(violation.fingerprint)}`, {
-        ...violation,
-        exemption,
-      }),
-    all: () => [...found.values()],
+    onExempt: (violation, why) => {
+      const key = `${violation.urn} ${violation.message} ${withoutExtent(violation.fingerprint)}`;
+      if (typeof why === "string") excused.set(key, { ...violation, excuse: why });
+      else exempt.set(key, { ...violation, exemption: why });
+    },
+    all: () => ({ exempt: [...exempt.values()], excused: [...excused.values()] }),
   };
 }
 
 /** One line for the project's exemptions, and one for what charts decide. None without such violations. */
-export function describeExempt(exempt: readonly Exempt[]): string[] {
-  const own = exempt.filter(({ excuse }) => excuse === undefined);
-  const excused = exempt.filter(({ excuse }) => excuse !== undefined);
-  const [firstEnd] = own.map(({ exemption }) => exemption.expires).sort();
-  const ofOwn = `${count(own.length, "exempt violation")}: ${byPolicy(own)}. The first exemption ends on ${firstEnd}.`;
+export function describeExempt({ exempt, excused = [] }: Unreported): string[] {
+  const [firstEnd] = exempt.map(({ exemption }) => exemption.expires).sort();
+  const ofOwn = `${count(exempt.length, "exempt violation")}: ${byPolicy(exempt)}. The first exemption ends on ${firstEnd}.`;
   const ofCharts = `${count(excused.length, "violation")} left to charts: ${byPolicy(excused)}. ${editableHint}`;
-  return [...(own.length === 0 ? [] : [ofOwn]), ...(excused.length === 0 ? [] : [ofCharts])];
+  return [...(exempt.length === 0 ? [] : [ofOwn]), ...(excused.length === 0 ? [] : [ofCharts])];
 }
 
 const editableHint =
   "They seem to have no value for it, to need it, or to gain little. If you can edit a chart, list its release in pack.helm.editable.";
 
-function byPolicy(exempt: readonly Exempt[]): string {
+function byPolicy(exempt: readonly Violation[]): string {
   const names = [...new Set(exempt.map(({ policy }) => policy))].sort();
   return names.map((name) => `${name} (${exempt.filter(({ policy }) => policy === name).length})`).join(", ");
 }

@@ -108,14 +108,12 @@ export interface Violation {
   cause?: string;
   /** For an object of a chart. The stack has only its release. */
   release?: ChartOrigin;
-  /** Why it is exempt without an exemption of the project. */
-  excuse?: Excuse;
 }
 
 export const partsOf = (violation: Violation): Violation[] => violation.parts ?? [violation];
 
-/** Gets each violation that isn't reported, with the exemption that covers it. */
-export type OnExempt = (violation: Violation, exemption: Exemption) => void;
+/** Gets each violation that isn't reported, with the exemption that covers it or with its chart's excuse. */
+export type OnExempt = (violation: Violation, why: Exemption | Excuse) => void;
 
 /** A policy as its file defines it. `C` is the type of its settings. */
 export interface PolicyDefinition<C> extends Metadata {
@@ -152,10 +150,8 @@ export function definePolicy<C>(definition: PolicyDefinition<C>): Policy {
   const withoutExcused = (findings: Finding[], onExempt: OnExempt | undefined): Finding[] =>
     findings.filter((finding) => {
       const reason = excuse?.(finding);
-      if (reason === undefined) return true;
-      const exemption = { resource: finding.resource.urn, reason, expires: "9999-12-31" };
-      onExempt?.({ ...violationOf(metadata, finding), excuse: reason }, exemption);
-      return false;
+      if (reason !== undefined) onExempt?.(violationOf(metadata, finding), reason);
+      return reason === undefined;
     });
   const settings: Settings = { ...own, exemptions: exemptionsSetting };
   // The same configuration is used for all resources.

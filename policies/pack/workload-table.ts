@@ -6,24 +6,26 @@ import { inputsOf } from "../workload-kinds/fields";
 import type { Cell, Context, PromiseName, Status, WorkloadKind, WorkloadRow } from "../workload-kinds/kind";
 import { isOpaque } from "../workload-kinds/opaque";
 import type { PackConfig } from "./config";
+import type { Unreported } from "./exemptions";
 import { settingsOf } from "./levels";
 import { isInStacks, partsOf, type ResourceUnderTest, toResource, toResources, type Violation } from "./policy";
 import type { Production } from "./production";
 
 /** What a run of the policies has found. */
-export interface Results {
+export interface Results extends Unreported {
   config: PackConfig;
   productions: readonly Production[];
   /** Names of the policies that aren't disabled. */
   enabled: ReadonlySet<string>;
   violations: readonly Violation[];
-  exempt: readonly Violation[];
 }
 
 export function workloadRows(subjects: readonly ResourceUnderTest[], results: Results): WorkloadRow[] {
   const resources = toResources(subjects);
   const violated = new Set(results.violations.flatMap(partsOf).map(placeOf));
-  const exempted = new Map(results.exempt.map((each) => [placeOf(each), each.excuse ?? "exemption"]));
+  const exempted = new Map<string, string>();
+  for (const each of results.excused ?? []) exempted.set(placeOf(each), each.excuse);
+  for (const each of results.exempt) exempted.set(placeOf(each), "exemption");
   const production = results.productions.filter(({ isProduction }) => isProduction).map(({ stack }) => stack);
 
   const contextOf = (promise: PromiseName, workload: Resource): Context => {

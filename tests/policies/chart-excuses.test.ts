@@ -35,8 +35,8 @@ const enforced = (policy: string): PackConfig => ({ ...alone(policy), pack: { en
 
 /** The excuses, and "reported" if a violation remains. */
 function resultOf(policy: string, resource: ResourceUnderTest): unknown[] {
-  const { verdicts, exempt } = judge([resource], enforced(policy));
-  return [...new Set([...exempt.map(({ excuse }) => excuse), ...verdicts.map(() => "reported")])];
+  const { verdicts, excused } = judge([resource], enforced(policy));
+  return [...new Set([...excused.map(({ excuse }) => excuse), ...verdicts.map(() => "reported")])];
 }
 
 const rules = [{ apiGroups: ["*"], resources: ["*"], verbs: ["*"] }];
@@ -139,6 +139,8 @@ test("the table and the summary say what is left to a chart, and the check passe
   const config = enforced("minimum-replicas");
   expect(check(stackIn(stack), config)).toMatchObject({
     passed: true,
+    exempt: [],
+    excused: [{ policy: "minimum-replicas", excuse: "fixed in its chart" }],
     workloads: [{ replicas: { status: "exempt", note: "fixed in its chart" } }],
   });
   expect(sumUp(stack, judge(stack, config))).toEqual([
