@@ -24,8 +24,7 @@ access.adds(
 access.adds(
   "a chart's Deployment that mounts the directory of device plug-ins",
   [ofChart(agent(devicePlugins, "Deployment"))],
-  `Deployment/agent ${pod}.hostNetwork`,
-  `Deployment/agent ${pod}.volumes[0].hostPath.path`,
+  "Deployment/agent spec.template.spec",
 );
 access.finds(
   "the program's own device plug-in without a reason",
