@@ -1,11 +1,12 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { routeProblems } from "../gateway/route-problems";
 import { type ArgumentProblem, ifKnown } from "../shared/arguments";
-import { copied, type DeepInput } from "../shared/inputs";
+import type { DeepInput } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import { backendProblems, routesOf, type ServiceRoute } from "./api-gateway";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
+import { ownArguments } from "./own-arguments";
 import { assertPlain } from "./plain";
 import { inMesh, relationsOf } from "./relations";
 
@@ -37,7 +38,7 @@ export class ApiRoutes extends MeshComponent {
     const title = `ApiRoutes "${name}"`;
     assertPlain(title, given, ["routes"]);
     super("omega:index:ApiRoutes", name, {}, inMesh(given.mesh, options));
-    const args = copied(given);
+    const args = ownArguments(title, given);
     const relations = relationsOf(args.mesh);
     relations.join(this, { title, claims: ["the mesh's only routes"], problems: () => ownProblems(args) });
     relations.routes = { resource: this, resourceName: name, routes: routesOf(args), hosts: args.hosts };

@@ -6,7 +6,7 @@ import { copied, hasParts } from "../shared/inputs";
  * for 0.4.0 may rely on it.
  */
 export function ownArguments<Args extends object>(title: string, given: Args): Args {
-  const copy = copied(given);
+  const copy = copied({ ...inheritedBy(given), ...given });
   queueMicrotask(() => {
     const added = addedPaths(copy, given, "");
     if (added.length === 0) return;
@@ -14,6 +14,19 @@ export function ownArguments<Args extends object>(title: string, given: Args): A
     void pulumi.log.warn(`${title}: ${added.join(", ")}: was added after the constructor, and has no effect: ${fix}`);
   });
   return copy;
+}
+
+/** Arguments may be an instance of a program's own class, with getters. A spread would drop their values. */
+function inheritedBy(given: object): object {
+  const entries = inheritedKeys(given).map((key): [string, unknown] => [key, Reflect.get(given, key)]);
+  return Object.fromEntries(entries.filter(([, value]) => typeof value !== "function"));
+}
+
+function inheritedKeys(value: object): string[] {
+  const prototype = Reflect.getPrototypeOf(value);
+  if (prototype === null) return [];
+  const keys = Object.getOwnPropertyNames(prototype).filter((key) => !(key in Object.prototype));
+  return [...keys, ...inheritedKeys(prototype)];
 }
 
 function addedPaths(copy: unknown, given: unknown, at: string): string[] {

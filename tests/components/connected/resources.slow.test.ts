@@ -36,6 +36,27 @@ test("arguments that change after the constructor change nothing, and additions 
   expect(unchanged.warnings).not.toMatch(late);
 });
 
+test("arguments from getters and from a prototype plan what plain ones do", async () => {
+  class Port {
+    get port() {
+      return 9898;
+    }
+  }
+  const database = { engine: "postgres" as const, keyspaces: [{ name: "app" }], namespace: "data" };
+  const inheriting = await updateOf(() => {
+    const mesh = new Mesh("shop");
+    const uses = [new Database("database", Object.assign(Object.create(database), { mesh }))];
+    new Service("web", Object.assign(new Port(), { mesh, image, uses }));
+  });
+  const plain = await updateOf(() => {
+    const mesh = new Mesh("shop");
+    const uses = [new Database("database", { ...database, mesh })];
+    new Service("web", { mesh, image, uses, port: 9898 });
+  });
+  expect(inheriting.state).toEqual(plain.state);
+  expect(inheriting.warnings).not.toContain("was added after the constructor");
+});
+
 test("a name among spread arguments renames no store and no service", async () => {
   const program = (further: object) => () => {
     const mesh = new Mesh("shop");
