@@ -31,8 +31,17 @@ async function main(argv: string[]): Promise<void> {
   loadCompilerOnDemand();
   formatStacksWithMessages();
   // A rehearsal has work of its own beside the program.
-  if (path[0] !== "rehearse") leaveProcessToPrograms();
+  if (path[0] === "rehearse") ignoreClosedOutput();
+  else leaveProcessToPrograms();
   await command.run(values, positionals);
+}
+
+/**
+ * An update goes on when its reader has gone, as in `rehearse up | head`. Pulumi's SDK would otherwise print the failed write, and then that
+ * failure, for ever.
+ */
+function ignoreClosedOutput(): void {
+  for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
 }
 
 interface Found {

@@ -1,6 +1,8 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ProjectCopy, succeeded } from "./support";
+import { commandLineOf, ProjectCopy, succeeded } from "./support";
 
 jest.setTimeout(600_000);
 
@@ -65,6 +67,16 @@ describe("three lines, on a cluster without zones that has another application",
     await project.kubectl("apply", "-f", file);
     await project.kubectl("-n", "billing", "rollout", "status", "deployment/billing", "--timeout=120s");
     [others, before] = [await billing(), await names(clusterWide)];
+  });
+
+  test("an update whose output nobody reads ends with 0", async () => {
+    const child = spawn(process.execPath, commandLineOf("up", stack), {
+      cwd: project.root,
+      env: project.environment(),
+    });
+    child.stdout.destroy();
+    child.stderr.destroy();
+    expect(await once(child, "exit")).toEqual([0, null]);
   });
 
   test("the service comes up", async () => {
