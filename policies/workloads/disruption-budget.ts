@@ -13,7 +13,7 @@ export const disruptionBudget = definePolicy<object>({
   description:
     "Every Deployment, StatefulSet and Rollout has exactly one PodDisruptionBudget, which protects it and still allows nodes to be drained.",
   protects: "a node upgrade that evicts all replicas at once, or one that hangs because it may evict none",
-  fix: "give the pods one PodDisruptionBudget, with maxUnavailable: 1",
+  fix: "give the pods one PodDisruptionBudget, with maxUnavailable: 1 and unhealthyPodEvictionPolicy: AlwaysAllow",
   url: "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
   settings: {},
   stack: (resources) => {

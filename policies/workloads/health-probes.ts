@@ -34,7 +34,7 @@ export const healthProbes = definePolicy<ProbesConfig>({
   description:
     "Every long-running workload has a health check. In Kubernetes each container has a readiness and a liveness probe. They use ports of the pod, and readiness fails before liveness.",
   protects: "traffic to pods that can't serve it, and hung pods that are never restarted",
-  fix: "give the container a readinessProbe and a livenessProbe; for a worker that can't be probed, say why in its annotation omega-policies/unprobed",
+  fix: "give the container a readinessProbe, and a livenessProbe with a higher failureThreshold; for a worker that can't be probed, say why in its annotation omega-policies/unprobed",
   url: "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/",
   settings: {
     probes: {
