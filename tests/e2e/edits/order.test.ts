@@ -51,10 +51,13 @@ describe.each(frontEnds)("a %s that 0.4.0 deployed", (frontEnd) => {
     expect({ code, output }).toMatchObject({ code: 1 });
   }
 
-  test("changes nothing in its first update, except the folder of a local chart", async () => {
+  test("changes nothing in its first update, except the folder of a local chart and the marks of its operators", async () => {
     const output = await update(sketch);
     const changes = output.match(/^ {2}(create|update|replace|delete) \w+ .*/gm) ?? [];
-    expect(changes.filter((line) => !/^ {2}update Release .*gateway-api-crds .*: chart$/.test(line))).toEqual([]);
+    const localChart = /^ {2}update Release .*gateway-api-crds .*: chart$/;
+    const ownerMark =
+      /^ {2}update (Namespace (operators|mesh)-\S*namespace|PriorityClass \S+) .*: metadata.annotations$/;
+    expect(changes.filter((line) => !localChart.test(line) && !ownerMark.test(line))).toEqual([]);
     expect(output).not.toContain(twoUpdates);
   });
 
