@@ -55,6 +55,9 @@ export function planReport(
   const violations = verdicts.filter(isMandatory);
   const advice = verdicts.filter((verdict) => !isMandatory(verdict));
   const summary = `${stack}: ${counted(custom.length, "resource")} in ${counted(components.length, "component")}`;
+  const ofOutputs = Object.entries(outputs)
+    .flatMap(ofPlatform)
+    .flatMap(([name, value]) => (unreported.has(name) ? [] : outputLines(name, value)));
   return [
     summary,
     ...(lines.own + lines.inherited === 0 ? [] : [`  ${leverage(lines, custom.length)}`]),
@@ -67,11 +70,7 @@ export function planReport(
     `Policies: ${policies} checked`,
     ...(verdicts.length === 0 ? ["  no violation"] : [...violations, ...advice].map(lineOf)),
     ...[...production, ...sums, ...unseen].map((line) => `  ${line}`),
-    "",
-    "Outputs (docs/guides/extend.md lists the others)",
-    ...Object.entries(outputs)
-      .flatMap(ofPlatform)
-      .flatMap(([name, value]) => (unreported.has(name) ? [] : outputLines(name, value))),
+    ...(ofOutputs.length === 0 ? [] : ["", "Outputs (docs/guides/extend.md lists the others)", ...ofOutputs]),
     "",
     // Repeated at the end, because the tree is longer than a screen.
     [
