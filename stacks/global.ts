@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { buildAssets, buildEdge } from "../components/builder/edge";
+import { runError } from "../components/shared/run-error";
 import type { PlatformConfig } from "./configuration/platform-config";
 import { accountOf, buildHyperdrives, edgeModel, type EdgeOutputs, edgePlace, finishEdge } from "./edge/edge";
 import { fullName } from "./references";
@@ -24,7 +25,7 @@ export async function gatewayAddresses({ scope, edge, regions }: PlatformConfig)
   );
   const missing = found.filter(([, address]) => address === undefined).map(([name]) => stackOf(name));
   if (missing.length > 0) {
-    throw new pulumi.RunError(`without an output "gateway", so update them first: ${missing.join(", ")}`);
+    throw runError(`without an output "gateway", so update them first: ${missing.join(", ")}`);
   }
   return Object.fromEntries(found.flatMap(([name, address]) => (address === undefined ? [] : [[name, address]])));
 }
@@ -32,7 +33,7 @@ export async function gatewayAddresses({ scope, edge, regions }: PlatformConfig)
 /** Creates what the regions share: the edge. */
 export function buildGlobal(config: PlatformConfig, addresses: GatewayAddresses): EdgeOutputs {
   const { cloudflareAccountId: accountId, edge, scope } = config;
-  if (accountId === undefined) throw new pulumi.RunError(`cloudflareAccountId: is missing where scope is ${scope}`);
+  if (accountId === undefined) throw runError(`cloudflareAccountId: is missing where scope is ${scope}`);
   const place = edgePlace();
   if (edge === undefined) return { assets: buildAssets(accountOf(config, accountId), place).bucketName };
   const model = edgeModel(edge, config, accountId);

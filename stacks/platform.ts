@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { historyOfStack, lastState } from "../components/builder/history/history";
 import { buildRegion, type Region } from "../components/builder/region";
+import { runError } from "../components/shared/run-error";
 import { StoredState } from "../components/shared/stored-state";
 import { refuseChangedValues } from "./configuration/changed-values";
 import type { PlatformConfig } from "./configuration/platform-config";
@@ -131,7 +132,7 @@ function buildInRegion(config: PlatformConfig, args: PlatformArgs, state: Stored
 
 function ownRegion({ scope, regions, region: own }: PlatformConfig): RegionSection {
   const region = scope === Scope.Region ? regions.find(({ name }) => name === own) : regions[0];
-  if (region === undefined) throw new pulumi.RunError(`region: ${String(own)} is not one of the regions`);
+  if (region === undefined) throw runError(`region: ${String(own)} is not one of the regions`);
   return region;
 }
 

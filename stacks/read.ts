@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import { runError } from "../components/shared/run-error";
 import { lineOf, listOf, UserError } from "../stack-file/errors";
 import { isSecretKey } from "../stack-file/secrets";
 import { otherStacks, readStack, refusal, type Stack } from "../stack-file/stack";
@@ -56,7 +57,7 @@ export function currentStack(directory: string): Stack {
     if (stack.misplacedSecrets.length > 0) throw refusal(stack, stack.misplacedSecrets);
     return stack;
   } catch (error) {
-    throw error instanceof UserError ? new pulumi.RunError(error.message) : error;
+    throw error instanceof UserError ? runError(error.message) : error;
   }
 }
 
@@ -101,7 +102,7 @@ export function readConfiguration(
     ].map(stack.located),
   ];
   if (sections === undefined || ofServices === undefined || errors.length > 0) {
-    throw new pulumi.RunError(refusal(stack, errors).message);
+    throw runError(refusal(stack, errors).message);
   }
   const { scope } = sections;
   const engineWarnings = () => [

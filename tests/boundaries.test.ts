@@ -56,6 +56,13 @@ test("stack-file loads nothing of Pulumi", () => {
   ).toEqual([]);
 });
 
+test("only runError creates Pulumi's RunError, because one with stack frames can use up the memory", () => {
+  const files = new Set(["components", "stacks"].flatMap(importsOf).map(({ imported }) => `${imported}.ts`));
+  const sources = [...files].filter((file) => existsSync(join(root, file)));
+  const creating = sources.filter((file) => /new (\w+\.)?RunError\(/.test(readFileSync(join(root, file), "utf8")));
+  expect(creating).toEqual([join("components", "shared", "run-error.ts")]);
+});
+
 /** In each folder, at any depth, the files and folders that import each other in a circle. Imports of types count. */
 function cyclesIn(top: string): string[] {
   const waiting = new Map<string, Set<string>>();

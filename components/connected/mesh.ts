@@ -6,6 +6,7 @@ import type { MeshNamespace, MeshNamespaceArgs } from "../mesh/mesh-namespace";
 import { calledServices, contractGraphProblems } from "../service/contract-graph";
 import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
 import { picked, withEntries } from "../shared/inputs";
+import { runError } from "../shared/run-error";
 import type { Declared, DeclaredMesh } from "./declarations";
 import { MeshComponent } from "./member";
 import { ownArguments } from "./own-arguments";
@@ -234,12 +235,12 @@ function refuseSecondAws(title: string): void {
   if (first === title) return;
   const fix =
     "give each region a stack of its own, or let this mesh use that cluster by a provider with its kubeconfig";
-  throw new pulumi.RunError(`${title}: aws: ${first} has it already, and a stack can have one such mesh: ${fix}.`);
+  throw runError(`${title}: aws: ${first} has it already, and a stack can have one such mesh: ${fix}.`);
 }
 
 function refuseReading(mesh: Mesh, key: string, message: string): void {
   const get = (): never => {
-    throw new pulumi.RunError(message);
+    throw runError(message);
   };
   Object.defineProperty(mesh, key, { get, enumerable: false });
 }

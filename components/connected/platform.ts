@@ -1,8 +1,8 @@
 /** What an application's stack knows of the platform's stack that it joins. */
 
-import * as pulumi from "@pulumi/pulumi";
 import { findRegion, type FoundRegion, relatedToTeam } from "../builder/teams/related-stacks";
 import { stackName } from "../shared/other-stacks";
+import { runError } from "../shared/run-error";
 import { type OtherService, ServiceOfOtherStack } from "./other-service";
 import { unprefixedError } from "./reporter";
 import type { PlatformStore } from "./uses";
@@ -64,5 +64,5 @@ export async function readPlatform(stack: string): Promise<JoinedPlatform> {
 export function regionOf(title: string, platform: JoinedPlatform): FoundRegion {
   const region = regions.get(platform);
   if (region !== undefined) return region;
-  throw new pulumi.RunError(`${title}: platform: must be the result of await readPlatform("<project>/<stack>")`);
+  throw runError(`${title}: platform: must be the result of await readPlatform("<project>/<stack>")`);
 }

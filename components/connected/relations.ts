@@ -7,6 +7,7 @@ import { IssuerKind, type IssuerReference } from "../certificates/certificates";
 import { dnsLabel } from "../kubernetes/names";
 import type { ArgumentProblem } from "../shared/arguments";
 import { isRecord } from "../shared/records";
+import { runError } from "../shared/run-error";
 import { AmongStacks } from "./among-stacks";
 import { Declarations, type DeclaredMesh } from "./declarations";
 import { programHistory } from "./history";
@@ -81,7 +82,7 @@ export class Relations extends Declarations {
       const reason = this.isManual
         ? "its mesh is connected already. Call connect() after the last component"
         : 'its mesh connected its components at the program\'s next await. Await values before new Mesh(…), or give the mesh connect: "manual"';
-      throw new pulumi.RunError(`${member.title} comes too late: ${reason}, and create no component inside apply.`);
+      throw runError(`${member.title} comes too late: ${reason}, and create no component inside apply.`);
     }
     this.members.set(resource, member);
     memberships.set(resource, this);
@@ -174,8 +175,7 @@ const memberships = new WeakMap<pulumi.Resource, Relations>();
 /** @param member a mesh, or one of its components */
 export function relationsOf(member: pulumi.Resource): Relations {
   const relations = memberships.get(member);
-  if (relations === undefined)
-    throw new pulumi.RunError("A component lacks its mesh, or an Edge its gateway: pass that object.");
+  if (relations === undefined) throw runError("A component lacks its mesh, or an Edge its gateway: pass that object.");
   return relations;
 }
 

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Reporter } from "../builder/guards/guards";
 import type { ArgumentProblem } from "../shared/arguments";
+import { runError } from "../shared/run-error";
 import { kindOf } from "../shared/stored-state";
 import type { Declarations, Declared } from "./declarations";
 
@@ -11,7 +12,7 @@ export const titleOf = ({ resource, resourceName }: Declared): string =>
 /** Every output fails with this error, and Pulumi would put a prefix before its message for each of them. */
 export function unprefixedError(headline: string, lines: readonly string[]): pulumi.RunError {
   const message = [headline, ...lines].join("\n  ");
-  return Object.defineProperty(new pulumi.RunError(message), "message", { get: () => message, set: () => {} });
+  return Object.defineProperty(runError(message), "message", { get: () => message, set: () => {} });
 }
 
 /** Names the class and the argument of a problem that the builder has found. */

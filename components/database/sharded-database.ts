@@ -1,6 +1,7 @@
 import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked } from "../shared/arguments";
+import { runError } from "../shared/run-error";
 import type { ConnectionValues, StoreConnection, StoreEndpoint } from "../shared/store-connection";
 import { recoveryProblems } from "../data/recovery";
 import { tierLimits } from "../gateway/rate-limits";
@@ -85,7 +86,7 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
       clientNamespaces: args.clientNamespaces ?? {},
     };
     const access = engineDefinitions[args.engine].create(name, { ...args, ...this.#filled }, { parent: this });
-    if (access === undefined) throw new pulumi.RunError(`${args.engine} lacks its own arguments`);
+    if (access === undefined) throw runError(`${args.engine} lacks its own arguments`);
     this.#access = access;
     this.cluster = access.cluster;
     this.reshardJobs = access.reshardJobs ?? [];
@@ -105,7 +106,7 @@ export class ShardedDatabase<Given = Unstated> extends pulumi.ComponentResource 
   /** Connection for a service's `stores`. The service must be one of the clients. */
   connectionOf(service: string): Result<StoreConnection, ConnectionValues, Given, Sources> {
     const client = this.#filled.clients.find((each) => each.service === service);
-    if (client === undefined) throw new pulumi.RunError(`${service} is no client of this database`);
+    if (client === undefined) throw runError(`${service} is no client of this database`);
     const { writer, reader, dialect } = this.#access;
     const access = this.#access.accessOf(client);
     const readsFrom = client.reads === ReadPreference.Primary ? writer : reader;

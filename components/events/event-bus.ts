@@ -3,6 +3,7 @@ import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, boundsProblems, checked, ifKnown, placed } from "../shared/arguments";
 import type { IssuerReference } from "../certificates/certificates";
+import { runError } from "../shared/run-error";
 import type { ConnectionValues, StoreConnection } from "../shared/store-connection";
 import type { AwsPlacement } from "../data/placement";
 import type { LogKeeping } from "../foundation/log-retention";
@@ -201,7 +202,7 @@ export class EventBus<Given = Unstated> extends pulumi.ComponentResource {
   createUser(name: string, request: UserRequest, options: pulumi.CustomResourceOptions): CreatedUser {
     const engine = this.#engine;
     if (!(engine instanceof StrimziEngine))
-      throw new Error(`"${name}" needs a bus with the engine strimzi: MSK has no KafkaUsers.`);
+      throw runError(`"${name}" needs a bus with the engine strimzi: MSK has no KafkaUsers.`);
     // Otherwise the user operator makes the Secret in the services' namespace.
     const clientNamespace = engine.users.areWithBrokers ? request.clientNamespace : undefined;
     return engine.users.create(`${name}-user`, name, { ...request, clientNamespace }, options);

@@ -4,6 +4,7 @@ import { type ArgumentProblem, checked, ifKnown, wholeNumberProblems } from "../
 import { dataOptions, type ProtectionArgs } from "../shared/protection";
 import { type DeepInput, derived, text, withEntries } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
+import { runError } from "../shared/run-error";
 import { keyPolicy, KeyUser } from "./key-policy";
 
 /** Sorted by the harm of a disclosure: from none to a breach that must be reported to card schemes. */
@@ -83,7 +84,7 @@ export class DataKeys extends pulumi.ComponentResource {
   keyArn(dataClass: WithLiterals<DataClass>): pulumi.Output<string>;
   keyArn(dataClass: DataClass): pulumi.Output<string> {
     const found = this.keyArns[dataClass];
-    if (found === undefined) throw new pulumi.RunError(`there is no key for data of class ${dataClass}`);
+    if (found === undefined) throw runError(`there is no key for data of class ${dataClass}`);
     return found;
   }
 }

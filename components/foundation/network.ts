@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown } from "../shared/arguments";
 import { derived, withEntries } from "../shared/inputs";
 import { unknownIfMissing } from "../shared/missing-values";
+import { runError } from "../shared/run-error";
 import { blocksOf, parseBlock, vpcPrefixes, zoneNumbers, type ZoneSubnets } from "./address-plan";
 import { FlowLogs } from "./flow-logs";
 import { keptLogs, type LogKeeping, retentionProblems } from "./log-retention";
@@ -169,6 +170,6 @@ const zonesWithoutServices = ["use1-az3", "usw1-az2", "cac1-az3"];
 
 function zoneName(names: string[], zone: number): string {
   const found = names[zone];
-  if (found === undefined) throw new pulumi.RunError(`the AWS region has ${names.length} zones, three are needed`);
+  if (found === undefined) throw runError(`the AWS region has ${names.length} zones, three are needed`);
   return found;
 }

@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type DeepInput, derived, type Plain, unwrapped } from "../shared/inputs";
 import { disposable } from "../shared/protection";
+import { runError } from "../shared/run-error";
 import { leastRequestPatches, unreachedPatches } from "./envoy-filters";
 import { AuthorizationPolicy, EnvoyFilter, MutualTlsMode, PeerAuthentication } from "./istio";
 
@@ -180,7 +181,7 @@ export function assertSidecars(namespace: string, labels: Record<string, string>
   const { "istio-injection": injection = "istio.io/rev" in labels ? "enabled" : "disabled" } = labels;
   if (injection === "enabled") return;
   const fix = `kubectl label namespace ${namespace} istio-injection=enabled --overwrite`;
-  throw new pulumi.RunError(`Pods in the namespace "${namespace}" would get no sidecars: ${fix}`);
+  throw runError(`Pods in the namespace "${namespace}" would get no sidecars: ${fix}`);
 }
 
 function dockerConfiguration({ server, username, password }: ImageRegistry): pulumi.Output<string> {

@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { isPending, isPlain, pendingIn, type Plain, withValues } from "./inputs";
+import { runError, withoutSdkFrames } from "./run-error";
 
 export interface ArgumentProblem {
   /** Path inside the component's arguments, e.g. `replicas.min`. */
@@ -11,10 +12,11 @@ export interface ArgumentProblem {
 /** Reports all problems of a component's arguments at once. Throws InputPropertiesError; does nothing without any. */
 export function assertNoProblems(component: string, problems: ArgumentProblem[]): void {
   if (problems.length === 0) return;
-  throw new pulumi.InputPropertiesError({
+  const error = new pulumi.InputPropertiesError({
     message: messageOf(component, problems),
     errors: problems.map(({ path, reason }) => ({ propertyPath: path, reason })),
   });
+  throw withoutSdkFrames(error);
 }
 
 const messageOf = (component: string, problems: ArgumentProblem[]): string =>
@@ -67,7 +69,7 @@ export function checked<Args>(
     if (problems.length === 0) return;
     // A reason quotes the value.
     const hidden = problems.map(({ path }) => ({ path, reason: "is invalid; pass it without secrets to see why" }));
-    throw new pulumi.RunError(messageOf(component, (await pulumi.isSecret(all)) ? hidden : problems));
+    throw runError(messageOf(component, (await pulumi.isSecret(all)) ? hidden : problems));
   });
   return {
     ...options,

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import { endOf, type Job, type Live, ofKind, type Pod } from "../kubernetes/live";
 import { containersOf } from "../kubernetes/reasons";
+import { runError } from "../shared/run-error";
 import { ClusterAccess, providerOf, Refusal } from "./cluster-access";
 import { hasEngine, reportProgress, valuesOf } from "./engine";
 import { withWorkloadHooks } from "./hooks";
@@ -97,7 +98,7 @@ async function stateOf(cluster: ClusterAccess, namespace: string, name: string):
     } catch (error) {
       if (error instanceof Refusal) throw error;
       if (attempt === mostFailedPolls) {
-        throw new pulumi.RunError(`The Job ${name} may still run: update again when it has ended. ${String(error)}`);
+        throw runError(`The Job ${name} may still run: update again when it has ended. ${String(error)}`);
       }
       await sleep(pollMilliseconds);
     }

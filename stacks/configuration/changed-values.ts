@@ -1,9 +1,9 @@
 /** Values that releases before 0.2.0 took otherwise from the same stack files. */
 
 import { basename } from "node:path";
-import * as pulumi from "@pulumi/pulumi";
 import { parse } from "yaml";
 import { unescaped } from "../../components/service/environment";
+import { runError } from "../../components/shared/run-error";
 import { lineOf } from "../../stack-file/errors";
 import { type FileLayer, layerOf } from "../../stack-file/inheritance";
 import { resolveChain } from "../../stack-file/overrides";
@@ -61,7 +61,7 @@ export async function refuseChangedValues({ layers, located }: Stack): Promise<v
   if (causes.length === 0) return;
   const told = ({ path, before, now }: Change): string =>
     `  ${lineOf(located({ path, reason: `was ${shown(before)}, and would be ${shown(now)}` }))}`;
-  throw new pulumi.RunError(
+  throw runError(
     [
       "This stack was last updated before 0.2.0, and this release reads its files differently. Nothing has changed yet.",
       ...causes.flatMap(({ changes, fix }) => [...changes.map(told), `    To keep the old: ${fix}`]),

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { runError } from "../../components/shared/run-error";
 import { lineOf, listOf, type Problem } from "../../stack-file/errors";
 import { refusal, type Stack } from "../../stack-file/stack";
 
@@ -6,8 +7,8 @@ export type ConfigurationError = Problem;
 
 /** @param subject what has the errors */
 export const errorList = (subject: string, errors: readonly ConfigurationError[]): pulumi.RunError =>
-  new pulumi.RunError(listOf(subject, "error", errors.map(lineOf)));
+  runError(listOf(subject, "error", errors.map(lineOf)));
 
 /** With the file and the line of each. */
 export const stackFileError = (stack: Stack, errors: readonly ConfigurationError[]): pulumi.RunError =>
-  new pulumi.RunError(refusal(stack, errors.map(stack.located)).message);
+  runError(refusal(stack, errors.map(stack.located)).message);

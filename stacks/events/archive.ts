@@ -1,4 +1,3 @@
-import * as pulumi from "@pulumi/pulumi";
 import {
   ArchiveDelivery,
   EventArchive,
@@ -12,6 +11,7 @@ import { defaultExpiryDays } from "../../components/events/event-archive";
 import { brokerAccount } from "../../components/events/strimzi/cluster";
 import type { RegionCloud } from "../../components/foundation/region-cloud";
 import type { ForceDestroyArgs } from "../../components/shared/protection";
+import { runError } from "../../components/shared/run-error";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { bucketAddress } from "../configuration/stored-volumes";
 import { ClusterSource, type EventArchiveSection, type EventsSection, type PlatformSections } from "../schema";
@@ -97,7 +97,7 @@ export function buildEventArchive(
       remoteStorage: { image: kafkaImage ?? "", bucket: name, credentialsSecretName, ...place },
     };
   }
-  if (cloud === undefined) throw new pulumi.RunError("eventArchive.bucket: is missing");
+  if (cloud === undefined) throw runError("eventArchive.bucket: is missing");
   if (events.engine === EventBusEngine.Msk) {
     // AWS doesn't say whether Firehose sends the checksums that a locked bucket requires. If it didn't, nothing would be
     // archived.

@@ -2,6 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
+import { runError } from "../../components/shared/run-error";
 import { ClusterAccess } from "../../components/updates/cluster-access";
 import { hasEngine } from "../../components/updates/engine";
 import type { PlatformConfig } from "../configuration/platform-config";
@@ -35,7 +36,7 @@ export async function checkCluster(config: PlatformConfig): Promise<{ clusterId?
   if (uid === undefined) return last === undefined ? {} : { clusterId: last };
   if (allowClusterChange || last?.namespace !== namespace || last.uid === uid) return { clusterId: { namespace, uid } };
   const other = own === undefined ? `the stack ${String(relatedStacks.parent?.stack)}` : "the last one";
-  throw new pulumi.RunError(
+  throw runError(
     [
       `This update would go to another cluster than ${other}: the namespace ${namespace} has the UID ${uid}, and had ${last.uid}.`,
       "Check KUBECONFIG, the current context and omega:cluster.context.",

@@ -4,6 +4,7 @@ import { ImageRepositories } from "../../components";
 import { repositoryProblems } from "../../components/foundation/image-repositories";
 import type { RegionCloud } from "../../components/foundation/region-cloud";
 import { placed } from "../../components/shared/arguments";
+import { runError } from "../../components/shared/run-error";
 import { isAwaited } from "../../stack-file/images";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { isJob } from "../configuration/job-sections";
@@ -67,7 +68,7 @@ export async function refuseStoppedServices(config: PlatformConfig): Promise<voi
   const running = ecr?.running ?? Object.keys(services);
   const stopped = waiting.map(({ name }) => name).filter((name) => running.includes(name));
   if (stopped.length === 0) return;
-  throw new pulumi.RunError(
+  throw runError(
     `images: has no entry for ${stopped.join(", ")}, so this update would stop them: run omega-platform build, ` +
       "or write the reference that runs now into images",
   );

@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { eksCluster } from "../../components/builder/aws/cluster";
 import type { RegionCluster } from "../../components/builder/cluster";
 import { picked } from "../../components/shared/inputs";
+import { runError } from "../../components/shared/run-error";
 import { dedicatedServices } from "../configuration/isolation";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { deletionArgs } from "../protection";
@@ -31,7 +32,7 @@ function clusterOf(
   const { kubernetesVersion, extendedSupport, nodePools } = config.cluster;
   const { aws: awsRegion, cidrBlock } = region;
   if (awsRegion === undefined || cidrBlock === undefined) {
-    throw new pulumi.RunError(`regions: ${region.name} needs aws and cidrBlock where cluster.source is eks`);
+    throw runError(`regions: ${region.name} needs aws and cidrBlock where cluster.source is eks`);
   }
   return eksCluster(
     {

@@ -6,6 +6,7 @@ import { ofKind } from "../../kubernetes/live";
 import { runLabel } from "../../kubernetes/names";
 import { rolloutHealth } from "../../kubernetes/rollouts";
 import { gracePeriodSeconds } from "../../service/pod";
+import { runError } from "../../shared/run-error";
 import { listAt, textAt, valueAt } from "../../shared/stored-state";
 import type { ClusterAccess } from "../../updates/cluster-access";
 import { reportProgress } from "../../updates/engine";
@@ -71,12 +72,10 @@ async function untilPromoted({ name, namespace, generation }: Release, cluster: 
     const health = rolloutHealth(stateOf(rollout), { metadata: { generation } });
     if (health === "healthy") return;
     if (health === "failed") {
-      throw new pulumi.RunError(`The canary of "${name}" was rolled back. ${kept}: mend the release, or revert it.`);
+      throw runError(`The canary of "${name}" was rolled back. ${kept}: mend the release, or revert it.`);
     }
     if (Date.now() - started > 1000 * longestCanarySeconds(rollout)) {
-      throw new pulumi.RunError(
-        `The canary of "${name}" hasn't ended in time. ${kept}: run pulumi up again when it has.`,
-      );
+      throw runError(`The canary of "${name}" hasn't ended in time. ${kept}: run pulumi up again when it has.`);
     }
     if (isFirst) await reportProgress(`Waiting for the canary of "${name}", before its old pods' rights are revoked`);
     await sleep(canaryPollMilliseconds);

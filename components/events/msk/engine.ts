@@ -12,6 +12,7 @@ import {
 import { recoveryAnnotations, type RecoveryObjectives } from "../../data/recovery";
 import { keptLogs, type LogKeeping } from "../../foundation/log-retention";
 import { PodRole } from "../../foundation/pod-role";
+import { runError } from "../../shared/run-error";
 import { type Brokers, brokerSettings, type BrokerSettings, BrokerSize } from "../brokers";
 import type { EventClientPlan } from "../event-plan";
 import { clientStatements, observerStatements } from "./access";
@@ -285,7 +286,7 @@ function hostOf(nodes: readonly { brokerId: number; endpoints: string[] }[], ind
   if (host === undefined && pulumi.runtime.isDryRun()) {
     return (nodes[0]?.endpoints[0] ?? "").replace(/^b-\d+/, `b-${index + 1}`);
   }
-  if (host === undefined) throw new pulumi.RunError(`MSK has ${nodes.length} brokers, fewer than were requested`);
+  if (host === undefined) throw runError(`MSK has ${nodes.length} brokers, fewer than were requested`);
   return host;
 }
 

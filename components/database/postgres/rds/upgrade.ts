@@ -1,6 +1,7 @@
 import type * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
 import { unknownIfMissing } from "../../../shared/missing-values";
+import { runError } from "../../../shared/run-error";
 import { isBehind } from "../../amazon-rds/versions";
 
 /**
@@ -14,7 +15,7 @@ export function upgradedHost(instance: aws.rds.Instance, version: pulumi.Input<s
   const engineVersionActual = unknownIfMissing(instance.engineVersionActual);
   return pulumi.all([address, identifier, engineVersionActual, version]).apply(([host, name, running, wanted]) => {
     if (!isBehind(running, wanted)) return host;
-    throw new pulumi.RunError(
+    throw runError(
       `RDS didn't upgrade ${name} to PostgreSQL ${wanted}, and it still runs ${running}. Find the cause with ` +
         `"aws rds describe-events --source-type db-instance --source-identifier ${name} --duration 1440", remove it, and update again`,
     );

@@ -1,0 +1,21 @@
+/**
+ * Errors for a user's mistake. Pulumi's runner colours the stack frames of each error. For some frames of Pulumi's own SDK, Node 20.20 then
+ * loops until it has used gigabytes: https://github.com/nodejs/node/issues/64011
+ */
+
+import * as pulumi from "@pulumi/pulumi";
+
+/** It has no stack frames, which Pulumi would print when an input fails with it. */
+export function runError(message: string): pulumi.RunError {
+  const error = new pulumi.RunError(message);
+  error.stack = message;
+  return error;
+}
+
+const sdkFrame = /\n {4}at .*node_modules[\\/]@pulumi[\\/].*/g;
+
+/** For an error whose other frames lead to the program's line. */
+export function withoutSdkFrames(error: Error): Error {
+  error.stack = error.stack?.replace(sdkFrame, "");
+  return error;
+}
