@@ -124,3 +124,14 @@ test("the template refuses a production service with one replica, until a person
   expect(await succeeded(pulumi(["up", "--yes"]))).toMatch(/web-deployment +Deployment +exempt/);
   expect(await storedNames("prod")).toContain("web-deployment");
 });
+
+test("a mistake in the template's stack file is refused within a small heap", async () => {
+  await useTemplate(project);
+  await succeeded(pulumi(["stack", "init", "mistaken"]));
+  const start = readFileSync(join(project, "Pulumi.mistaken.yaml"), "utf8");
+  write("Pulumi.mistaken.yaml", `${start}config: { "omega:services": [{ name: web }] }\n`);
+  const { code, output } = await pulumi(["up", "--yes"], { NODE_OPTIONS: "--max-old-space-size=512" });
+  expect(output).toContain("Pulumi.mistaken.yaml has 1 error");
+  expect(output).not.toContain("out of memory");
+  expect(code).not.toBe(0);
+});
