@@ -10,6 +10,9 @@ jest.setTimeout(1_200_000);
 /** The first release couldn't write a baseline. */
 const chosen = process.env.RELEASE ? [process.env.RELEASE] : releases.slice(1);
 
+/** Since 0.2.0 it inherits a job that older baselines lack. tests/upgrades/changed-values.test.ts shows that its upgrade is refused. */
+const withNewJob = "awkward/chain";
+
 test.each(chosen)(
   "each stack of %s passes with the baseline that it got then under the strictest settings",
   (release) => {
@@ -31,7 +34,8 @@ test.each(chosen)(
     const dev = stacks.find(({ name }) => name === "samples/dev");
     expect(dev?.baseline["pinned-images"]).toMatchObject({ requireDigest: true, exemptions: expect.any(Array) });
 
-    const stopping = stacks.flatMap(({ name, baseline, resources }) =>
+    const compared = stacks.filter(({ name }) => name !== withNewJob);
+    const stopping = compared.flatMap(({ name, baseline, resources }) =>
       evaluate(resources, baseline).flatMap(({ level, message }) =>
         level === "mandatory" ? `${name}: ${message}` : [],
       ),
