@@ -39,7 +39,7 @@ export function isNodePlugin(resource: Resource): boolean {
 
 const portForOperators = /^(https?-)?(metrics|prometheus|monitoring|healthz?|health-?check|probes?|pprof)$/;
 
-/** The options with which most controllers are told where to serve these. */
+/** Most controllers take the address of their metrics or probes from one of these options. */
 const addressForOperators = /^--(?:health-probe|metrics)-(?:bind-)?addr(?:ess)?=.*:(\d+)$/;
 
 const argumentsOf = (container: Value): string[] =>

@@ -40,7 +40,10 @@ export const hostAccess = definePolicy<object>({
 
 const nodeReason = "so an attacker in a container can take over the node";
 
-const filesReason = "so its containers reach files of their node";
+function consequenceOf(hostPath: Value): string {
+  const exposesNode = isNodeDirectory(hostPath) || isAboveNodeDirectory(hostPath);
+  return exposesNode ? nodeReason : "so its containers reach files of their node";
+}
 
 const isUnsetUnless = (fits: (value: Value) => boolean): Expectation => expectation(fits, isAbsent.fix);
 
@@ -95,7 +98,7 @@ function checkPod(resource: Resource): Finding[] {
       resource,
       since: isAgent && !isNodeDirectory(value) ? "0.2.0" : undefined,
       path: `${pod.path}.${path}`,
-      reason: `is ${textOf(value)}, ${isNodeDirectory(value) || isAboveNodeDirectory(value) ? nodeReason : filesReason}`,
+      reason: `is ${textOf(value)}, ${consequenceOf(value)}`,
       formerReason: `is ${textOf(value)}, ${nodeReason}`,
       extent: mountsOf(pod, valuesAt(pod.spec, path.replace("hostPath.path", "name"))[0]?.value),
       fix: withAlternative(

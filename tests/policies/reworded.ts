@@ -1,3 +1,4 @@
+import { partsOf } from "../../policies/pack/policy";
 import { alone } from "./cases";
 import { one } from "./defects";
 import { evaluate } from "./evaluate";
@@ -15,7 +16,7 @@ interface Reworded {
 export function testReworded(policy: string, { type, props, words, fingerprint }: Reworded): void {
   test(`${policy} says "${words}" of a ${type}, with the fingerprint of 0.4.0`, () => {
     const resource = { ...one(type, "app", props), isProtected: false };
-    const parts = evaluate([resource], alone(policy)).flatMap((violation) => violation.parts ?? [violation]);
+    const parts = evaluate([resource], alone(policy)).flatMap(partsOf);
     const reworded = parts.filter(({ message }) => message.includes(words));
     expect(reworded).toMatchObject([{ fingerprint }]);
   });

@@ -9,7 +9,8 @@ function withSecrets(name: string, ...variables: string[]) {
   });
 }
 
-const [api, worker] = [withSecrets("api", "DB_PASSWORD"), withSecrets("worker", "DB_PASSWORD")];
+const api = withSecrets("api", "DB_PASSWORD");
+const worker = withSecrets("worker", "DB_PASSWORD");
 
 test.each([
   ["one variable in two containers", 1, [api]],
