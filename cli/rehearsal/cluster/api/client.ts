@@ -37,6 +37,11 @@ const patienceMilliseconds = 15_000;
 const answerMilliseconds = 65_000;
 /** How long to retry after that. On a busy machine a definition with many versions may need several requests. */
 const busyMilliseconds = 2 * answerMilliseconds;
+/**
+ * The API server closes a connection that is idle for 90 s, and a load balancer before it may do so sooner. A create that is sent at that
+ * moment fails, and can't be sent again. So the client closes first, as early as Node's own agent.
+ */
+const idleMilliseconds = 5_000;
 
 /** An API server, without a client library, which takes longer to load than most uses of this. */
 export class KubernetesApi {
@@ -48,7 +53,8 @@ export class KubernetesApi {
     this.server = new URL(server);
     const { ca, cert, key, rejectUnauthorized = true, servername } = credentials;
     // Without open connections, handshakes would take most of an update's time.
-    const agent = new Agent({ ca, cert, key, rejectUnauthorized, servername, keepAlive: true, maxSockets: 16 });
+    const pool = { keepAlive: true, maxSockets: 16, timeout: idleMilliseconds };
+    const agent = new Agent({ ca, cert, key, rejectUnauthorized, servername, ...pool });
     this.options = { ...credentials, agent, timeout: answerMilliseconds };
   }
 
