@@ -55,8 +55,8 @@ describe("the services of the dev stack", () => {
     const undoSize = project.edit("components/service/size.ts", 'cpu: "4"', 'cpu: "64"');
     const undoRollout = project.edit(
       "Pulumi.dev.yaml",
-      "- name: catalog\n",
-      "- name: catalog\n      size: large\n      rolloutSeconds: 5\n",
+      "name: catalog\n",
+      "name: catalog\n      size: large\n      rolloutSeconds: 5\n",
     );
     const { code, output } = await project.update();
     undoSize();

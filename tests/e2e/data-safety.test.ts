@@ -7,7 +7,7 @@ describe("a stack whose data must not go", () => {
   afterAll(() => project.remove());
 
   const setting = "omega:scope: single";
-  const shipments = / +- name: shipments\n +events:\n +- shipment\.\*\n/;
+  const shipments = / +- events:\n +- shipment\.\*\n +name: shipments\n/;
   const names = async (kind: string): Promise<string[]> => {
     const printed = await project.kubectl("-n", "kafka", "get", kind, "-o", "name");
     return printed.split("\n").flatMap((line) => line.split("/")[1]?.trim() ?? []);
@@ -15,7 +15,7 @@ describe("a stack whose data must not go", () => {
 
   test("comes up", async () => {
     project.edit("Pulumi.dev.yaml", setting, `${setting}\n  omega:allowDataDeletion: false`);
-    project.edit("Pulumi.dev.yaml", "- name: carts\n", "- name: carts\n        partitions: 12\n");
+    project.edit("Pulumi.dev.yaml", "name: carts\n", "name: carts\n        partitions: 12\n");
     await succeeded(project.update());
     expect(await names("kafkatopics.kafka.strimzi.io")).toContain("shipments");
   });
