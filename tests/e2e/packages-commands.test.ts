@@ -150,6 +150,7 @@ describe.each([
           expect(readdirSync(join(project, "event-schemas/a.c"))).toEqual(["2.json"]);
         },
       ),
+    "release-order": () => refuses("scope: must be global", "release-order", "--stack", "dev"),
     assess: () => says("dist/assess/dev.html", "assess"),
     improve: async () => {
       const prometheus = createServer((_, response) => response.end('{ "status": "error", "error": "by the test" }'));

@@ -23,6 +23,15 @@ async function unpack(packed: string, name: string): Promise<void> {
   await succeeded(run("tar", argv, { cwd: packed }));
 }
 
+/** Gives an unpacked package what it declares, and nothing else. */
+function linkDependenciesOf(name: string): void {
+  const { dependencies } = JSON.parse(readFileSync(join(modules, name, "package.json"), "utf8"));
+  for (const dependency of Object.keys(dependencies)) {
+    mkdirSync(dirname(join(modules, dependency)), { recursive: true });
+    symlinkSync(join(projectRoot, "node_modules", dependency), join(modules, dependency));
+  }
+}
+
 test("the package builds itself when npm installs it from git, and names the SDKs that are missing", async () => {
   const clone = join(folder, "clone");
   await succeeded(run("git", ["clone", "--quiet", projectRoot, clone]));
@@ -44,8 +53,8 @@ test("the policy pack's archive has what it runs", async () => {
   const argv = ["pack", "--workspace", "policies", "--silent", "--pack-destination", packed];
   await succeeded(run("npm", argv, { cwd: projectRoot }));
   await unpack(packed, "omega-policies");
-  symlinkSync(join(projectRoot, "node_modules/@pulumi"), join(modules, "@pulumi"));
-  expect(Number(await evaluate('console.log(require("omega-policies/rules").policies.length)'))).toBeGreaterThan(50);
+  linkDependenciesOf("omega-policies");
+  expect(await evaluate('console.log(require("omega-policies/rules").policies.length > 50)')).toBe("true");
 });
 
 test("the library for services is a package of its own, in both kinds of modules", async () => {
@@ -54,13 +63,7 @@ test("the library for services is a package of its own, in both kinds of modules
   const argv = ["pack", "--workspace", "runtime", "--silent", "--pack-destination", packed];
   await succeeded(run("npm", argv, { cwd: projectRoot }));
   await unpack(packed, "omega-platform-runtime");
-  const { dependencies } = JSON.parse(readFileSync(join(projectRoot, "runtime/package.json"), "utf8")) as {
-    dependencies: Record<string, string>;
-  };
-  for (const name of Object.keys(dependencies)) {
-    mkdirSync(dirname(join(modules, name)), { recursive: true });
-    symlinkSync(join(projectRoot, "node_modules", name), join(modules, name));
-  }
+  linkDependenciesOf("omega-platform-runtime");
   // The second one is where it was before.
   for (const name of ["omega-platform-runtime", "omega-platform/runtime"]) {
     const print = "console.log(typeof createService, typeof EventOutbox)";
