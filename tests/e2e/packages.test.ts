@@ -23,7 +23,7 @@ async function unpack(packed: string, name: string): Promise<void> {
   await succeeded(run("tar", argv, { cwd: packed }));
 }
 
-/** Gives an unpacked package what it declares, and nothing else. */
+/** Gives an unpacked package the dependencies that it declares. */
 function linkDependenciesOf(name: string): void {
   const { dependencies } = JSON.parse(readFileSync(join(modules, name, "package.json"), "utf8"));
   for (const dependency of Object.keys(dependencies)) {

@@ -63,7 +63,7 @@ export class ProjectCopy {
 
   /**
    * Leaves of a stack the mesh, its first two services and what is asked for: for tests that make it again and again.
-   * The new file's keys are sorted, as Pulumi passes them on.
+   * Inside a section the keys may have another order than in the sample: `name` isn't always first.
    *
    * @param kept further sections, e.g. `events`, and operators, e.g. `certManager`
    * @param stack whose file it is
