@@ -6,10 +6,10 @@ import { ofKind } from "../resources/kubernetes";
 import { replacementWarning } from "../resources/replacements";
 import {
   checkRequirements,
+  expectation,
   isFilled,
   isKmsKey,
   isNotFalse,
-  isOneOf,
   isSet,
   isTrue,
   type Requirements,
@@ -68,7 +68,7 @@ export const encryptedStorage = definePolicy<StorageConfig>({
               path: "bucket",
               reason: `has no BucketServerSideEncryptionConfiguration, ${sharedKeyReason}`,
               formerReason: `has no BucketServerSideEncryptionConfiguration, ${formerKeyReason}`,
-              fix: "add a BucketServerSideEncryptionConfiguration with a kmsMasterKeyId for this bucket",
+              fix: "add a BucketServerSideEncryptionConfiguration for this bucket, with sseAlgorithm: aws:kms and a kmsMasterKeyId",
             }))
         : []),
     ];
@@ -97,6 +97,20 @@ const sharedKeyReason = "so it uses a key of AWS, which can't be revoked or moni
 
 const formerKeyReason = "so it uses the account's default key, which can't be revoked or monitored for only this store";
 
+/** The provider refuses this type of encryption without a key. */
+const isEncryptedStream = expectation(
+  (value) => value === "KMS",
+  (path) => `set ${path}: KMS, and kmsKeyId to a KMS key or to alias/aws/kinesis`,
+);
+
+/** S3 refuses a key beside the algorithm AES256. */
+const isBucketKey = expectation(
+  isKmsKey,
+  (path) =>
+    `${isKmsKey.fix(path)}, and the sseAlgorithm beside it to aws:kms; ` +
+    "a bucket for access logs or a website can't use your key, so for that remove this resource: S3 then encrypts with its own key",
+);
+
 const requirements: Requirements = {
   [stores.rdsCluster]: [["storageEncrypted", isTrue, unencryptedReason]],
   [stores.elasticacheGroup]: [["atRestEncryptionEnabled", isTrue, unencryptedReason]],
@@ -109,7 +123,7 @@ const requirements: Requirements = {
   [stores.opensearchDomain]: [["encryptAtRest.enabled", isTrue, unencryptedReason]],
   [stores.elasticsearchDomain]: [["encryptAtRest.enabled", isTrue, unencryptedReason]],
   [stores.efsFileSystem]: [["encrypted", isTrue, unencryptedReason]],
-  [stores.kinesisStream]: [["encryptionType", isOneOf("KMS"), unencryptedReason]],
+  [stores.kinesisStream]: [["encryptionType", isEncryptedStream, unencryptedReason]],
   [stores.sqsQueue]: [["sqsManagedSseEnabled", isNotFalse, unencryptedReason]],
 };
 
@@ -131,17 +145,18 @@ const ownKeyRequirements: Requirements = {
   [stores.elasticacheServerless]: [["kmsKeyId", isKmsKey, sharedKeyReason, formerKeyReason]],
   [stores.mskCluster]: [["encryptionInfo.encryptionAtRestKmsKeyArn", isKmsKey, sharedKeyReason, formerKeyReason]],
   [stores.bucketEncryption]: [
-    [`rules[].${encryptionDefault}.kmsMasterKeyId`, isKmsKey, sharedKeyReason, formerKeyReason],
+    [`rules[].${encryptionDefault}.kmsMasterKeyId`, isBucketKey, sharedKeyReason, formerKeyReason],
   ],
   [stores.bucketEncryptionV2]: [
-    [`rules[].${encryptionDefault}.kmsMasterKeyId`, isKmsKey, sharedKeyReason, formerKeyReason],
+    [`rules[].${encryptionDefault}.kmsMasterKeyId`, isBucketKey, sharedKeyReason, formerKeyReason],
   ],
 };
 
 /**
- * Whether a bucket can use your own key. Load balancers write logs only to buckets with S3's own key, and visitors of a website have no
- * permission for another one.
+ * Whether a bucket can use your own key. Load balancers and S3 write access logs only to buckets with S3's own key, and visitors of a
+ * website have no permission for another one.
  * https://docs.aws.amazon.com/elasticloadbalancing/latest/application/enable-access-logging.html
+ * https://docs.aws.amazon.com/AmazonS3/latest/userguide/enable-server-access-logging.html
  */
 function supportsOwnKey(bucket: Resource, resources: readonly Resource[]): Answer {
   const name = at(bucket.props, "bucket") ?? unknown;
@@ -150,6 +165,7 @@ function supportsOwnKey(bucket: Resource, resources: readonly Resource[]): Answe
       at(props, "accessLogs", "bucket"),
       at(props, "connectionLogs", "bucket"),
     ]),
+    ...ofKind(resources, aws.bucketLogging, aws.bucketLoggingV2).map(({ props }) => at(props, "targetBucket")),
     ...ofKind(resources, aws.bucketWebsite, aws.bucketWebsiteV2).map(({ props }) => at(props, "bucket")),
   ];
   const isWebsite = ["website", "websites"].map((field): Answer => isFilled(at(bucket.props, field)));

@@ -55,6 +55,8 @@ export const aws = {
   bucketVersioningV2: "aws:s3/bucketVersioningV2:BucketVersioningV2",
   bucketAcl: "aws:s3/bucketAcl:BucketAcl",
   bucketAclV2: "aws:s3/bucketAclV2:BucketAclV2",
+  bucketLogging: "aws:s3/bucketLogging:BucketLogging",
+  bucketLoggingV2: "aws:s3/bucketLoggingV2:BucketLoggingV2",
   bucketPolicy: "aws:s3/bucketPolicy:BucketPolicy",
   bucketWebsite: "aws:s3/bucketWebsiteConfiguration:BucketWebsiteConfiguration",
   bucketWebsiteV2: "aws:s3/bucketWebsiteConfigurationV2:BucketWebsiteConfigurationV2",

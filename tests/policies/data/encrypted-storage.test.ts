@@ -27,3 +27,31 @@ describe.each([
     expect(found[0]?.fix.includes("set kmsKeyId")).toBe(requireOwnKeys);
   });
 });
+
+const fixesOf = (...stack: ReturnType<typeof one>[]) =>
+  evaluate(stack, alone("encrypted-storage")).map(({ fix }) => fix);
+
+test("the fix of a bucket with AES256 names the algorithm too, and the buckets that can't have a key", () => {
+  const rules = [{ applyServerSideEncryptionByDefault: { sseAlgorithm: "AES256" } }];
+  const type = "aws:s3/bucketServerSideEncryptionConfiguration:BucketServerSideEncryptionConfiguration";
+  expect(fixesOf(one(type, "files", { bucket: "files", rules }))).toEqual([
+    expect.stringMatching(/kmsMasterKeyId .* sseAlgorithm .* aws:kms; a bucket for access logs/),
+  ]);
+});
+
+test("the fix of an unencrypted stream names the key, without which the provider refuses it", () => {
+  expect(fixesOf(one("aws:kinesis/stream:Stream", "orders", { shardCount: 1 }))).toEqual([
+    expect.stringMatching(/encryptionType: KMS, and kmsKeyId/),
+  ]);
+});
+
+test.each(["aws:s3/bucketLogging:BucketLogging", "aws:s3/bucketLoggingV2:BucketLoggingV2"])(
+  "the target of an %s needs no key, but the logged bucket does",
+  (type) => {
+    const buckets = ["files", "logs"].map((bucket) => one("aws:s3/bucket:Bucket", bucket, { bucket }));
+    const logging = one(type, "files", { bucket: "files", targetBucket: "logs" });
+    const key = one("aws:kms/key:Key", "files", {});
+    const found = evaluate([...buckets, logging, key], alone("encrypted-storage"));
+    expect(found.map(({ resource }) => resource)).toEqual(["files"]);
+  },
+);
