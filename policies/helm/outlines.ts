@@ -1,7 +1,7 @@
 /** Reads from a chart's templates which fields they have, and where values come in. It goes by indentation, as YAML does. */
 
 import { type Outline, printed } from "../resources/outline";
-import type { ChartFiles } from "./chart-files";
+import { type ChartFiles, inChart } from "./chart-files";
 import { type Branch, type Line, parseTemplate } from "./template-lines";
 
 /** A line at the column at which Helm prints it. */
@@ -31,7 +31,7 @@ export class Outlines {
    * @param template as Helm names it, with the chart's name first
    */
   of(template: string, kind: string): Outline[] {
-    const source = this.files.get(template.replace(/^[^/]*\//, "")) ?? "";
+    const source = this.files.get(inChart(template)) ?? "";
     const documents: Placed[][] = [[]];
     for (const line of this.placed(parseTemplate(source).lines, 0, [], 0)) {
       if (line.text.startsWith("---")) documents.push([]);

@@ -149,13 +149,29 @@ describe("a field that no value can set", () => {
     fs.mkdirSync(join(project, "umbrella/charts"), { recursive: true });
     write("umbrella/Chart.yaml", "apiVersion: v2\nname: site\nversion: 1.0.0\nhome: https://example.com\n");
     fs.copyFileSync(join(project, "blog-1.0.0.tgz"), join(project, "umbrella/charts/blog-1.0.0.tgz"));
+    for (const folder of ["own", "copied"]) {
+      fs.cpSync(join(project, folder), join(project, `around-${folder}/charts/blog`), { recursive: true });
+      execFileSync(helm, ["package", folder, "--destination", `around-packed-${folder}/charts`], { cwd: project });
+    }
+    for (const wrapper of fs.readdirSync(project).filter((name) => name.startsWith("around-"))) {
+      write(`${wrapper}/Chart.yaml`, "apiVersion: v2\nname: site\nversion: 1.0.0\n");
+    }
+    fs.cpSync(join(project, "around-copied"), join(project, "beside-copied"), { recursive: true });
+    fs.mkdirSync(join(project, "beside-copied/templates"));
+    write("beside-copied/templates/single.yaml", single);
+    fs.rmSync(join(project, "beside-copied/charts/blog/templates/single.yaml"));
   });
 
   test.each([
     ["./blog-1.0.0.tgz", "fixed in its chart"],
     ["./copied", "fixed in its chart"],
     ["./umbrella", "fixed in its chart"],
+    ["./around-copied", "fixed in its chart"],
+    ["./around-packed-copied", "fixed in its chart"],
     ["./own", "failed"],
+    ["./around-own", "failed"],
+    ["./around-packed-own", "failed"],
+    ["./beside-copied", "failed"],
   ])("of %s is %s", async (chart, expected) => {
     expect(await reasonsOf(chart)).toEqual([expected]);
   });
