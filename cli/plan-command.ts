@@ -1,3 +1,4 @@
+import { defaultsHint } from "./plan/defaults-hint";
 import { manifestsOf } from "./plan/manifests";
 import { writeManifests } from "./plan/manifest-folder";
 import { assertObjects } from "./plan/object-checks";
@@ -41,7 +42,8 @@ export async function plan(stack: string, folder: string | undefined): Promise<v
     unseen: rules.notChecked(resources),
     production: rules.describeStacks(resources, packConfig),
   };
-  console.log(planReport(stack, planned, configurationLines(written), judgement));
+  const hint = defaultsHint(planned, written.sections);
+  console.log(planReport(stack, planned, configurationLines(written), judgement, hint));
   const unbuilt = Object.keys(madeUpImages(written.images));
   if (unbuilt.length > 0) {
     const build = commandLine("build", { stack: stackWithImages(written) });

@@ -1,5 +1,6 @@
 /** The keys that lower a stack's protection, or are about one stack only. With `strictInheritance` no other stack inherits them. */
 
+import { defaultsOf } from "../components/shared/dated-defaults";
 import { type Layer, mergeChain, type WrittenProblem } from "./inheritance";
 import { filtered, itemsOf, recordOf, type Settings } from "./values";
 
@@ -103,7 +104,8 @@ export function withOwnPermissions(
   layers: readonly Layer[],
 ): { sections: Settings; errors: WrittenProblem[]; warnings: WrittenProblem[] } {
   const own = ownFiles(layers, sections);
-  const isStrict = sections.strictInheritance === true;
+  const { strictInheritance = defaultsOf(sections.defaultsVersion).strictInheritance } = sections;
+  const isStrict = strictInheritance === true;
   const changed = { ...sections };
   const errors: WrittenProblem[] = [];
   const warnings: WrittenProblem[] = [];
@@ -119,7 +121,7 @@ export function withOwnPermissions(
         (isStrict ? errors : warnings).push({ path, reason, distance });
       } else if (isStrict) Object.assign(changed, instead);
       else {
-        const fix = `Set omega:${Object.keys(instead).join()} in this stack's own file, or omega:strictInheritance to true`;
+        const fix = `Set omega:${Object.keys(instead).join()} in this stack's own file`;
         warnings.push({ path, reason: `${fact}. ${fix}`, distance });
       }
     }

@@ -1,5 +1,6 @@
 /** What a preview takes from its parent. Whatever isn't named here stays with the parent. */
 
+import { defaultsOf } from "../components/shared/dated-defaults";
 import type { Problem } from "./errors";
 import { controllerOf, isInCloud } from "./ingress-controllers";
 import type { Layer } from "./inheritance";
@@ -7,6 +8,7 @@ import { outsideData } from "./outside-data";
 import { filtered, isRecord, itemsOf, only, recordOf, type Settings } from "./values";
 
 const inherited = [
+  "defaultsVersion",
   "services",
   "jobs",
   "images",
@@ -75,6 +77,7 @@ export function previewSections(
     .map((path) => ({ path, reason: "isn't for a preview, which gets its place from its parent: leave it out" }));
   const warnings: Problem[] = [];
   const refuse: Refuse = (path, reason) => void errors.push({ path, reason });
+  const { strictPreviews = defaultsOf(all.defaultsVersion).strictPreviews } = all;
   const sharesStore =
     "secretStore" in own && recordOf(own.secretStore).name === recordOf(parent.sections.secretStore).name;
   const workloads = (["services", "jobs"] as const).flatMap((list) => {
@@ -85,7 +88,7 @@ export function previewSections(
       const patch = recordOf(recordOf(own.servicePatches)[String(entry.name)]);
       const replaced = list in own ? entry : override;
       for (const { path, reason, isCertain } of outsideData(entry, replaced, patch, file, sharesStore)) {
-        (isCertain || all.strictPreviews === true ? errors : warnings).push({
+        (isCertain || strictPreviews === true ? errors : warnings).push({
           path: `${list}[${index}].${path}`,
           reason,
         });

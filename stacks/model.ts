@@ -4,6 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { RegionModel } from "../components/builder/model";
 import { previewLabel } from "../components/gateway/previews";
 import { stackLabel } from "../components/kubernetes/names";
+import { defaultsOf } from "../components/shared/dated-defaults";
 import { cacheModel } from "./cache";
 import { hasDedicatedNodes, namespaceOf } from "./configuration/isolation";
 import { hasMesh, isMonitored, operatorsModel } from "./configuration/operator-needs";
@@ -29,6 +30,7 @@ export function servicesModel(config: PlatformConfig): RegionModel {
   const gateway = config.gateway ?? relatedStacks.joined?.platform.gateway ?? relatedStacks.parent?.previews?.gateway;
   const ofOtherStacks = foreignNodes({ ...config, joins: config.platform !== undefined }, relatedStacks);
   return {
+    defaults: defaultsOf(config.defaultsVersion),
     namespace: config.namespace,
     namespaceSettings: {},
     inMesh: hasMesh(config),

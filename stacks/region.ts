@@ -74,6 +74,7 @@ export function finishRegion(
     buildSchemaRegistry(config.schemaRegistry, config, {
       namespace: namespace.namespaceName,
       events: stores.events,
+      usersWithBrokers: built.model.events?.settings.usersWithBrokers === true,
       protectData: protectsData(config),
       region: region.name,
       inCluster: after(namespace, ...operators.priorities),

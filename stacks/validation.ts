@@ -175,6 +175,7 @@ function reasonOf(issue: z.core.$ZodIssue): string {
     case "too_big":
       return `must be at most ${issue.maximum}`;
     case "invalid_value":
+      if (issue.path[0] === "defaultsVersion") return issue.message;
       return `${issue.input === undefined ? "is missing: " : ""}must be one of ${issue.values.join(", ")}`;
     case "invalid_key":
       return issue.issues.map(reasonOf).join(", ");

@@ -47,6 +47,7 @@ export function planReport(
   { resources: all, shownOutputs: outputs, unchecked }: Pick<Plan, "resources" | "shownOutputs" | "unchecked">,
   lines: Lines,
   { verdicts, policies, workloads = [], summary: sums = [], unseen, production = [] }: Judgement,
+  hint?: string,
 ): string {
   // Providers and references to stacks create nothing.
   const resources = all.filter(({ type }) => !type.startsWith("pulumi:"));
@@ -72,6 +73,7 @@ export function planReport(
     ...[...production, ...sums, ...unseen].map((line) => `  ${line}`),
     ...(ofOutputs.length === 0 ? [] : ["", "Outputs (docs/guides/extend.md lists the others)", ...ofOutputs]),
     "",
+    ...(hint === undefined ? [] : [hint]),
     // Repeated at the end, because the tree is longer than a screen.
     [
       summary,

@@ -36,6 +36,7 @@ import type { ServiceContract } from "../service/contract";
 import type { ServiceNode } from "../service/contract-graph";
 import type { ServiceJobArgs } from "../service/service-job";
 import type { Size } from "../service/size";
+import type { Defaults } from "../shared/dated-defaults";
 import type { StoreConnection } from "../shared/store-connection";
 import type { TenantDirectoryArgs } from "../tenancy/tenant-directory";
 import type { ExternalDependencyArgs } from "../service/contract-args";
@@ -46,6 +47,8 @@ import type { TeamModel } from "./teams/parties";
 import type { JoinedRegion } from "./teams/related-stacks";
 
 export interface RegionModel {
+  /** The dated defaults of its `defaultsVersion`. */
+  defaults: Defaults;
   /** Name of the namespace of all services that have no other. */
   namespace: string;
   namespaceSettings: Omit<MeshNamespaceArgs, "name" | "retainOnDelete" | "inMesh" | "allowsBaseline">;
@@ -54,7 +57,7 @@ export interface RegionModel {
   /** Whether the services have Istio's sidecars. */
   inMesh: boolean;
   protectData: boolean;
-  /** Whether a name that identifies data may change. @default with a warning, unless the update would delete protected data */
+  /** Whether a name that identifies data may change. @default as `defaults` says, or with a warning unless protected data would be deleted */
   allowDataRenames?: boolean;
   /** Whether rights and network paths are revoked only when the old pods are gone. @default true */
   revokeAfterRollout?: boolean;

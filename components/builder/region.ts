@@ -17,6 +17,7 @@ import { UpdateOrder } from "./order/update-order";
 import { checkOwners } from "./owners/owners";
 import type { Placement } from "./placement";
 import type { Site } from "./site";
+import { withStoreDefaults } from "./store-defaults";
 import { buildStores, type RegionStores, type StoreExtensions } from "./stores";
 import { teamNamespaces } from "./team-spaces";
 import { warnOfPartitions, warnOfRelations } from "./warnings";
@@ -55,7 +56,8 @@ export function buildRegion<Placed extends Placement & Extensions>(
   wanted: RegionModel,
   { history, reporter, place }: FrontEnd<Placed>,
 ): Region & { placement: Placed } {
-  const safe = guarded(wanted, history, reporter);
+  const complete = withStoreDefaults(wanted, history, reporter);
+  const safe = guarded(complete, history, reporter);
   checkEvents(safe, history, reporter);
   warnOfRelations(safe, reporter);
   warnOfPartitions(safe, reporter);

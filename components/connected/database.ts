@@ -16,6 +16,7 @@ import { etcdMembers } from "../database/vitess/topology";
 import { entityTable } from "../entities/expansion";
 import type { Size } from "../service/size";
 import { applyDefaults, type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
+import type { Defaults } from "../shared/dated-defaults";
 import { isPending } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import type { DeclaredService } from "./declarations";
@@ -101,7 +102,7 @@ export interface DatabaseBackups extends Omit<
  * @example
  * import { Database, Mesh, Service } from "omega-platform";
  *
- * const mesh = new Mesh("books");
+ * const mesh = new Mesh("books", { defaultsVersion: "0.6.0" });
  * const database = new Database("database", {
  *   mesh,
  *   keyspaces: [{ name: "orders", shards: 2 }],
@@ -194,7 +195,7 @@ function databaseModel(chosen: ChosenArgs, services: readonly DeclaredService[])
     return [keyspace.name, entities.map((entity) => entityTable({ name: entity }))] as const;
   });
   const ofRegions = site && { region: site.region, regions: site.regions.map((region) => region.name) };
-  const vitess = args.vitess && vitessOf(args.vitess);
+  const vitess = args.vitess && vitessOf(args.vitess, relationsOf(mesh).mesh.defaults);
   return {
     name,
     namespace,
@@ -250,13 +251,20 @@ function engineProblems(args: ChosenArgs): ArgumentProblem[] {
   return [...problems, ...auroraProblems(auroraOf(args, site), site.regions, spread)];
 }
 
-function vitessOf({ backups: { key: _key, ...backups }, ...vitess }: DatabaseVitess): VitessSettings {
+function vitessOf(
+  { backups: { key: _key, ...backups }, ...vitess }: DatabaseVitess,
+  defaults: Defaults,
+): VitessSettings {
   // Two stacks that shared a folder would restore each other's rows.
   const folder = `${pulumi.getProject()}-${pulumi.getStack()}`;
+  const hasEnoughZones = !isPending(vitess.zones) && vitess.zones.length >= etcdMembers;
+  // The class has both switches on in every version. As dated defaults they are left to the builder, which spares a deployed store.
+  const etcdAcrossZones = defaults.etcdAcrossZones ? undefined : hasEnoughZones;
+  const deleteExpired = defaults.deleteExpired ? undefined : true;
   return {
     ...vitess,
-    etcdAcrossZones: vitess.etcdAcrossZones ?? (!isPending(vitess.zones) && vitess.zones.length >= etcdMembers),
-    backups: applyDefaults({ ...backupDefaults, folder, deleteExpired: true }, backups),
+    etcdAcrossZones: vitess.etcdAcrossZones ?? etcdAcrossZones,
+    backups: applyDefaults({ ...backupDefaults, folder, deleteExpired }, backups),
   };
 }
 

@@ -67,6 +67,7 @@ export interface DeclaredDatabase extends DeclaredStore<DatabaseModel> {
 /** The part of the model that the mesh's own arguments decide. */
 export type MeshModel = Pick<
   RegionModel,
+  | "defaults"
   | "namespace"
   | "namespaceSettings"
   | "labels"

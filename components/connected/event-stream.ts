@@ -21,7 +21,12 @@ import { type ReplicatedRegion, withReplication } from "../builder/replication";
 import { assertPlain } from "./plain";
 
 export interface EventStreamArgs
-  extends StoreArgs, Pick<EventBusArgs, "brokers" | "kafkaVersion" | "quotas" | "recovery" | "usersWithBrokers"> {
+  extends StoreArgs, Pick<EventBusArgs, "brokers" | "kafkaVersion" | "quotas" | "recovery"> {
+  /**
+   * strimzi: whether the KafkaUsers are in the brokers' namespace. It can't be switched off again. See docs/components/events.md.
+   * @default true for a new stream from the mesh's `defaultsVersion` 0.6.0, otherwise false
+   */
+  usersWithBrokers?: boolean;
   /** Topics, each with the event types that it carries. */
   topics: StreamTopic[];
   /** strimzi: brokers in the cluster. msk: Amazon MSK, in a mesh with `aws`. Changing it replaces the data. @default strimzi */
@@ -46,8 +51,8 @@ export interface StreamTopic extends TopicDeclaration {
  * @example
  * import { EventStream, Mesh, Service } from "omega-platform";
  *
- * const mesh = new Mesh("books");
- * const events = new EventStream("events", { mesh, usersWithBrokers: true, topics: [{ name: "orders", events: ["order.*"] }] });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.6.0" });
+ * const events = new EventStream("events", { mesh, topics: [{ name: "orders", events: ["order.*"] }] });
  * new Service("web", { mesh, image: "registry.example.com/web:1.0.0", uses: [events.with({ publishes: ["order.*"] })] });
  * new Service("mail", { mesh, image: "registry.example.com/mail:1.0.0", uses: [events.with({ consumes: ["order.created"] })] });
  */

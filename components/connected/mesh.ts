@@ -5,6 +5,7 @@ import type { Operator } from "../foundation/operators/charts";
 import type { MeshNamespace, MeshNamespaceArgs } from "../mesh/mesh-namespace";
 import { calledServices, contractGraphProblems } from "../service/contract-graph";
 import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
+import { defaultsOf, isDefaultsVersion, unknownVersionReason } from "../shared/dated-defaults";
 import { picked, withEntries } from "../shared/inputs";
 import { runError } from "../shared/run-error";
 import type { Declared, DeclaredMesh } from "./declarations";
@@ -32,6 +33,8 @@ export interface MeshArgs
   extends
     Pick<MeshNamespaceArgs, "labels" | "imageRegistry" | "createNamespace" | "networkPolicy">,
     Pick<OperatorsArgs, "metrics"> {
+  /** The release whose defaults its components get, e.g. "0.6.0". An argument that is set wins. See docs/reference/defaults.md. @default "0.5.0" */
+  defaultsVersion?: string;
   /** Namespace that is created for the services. Changing it replaces the stores, and with them their data. @default the component's name */
   namespace?: string;
   /**
@@ -79,7 +82,7 @@ export interface MeshArgs
   /**
    * false: refuses an update that changes a name by which data is found, such as that of a keyspace, a namespace, a topic or a consumer. true: allows
    * it.
-   * @default it gets a warning, and is refused only if it would delete dead letters while data is protected
+   * @default false from `defaultsVersion` 0.6.0. Before, it gets a warning, and is refused only if it would delete dead letters while data is protected
    */
   allowDataRenames?: boolean;
   /**
@@ -139,7 +142,7 @@ export interface StoreArgs extends MemberArgs {
  * @example
  * import { Mesh, Service } from "omega-platform";
  *
- * const mesh = new Mesh("books");
+ * const mesh = new Mesh("books", { defaultsVersion: "0.6.0" });
  * const stock = new Service("stock", { mesh, image: "registry.example.com/stock:1.0.0" });
  * new Service("web", { mesh, image: "registry.example.com/web:1.0.0", uses: [stock] });
  */
@@ -159,7 +162,9 @@ export class Mesh extends MeshComponent {
     const region = args.platform && regionOf(title, args.platform);
     assertPlain(title, args, plainKeys);
     if (args.aws !== undefined && region === undefined) refuseSecondAws(title);
-    super("omega:index:Mesh", name, {}, options);
+    const { defaultsVersion } = args;
+    // A plan reads the version from the inputs.
+    super("omega:index:Mesh", name, { defaultsVersion }, options);
     const own = region === undefined ? meshModel(name, ownArguments(title, args)) : joinedModel(name, args, region);
     const { namespace } = own;
     const relations = new Relations({ ...own, resource: this, resourceName: name }, args.connect === "manual");
@@ -169,6 +174,7 @@ export class Mesh extends MeshComponent {
       claims: [`the namespace ${namespace}`, "the name default", "the name default-deny"],
       problems: (model) => [
         ...nameProblems({ namespace }),
+        ...versionProblems(defaultsVersion),
         ...awsProblems(own),
         ...joiningProblems(args),
         ...observabilityProblems(relations),
@@ -246,6 +252,7 @@ function refuseReading(mesh: Mesh, key: string, message: string): void {
 }
 
 const plainKeys = [
+  "defaultsVersion",
   "observability.traceSamplingPercent",
   "observability.runbooksUrl",
   "observability.receivers.name",
@@ -276,6 +283,7 @@ function meshModel(name: string, args: MeshArgs): MeshSettings {
   const observability = args.observability && { traceSamplingPercent: defaultSamplingPercent, ...args.observability };
   const isMonitored = args.isMonitored === true || observability !== undefined;
   return {
+    defaults: defaultsOf(args.defaultsVersion),
     namespace,
     labels,
     namespaceSettings: {
@@ -312,6 +320,7 @@ function meshModel(name: string, args: MeshArgs): MeshSettings {
 
 /** What a mesh that joins a platform says itself. */
 const ownKeys = [
+  "defaultsVersion",
   "platform",
   "connect",
   "fromStackFile",
@@ -332,6 +341,11 @@ function joinedModel(name: string, args: MeshArgs, region: FoundRegion): MeshSet
   });
   const operators = { ...own.operators, isGuest: true, existsEmpty: false, hasPriorities: false };
   return { ...own, platform: region, operators };
+}
+
+function versionProblems(version: string | undefined): ArgumentProblem[] {
+  if (version === undefined || isDefaultsVersion(version)) return [];
+  return [{ path: "defaultsVersion", reason: unknownVersionReason }];
 }
 
 function joiningProblems(args: MeshArgs): ArgumentProblem[] {

@@ -45,7 +45,7 @@ const node: z.ZodType<Node> = z.lazy(() =>
 /** Every key of a stack file with its type, bounds, default and meaning. */
 export function configurationPage(): string {
   const described = Object.entries(sections).map(([key, schema]) => {
-    const section = node.parse(describedSchema(schema));
+    const section = node.parse(describedSchema(key, schema));
     return { key, section, rows: rowsOf(key, section, false) };
   });
   const scalars = described.filter(({ rows }) => rows.length === 0);

@@ -2,11 +2,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as ts from "typescript";
 import { z } from "zod";
+import { datedDefaults } from "../../components/shared/dated-defaults";
 import { isRecord } from "../../components/shared/records";
 import { argumentTypes, servicesDefaults } from "../../stacks/schema/common";
 
 /** JSON Schema of a section. The help texts of its keys are the doc comments of the components' arguments. */
-export function describedSchema(section: z.ZodType): object {
+export function describedSchema(name: string, section: z.ZodType): object {
   const schema = z.toJSONSchema(section, {
     io: "input",
     override: ({ zodSchema, jsonSchema }) => {
@@ -14,7 +15,20 @@ export function describedSchema(section: z.ZodType): object {
     },
   });
   addHelp(schema);
+  addDatedDefaults(name, schema);
   return schema;
+}
+
+/** Ends the help of each key that has a dated default with that default. */
+function addDatedDefaults(path: string, node: unknown): void {
+  if (!isRecord(node)) return;
+  const dated = Object.values(datedDefaults).find(({ key }) => key === path);
+  if (dated !== undefined) {
+    const sentence = `From defaultsVersion ${dated.since} the default is ${String(dated.value)}`;
+    node.description = `${String(node.description)}. ${sentence}, as docs/reference/defaults.md describes`;
+  }
+  addDatedDefaults(`${path}[]`, node.items);
+  for (const [key, property] of Object.entries(node.properties ?? {})) addDatedDefaults(`${path}.${key}`, property);
 }
 
 function addHelp(node: unknown): void {

@@ -2,6 +2,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { datedDefaults } from "../../components/shared/dated-defaults";
 import { longParts } from "../../tests/parts";
 import { commandRows } from "./command-table";
 import { markdownTable } from "./markdown-table";
@@ -18,9 +19,17 @@ function partRows(): string[][] {
   return [...rows];
 }
 
+function defaultRows(): string[][] {
+  return Object.values(datedDefaults).map(({ since, effect, key, value }) => {
+    const setting = key === undefined ? "" : `\`${key}: ${String(value)}\``;
+    return [since, effect, setting];
+  });
+}
+
 /** For each page, the function that gives the rows of its marked table. */
 export const pageTables: Record<string, (written: string[][]) => string[][]> = {
   "docs/reference/commands.md": commandRows,
+  "docs/reference/defaults.md": defaultRows,
   "docs/operations/ownership.md": operatorRows,
   ".github/long-tests.md": partRows,
 };

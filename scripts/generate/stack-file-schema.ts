@@ -18,7 +18,7 @@ const secretForms: Record<string, object> = { secrets: oneByOne, serviceSecrets:
 export function stackFileSchema(): object {
   const own = Object.entries(sections).map(([key, schema]) => {
     // The dialect is named once for the whole file, below.
-    return [`omega:${key}`, { ...describedSchema(schema), $schema: undefined }] as const;
+    return [`omega:${key}`, { ...describedSchema(key, schema), $schema: undefined }] as const;
   });
   const secrets = Object.entries(secretKeys).map(([key, description]) => {
     const form = secretForms[key] ?? encrypted;

@@ -1,5 +1,6 @@
 /** Finds what two stacks of a project both take, although only one can have it. */
 
+import { defaultsOf } from "../../components/shared/dated-defaults";
 import { type Layer, mergeChain } from "../../stack-file/inheritance";
 import { otherStacks, type Stack } from "../../stack-file/stack";
 import { itemsOf, only, recordOf, type Settings } from "../../stack-file/values";
@@ -30,7 +31,8 @@ export function sharedNames(own: Stack): { errors: ConfigurationError[]; warning
     const rival = taken.find((each) => each.name === name && each.within === within);
     return rival ? [{ path, reason: `${String(name)} is also that of the stack ${rival.stack}, so ${advice}` }] : [];
   });
-  if (own.sections.strictNames !== true) {
+  const { strictNames = defaultsOf(own.sections.defaultsVersion).strictNames } = own.sections;
+  if (strictNames !== true) {
     return { errors: [], warnings: problems.map(({ path, reason }) => `${path}: ${reason}`) };
   }
   const wayOut = "If both are meant to have it, set omega:strictNames to false";

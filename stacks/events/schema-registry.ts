@@ -60,6 +60,7 @@ export interface SchemaRegistryOptions {
   /** For resources in the cluster, after the services' namespace. */
   inCluster: pulumi.ComponentResourceOptions;
   protectData: boolean;
+  usersWithBrokers: boolean;
 }
 
 export function buildSchemaRegistry(
@@ -89,11 +90,11 @@ export function buildSchemaRegistry(
 function storageOf(
   { database }: SchemaRegistrySection,
   config: PlatformConfig,
-  { region, namespace, events, inCluster, protectData }: SchemaRegistryOptions,
+  { region, namespace, events, inCluster, protectData, usersWithBrokers }: SchemaRegistryOptions,
 ): { storage: StoreConnection; options: pulumi.ComponentResourceOptions } {
   if (database === undefined) {
     // Kafka waits for a user that moves to its namespace. Topics and other users wait for Kafka themselves.
-    const dependsOn = config.events?.usersWithBrokers === true ? [events.namespace] : [events.bus];
+    const dependsOn = usersWithBrokers ? [events.namespace] : [events.bus];
     const topics = new RegistryTopics(
       registryContract.name,
       { bus: events.bus, namespace: config.namespace, protectData },

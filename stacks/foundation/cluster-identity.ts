@@ -2,6 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
+import { defaultsOf } from "../../components/shared/dated-defaults";
 import { runError } from "../../components/shared/run-error";
 import { ClusterAccess } from "../../components/updates/cluster-access";
 import { hasEngine } from "../../components/updates/engine";
@@ -24,7 +25,8 @@ export type ClusterId = z.output<typeof clusterIdSchema>;
  * @throws pulumi.RunError if it is another one, and the stack doesn't allow that
  */
 export async function checkCluster(config: PlatformConfig): Promise<{ clusterId?: ClusterId }> {
-  const { allowClusterChange, cluster, scope, platform, createNamespace, relatedStacks } = config;
+  const { allowClusterChange = defaultsOf(config.defaultsVersion).allowClusterChange } = config;
+  const { cluster, scope, platform, createNamespace, relatedStacks } = config;
   if (allowClusterChange === undefined || cluster.source !== ClusterSource.Existing || scope === Scope.Global)
     return {};
   // A stack that is given its namespace may have no right to read another one.

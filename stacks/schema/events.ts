@@ -71,7 +71,7 @@ export const eventsSchema = argumentsOf("EventBusArgs", {
     replicationFactor: whole(brokerBounds.replicationFactor).default(brokerDefaults.replicationFactor),
     minInSyncReplicas: whole(brokerBounds.minInSyncReplicas).default(brokerDefaults.minInSyncReplicas),
   }).prefault({}),
-  usersWithBrokers: z.boolean().default(false),
+  usersWithBrokers: z.boolean().exactOptional().meta({ default: false }),
   quotas: argumentsOf("ClientQuotas", {
     producerBytesPerSecond: quota("producerBytesPerSecond"),
     consumerBytesPerSecond: quota("consumerBytesPerSecond"),

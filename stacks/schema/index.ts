@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { TenantTier } from "../../components";
 import { clusterNames } from "../../components/foundation/cluster-problems";
+import { defaultsVersions, unknownVersionReason } from "../../components/shared/dated-defaults";
 import { stackReference } from "../references";
 import { cacheSchema } from "./cache";
 import { chaosSchema } from "./chaos";
@@ -81,6 +82,11 @@ export enum ClusterSource {
 
 /** One entry for each key of the stack file, without its `omega:`. A new section is a new entry. */
 export const sections = {
+  defaultsVersion: z
+    .enum(defaultsVersions, unknownVersionReason)
+    .exactOptional()
+    .meta({ default: defaultsVersions[0] })
+    .describe("The release whose defaults the stack gets. A key that is set wins. See docs/reference/defaults.md"),
   scope: z
     .enum(Scope)
     .default(Scope.Services)
@@ -100,7 +106,7 @@ export const sections = {
     .exactOptional()
     .meta({ default: false })
     .describe(
-      "true: a stack inherits no key that lowers its protection or is about one stack, such as allowDataDeletion or chaos. false: it inherits them, with a warning. New projects have true, in Pulumi.yaml. See docs/guides/environments.md",
+      "true: a stack inherits no key that lowers its protection or is about one stack, such as allowDataDeletion or chaos. false: it inherits them, with a warning. See docs/guides/environments.md",
     ),
   preview: z
     .boolean()

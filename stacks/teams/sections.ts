@@ -4,6 +4,7 @@ import { Scope } from "../schema";
 
 /** What a stack that joins a region says itself; all else is the region's. */
 const ownSections = [
+  "defaultsVersion",
   "scope",
   "inherits",
   "platform",

@@ -51,8 +51,10 @@ export function guarded(model: RegionModel, history: History, reporter: Reporter
   return { ...model, events, cache };
 }
 
-const isRefused = ({ deletesData = false }: Rename, { allowDataRenames, protectData }: RegionModel): boolean =>
-  !(allowDataRenames ?? !(deletesData && protectData));
+function isRefused({ deletesData = false }: Rename, model: RegionModel): boolean {
+  const isAllowed = model.allowDataRenames ?? model.defaults.allowDataRenames;
+  return isAllowed === undefined ? deletesData && model.protectData : !isAllowed;
+}
 
 type Report = (problems: ArgumentProblem[]) => void;
 

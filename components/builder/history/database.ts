@@ -3,6 +3,7 @@
 import { Consistency } from "../../database/capabilities";
 import { type ShardLayout, shardLayout, shardLayoutIn } from "../../database/shard-layout";
 import { type Partitions, ReshardStep } from "../../database/shards";
+import { gatewayHost } from "../../database/vitess/objects";
 import { isRecord } from "../../shared/records";
 import { listAt, type StoredState, textAt, valueAt } from "../../shared/stored-state";
 import type { DatabaseModel } from "../model";
@@ -91,4 +92,24 @@ function layoutOfVitess(database: string, cluster: unknown, state: StoredState):
     if (!isDisputed) keyspaces.push({ name, shards, reshardTo });
   }
   return { shards: shardLayout(keyspaces), reshardings };
+}
+
+/** Undefined if the database had no etcd. */
+export function hadEtcdAcrossZones(database: DatabaseModel, history: History): boolean | undefined {
+  const cluster = history.of(database).outputsOf("VitessCluster", `${database.name}-cluster`);
+  if (cluster === undefined) return undefined;
+  const rules = valueAt(cluster, "spec", "globalLockserver", "etcd", "affinity", "podAntiAffinity");
+  const required = listAt(rules, "requiredDuringSchedulingIgnoredDuringExecution");
+  return required.some((rule) => textAt(rule, "topologyKey") === "topology.kubernetes.io/zone");
+}
+
+/** Undefined if the database didn't run on Vitess. */
+export function deletedExpiredBackups(database: DatabaseModel, history: History): boolean | undefined {
+  const { name, namespace } = database;
+  const state = history.of(database);
+  const hasCluster = state.outputsOf("VitessCluster", `${name}-cluster`) !== undefined;
+  // The backups outlive a lost cluster. After a refresh, only the component tells of them.
+  const hadGateway = textAt(state.outputsOf("ShardedDatabase", name), "writerHost") === gatewayHost(namespace);
+  if (!hasCluster && !hadGateway) return undefined;
+  return state.outputsOf("CronJob", `${name}-prune-backups`) !== undefined;
 }

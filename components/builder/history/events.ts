@@ -46,3 +46,10 @@ export function formerKinds(events: EventsModel, history: History): Map<string, 
 /** Names of the topics for retries and dead letters. */
 export const formerSubscriptionTopics = (events: EventsModel, history: History): string[] =>
   topicsBelow("EventSubscription", events, history).map(nameOf);
+
+/** Undefined if Strimzi had no Kafka in the bus's namespace. */
+export function hadUsersWithBrokers({ name, settings }: EventsModel, history: History): boolean | undefined {
+  const kafka = history.of("events").outputsOf("Kafka", `${name}-kafka`);
+  if (textAt(kafka, "metadata", "namespace") !== settings.namespace) return undefined;
+  return textAt(kafka, "spec", "entityOperator", "userOperator", "watchedNamespace") === undefined;
+}

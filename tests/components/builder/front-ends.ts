@@ -19,12 +19,17 @@ export interface ServiceSketch {
 
 export interface Sketch {
   namespace: string;
+  defaultsVersion?: string;
   allowDataRenames?: boolean;
   revokeAfterRollout?: boolean;
   database?: {
     engine: "vitess" | "postgres";
     namespace?: string;
     folder?: string;
+    zones?: string[];
+    durability?: "semi_sync";
+    etcdAcrossZones?: boolean;
+    deleteExpired?: boolean;
     keyspaces: omega.DatabaseKeyspace[];
   };
   events?: {
@@ -37,7 +42,7 @@ export interface Sketch {
 }
 
 const usualImage = "registry.example.com/app:1.0.0";
-const zones = ["local-1a", "local-1b", "local-1c"];
+const usualZones = ["local-1a", "local-1b", "local-1c"];
 const hosts = ["www.shop.example"];
 
 const settingsOf = ({ image = usualImage, rolloutSeconds, volume, configuration, externalHosts }: ServiceSketch) => ({
@@ -53,9 +58,12 @@ const hasRoutes = ({ services }: Sketch): boolean => services.some(({ paths }) =
 
 export function sectionsOf(sketch: Sketch): Record<string, unknown> {
   const { database, events, services, ...others } = sketch;
-  const { folder, ...ofDatabase } = database ?? {};
+  const { folder, zones = usualZones, durability, etcdAcrossZones, deleteExpired, ...ofDatabase } = database ?? {};
   const buckets = { default: { bucket: "backups", region: "local-1", folder } };
-  const vitess = database?.engine === "vitess" ? { zones: { default: zones }, backups: { buckets } } : undefined;
+  const vitess =
+    database?.engine === "vitess"
+      ? { zones: { default: zones }, durability, etcdAcrossZones, backups: { buckets, deleteExpired } }
+      : undefined;
   const sections = {
     ...others,
     database: database && { ...ofDatabase, vitess },
@@ -82,12 +90,19 @@ export function sectionsOf(sketch: Sketch): Record<string, unknown> {
 
 /** A callee must come before its callers. @param classes of this or of a released version */
 export function declare(sketch: Sketch, classes: typeof omega): void {
-  const { namespace, allowDataRenames, revokeAfterRollout } = sketch;
-  const mesh = new classes.Mesh("mesh", { namespace, allowDataRenames, revokeAfterRollout });
-  const { folder, ...ofDatabase } = sketch.database ?? { keyspaces: [] };
+  const { namespace, defaultsVersion, allowDataRenames, revokeAfterRollout } = sketch;
+  const mesh = new classes.Mesh("mesh", { namespace, defaultsVersion, allowDataRenames, revokeAfterRollout });
+  const {
+    folder,
+    zones = usualZones,
+    durability,
+    etcdAcrossZones,
+    deleteExpired,
+    ...ofDatabase
+  } = sketch.database ?? { keyspaces: [] };
   const vitess =
     sketch.database?.engine === "vitess"
-      ? { zones, backups: { bucket: "backups", region: "local-1", folder } }
+      ? { zones, durability, etcdAcrossZones, backups: { bucket: "backups", region: "local-1", folder, deleteExpired } }
       : undefined;
   const database = sketch.database && new classes.Database("database", { mesh, ...ofDatabase, vitess });
   const brokers = { size: "small", ...sketch.events?.brokers } as const;

@@ -72,17 +72,6 @@ test("without an earlier update it warns of the operator, and that the order of 
   expect(vitessWarnings(sections, { ...emptyLayout, shards: { shop: 1 } })).toEqual([]);
 });
 
-test("it warns until the file says whether backups are deleted, and whether etcd needs three zones", () => {
-  const warnings = (settings: object, backups: object) => {
-    const own = { zones: { east: ["a", "b", "c"] }, ...settings, backups: { buckets: {}, ...backups } };
-    const database = databaseSchema.parse({ engine: "vitess", vitess: own });
-    return vitessWarnings({ database }, { ...emptyLayout, shards: { shop: 1 } }).map((line) => line.split(":")[0]);
-  };
-  expect(warnings({}, {})).toEqual(["database.vitess.backups.deleteExpired", "database.vitess.etcdAcrossZones"]);
-  expect(warnings({ etcdAcrossZones: false }, { deleteExpired: false })).toEqual([]);
-  expect(warnings({ zones: { east: ["a"] } }, { deleteExpired: true })).toEqual([]);
-});
-
 test("the policy scheduled-backups reads the retention from the job that deletes backups", async () => {
   const { resources } = await update({});
   const findings = (minRetentionDays: number) =>

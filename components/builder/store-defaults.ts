@@ -1,0 +1,89 @@
+/** Dated defaults that could harm a store that runs. A new store gets them, and a deployed one keeps what it has. */
+
+import { DatabaseEngine } from "../database/capabilities";
+import { etcdMembers } from "../database/vitess/topology";
+import { EventBusEngine } from "../events/event-bus";
+import type { ArgumentProblem } from "../shared/arguments";
+import type { Defaults } from "../shared/dated-defaults";
+import { isPending } from "../shared/inputs";
+import type { Reporter } from "./guards/guards";
+import { deletedExpiredBackups, hadEtcdAcrossZones } from "./history/database";
+import { hadUsersWithBrokers } from "./history/events";
+import type { History } from "./history/history";
+import type { DatabaseModel, EventsModel, RegionModel } from "./model";
+
+interface Switch {
+  path: string;
+  given: boolean | undefined;
+  isDefault: boolean;
+  /** Undefined for a new store. */
+  deployed: boolean | undefined;
+  /** What switching it on could do to a deployed store. */
+  risk: string;
+  page: string;
+}
+
+interface Context {
+  defaults: Defaults;
+  history: History;
+  warnings: ArgumentProblem[];
+}
+
+/** Fills in the stores' switches that aren't set, and warns of each that a deployed store keeps off. */
+export function withStoreDefaults(model: RegionModel, history: History, reporter: Reporter): RegionModel {
+  const context: Context = { defaults: model.defaults, history, warnings: [] };
+  const events = model.events && withStrimziDefaults(model.events, context);
+  const databases = model.databases.map((each, index) => withVitessDefaults(each, `databases[${index}]`, context));
+  if (context.warnings.length > 0) reporter.warn(context.warnings);
+  return { ...model, events, databases };
+}
+
+function decide({ warnings }: Context, { path, given, isDefault, deployed, risk, page }: Switch): boolean | undefined {
+  if (given !== undefined || !isDefault) return given;
+  if (deployed !== false) return true;
+  const fix = `Read ${page} and set it to true, or set it to false to end this warning`;
+  warnings.push({ path, reason: `stays false in this deployed store, because true ${risk}. ${fix}` });
+  return false;
+}
+
+function withStrimziDefaults(events: EventsModel, context: Context): EventsModel {
+  const { settings } = events;
+  if (settings.engine !== EventBusEngine.Strimzi) return events;
+  const usersWithBrokers = decide(context, {
+    path: "events.usersWithBrokers",
+    given: settings.usersWithBrokers,
+    isDefault: context.defaults.usersWithBrokers,
+    deployed: hadUsersWithBrokers(events, context.history),
+    risk: "deletes the accounts of KafkaUsers that you made yourself",
+    page: "docs/components/events.md#move-the-users-of-a-deployed-stack",
+  });
+  return { ...events, settings: { ...settings, usersWithBrokers } };
+}
+
+function withVitessDefaults(database: DatabaseModel, at: string, context: Context): DatabaseModel {
+  const { defaults, history } = context;
+  const { settings } = database;
+  const { vitess } = settings;
+  if (settings.engine !== DatabaseEngine.Vitess || vitess === undefined) return database;
+  const wasAcrossZones = hadEtcdAcrossZones(database, history);
+  // An Output's zones can't be counted yet.
+  const hasEnoughZones = isPending(vitess.zones) ? wasAcrossZones === true : vitess.zones.length >= etcdMembers;
+  const etcdAcrossZones = decide(context, {
+    path: `${at}.vitess.etcdAcrossZones`,
+    given: vitess.etcdAcrossZones,
+    isDefault: defaults.etcdAcrossZones && hasEnoughZones,
+    deployed: wasAcrossZones,
+    risk: "stops a member of etcd whose volume shares a zone with another",
+    page: "docs/components/vitess.md#zones-of-etcd",
+  });
+  const deleteExpired = decide(context, {
+    path: `${at}.vitess.backups.deleteExpired`,
+    given: vitess.backups.deleteExpired,
+    isDefault: defaults.deleteExpired,
+    deployed: deletedExpiredBackups(database, history),
+    risk: `deletes the backups that are older than ${vitess.backups.retentionDays} days`,
+    page: "docs/components/vitess.md#backups",
+  });
+  const backups = { ...vitess.backups, deleteExpired };
+  return { ...database, settings: { ...settings, vitess: { ...vitess, etcdAcrossZones, backups } } };
+}

@@ -1,0 +1,100 @@
+/** What each `defaultsVersion` changes. This file imports nothing, so that code without Pulumi can read it. */
+
+const oldestDefaultsVersion = "0.5.0";
+export const latestDefaultsVersion = "0.6.0";
+
+/** In ascending order. The oldest one has the defaults of a stack without the setting. */
+export const defaultsVersions = [oldestDefaultsVersion, latestDefaultsVersion] as const;
+
+export interface DatedDefault<Value> {
+  since: (typeof defaultsVersions)[number];
+  /** The value in older versions, and without the setting. */
+  before: Value;
+  value: Value;
+  /** The key of a stack file that overrides it, if there is one. */
+  key?: string;
+  /** What the new value does, in whole sentences for the manual. */
+  effect: string;
+}
+
+const row = <Value>(entry: DatedDefault<Value>): DatedDefault<Value> => entry;
+
+/** A released version's rows never change. `npm run tables` writes them to docs/reference/defaults.md. */
+export const datedDefaults = {
+  allowDataRenames: row<boolean | undefined>({
+    since: "0.6.0",
+    before: undefined,
+    value: false,
+    key: "allowDataRenames",
+    effect: "An update is refused if it would leave data behind under an old name.",
+  }),
+  allowClusterChange: row<boolean | undefined>({
+    since: "0.6.0",
+    before: undefined,
+    value: false,
+    key: "allowClusterChange",
+    effect: "A stack file's update is refused if it would go to another cluster than the last one.",
+  }),
+  strictInheritance: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    key: "strictInheritance",
+    effect: "A stack file inherits no key that lowers its protection.",
+  }),
+  strictNames: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    key: "strictNames",
+    effect: "A stack file is refused if another one has its host, namespace, zone or cloud environment.",
+  }),
+  strictPreviews: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    key: "strictPreviews",
+    effect: "A pull request's stack is refused if an inherited value points outside its namespace.",
+  }),
+  usersWithBrokers: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    key: "events.usersWithBrokers",
+    effect: "A new Kafka on Strimzi has its users in the brokers' namespace.",
+  }),
+  etcdAcrossZones: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    key: "database.vitess.etcdAcrossZones",
+    effect: "A new Vitess with three zones or more has each member of etcd in a zone of its own.",
+  }),
+  deleteExpired: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    key: "database.vitess.backups.deleteExpired",
+    effect: "A new Vitess deletes its expired backups.",
+  }),
+};
+
+/** The value of each row in one version. */
+export type Defaults = { readonly [Name in keyof typeof datedDefaults]: (typeof datedDefaults)[Name]["value"] };
+
+const positionOf = (version: unknown): number => defaultsVersions.findIndex((known) => known === version);
+
+/** A missing or unknown version has the oldest defaults. The front ends refuse an unknown one. */
+export function defaultsOf(version: unknown): Defaults;
+export function defaultsOf(version: unknown): Record<string, unknown> {
+  const values = Object.entries(datedDefaults).map(([name, { since, before, value }]) => {
+    const applies = positionOf(version) >= positionOf(since);
+    return [name, applies ? value : before];
+  });
+  return Object.fromEntries(values);
+}
+
+export const isDefaultsVersion = (version: unknown): boolean => positionOf(version) !== -1;
+
+const choices = defaultsVersions.map((version) => `"${version}"`).join(", ");
+export const unknownVersionReason = `must be one of ${choices}. For a later version, upgrade omega-platform`;
