@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, resolve } from "node:path";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, dirname, resolve } from "node:path";
 import type { PulumiFn } from "@pulumi/pulumi/automation";
 import { planProgram } from "../../cli/plan/plan";
 import { messageOf } from "../../cli/shared/errors";
@@ -16,7 +16,10 @@ const ofPlatform = readFileSync(resolve(platformFolder, "index.ts"), "utf8").rep
 
 function unpack({ files }: Project, name: string): void {
   for (const file of readdirSync(".")) rmSync(file, { recursive: true });
-  for (const [file, text] of Object.entries({ "index.ts": ofPlatform, ...files })) writeFileSync(file, text);
+  for (const [file, text] of Object.entries({ "index.ts": ofPlatform, ...files })) {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, text);
+  }
   writeFileSync(
     "Pulumi.yaml",
     (files["Pulumi.yaml"] ?? "name: ${PROJECT}\nruntime: nodejs\n").replace("${PROJECT}", name),

@@ -1,9 +1,12 @@
-import { existsSync, readdirSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { filesIn, furtherProjects, plansOf, type Project, unpackRelease, writeReleasedPlans } from "./released-plans";
 import { releases } from "./releases";
 
 // `npm run released-plans [-- <release>…]` writes tests/upgrades/plans: what each release's own program makes of its stack files.
+
+/** The samples' edge bundles it. */
+const edgeModule = "examples/shop/edge/delivery.ts";
 
 /** Samples, examples and templates, and between them the region that the last template joins. */
 function projectsIn(tree: string, release: string): Project[] {
@@ -16,6 +19,7 @@ function projectsIn(tree: string, release: string): Project[] {
       })
       .filter(({ files }) => Object.keys(files).some((file) => file.startsWith("Pulumi.")));
   const { "index.ts": _, ...samples } = filesIn(tree);
+  if (existsSync(join(tree, edgeModule))) samples[edgeModule] = readFileSync(join(tree, edgeModule), "utf8");
   const all = [{ folder: "samples", files: samples }, ...within("examples"), ...within("templates")];
   const isTeam = ({ folder }: Project) => folder === "templates/team";
   return [...all.filter((each) => !isTeam(each)), ...furtherProjects(release), ...all.filter(isTeam)];
