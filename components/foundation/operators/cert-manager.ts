@@ -24,7 +24,9 @@ export function certManagerValues(
     replicaCount: highlyAvailable ? replicas : 1,
     topologySpreadConstraints: zoneSpread({ "app.kubernetes.io/name": name }),
     podDisruptionBudget: highlyAvailable ? { enabled: true, maxUnavailable: 1 } : { enabled: false },
-    networkPolicy: { enabled: true },
+    // The chart allows only the ports 53, 80, 443 and 6443, but a policy sees the port behind a Service. An API server may have
+    // another one, and so has the gateway, at which cert-manager checks its own answer to an ACME challenge.
+    networkPolicy: { enabled: true, egress: [{}] },
     resources: resources("20m", memoryMebibytes),
   });
   return {

@@ -179,7 +179,8 @@ export function prometheusValues(
       // Dashboards are ConfigMaps of its own namespace. By default it may read the Secrets of all namespaces.
       rbac: { namespaced: true },
       sidecar: {
-        dashboards: { label: "grafana_dashboard", labelValue: "1", resource: "configmap" },
+        // The chart's default is all namespaces. The sidecar exits when its Role refuses that.
+        dashboards: { label: "grafana_dashboard", labelValue: "1", resource: "configmap", searchNamespace: namespace },
         datasources: { resource: "configmap" },
         resources: resources("10m", 128),
       },

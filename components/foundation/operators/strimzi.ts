@@ -45,7 +45,7 @@ export function strimziValues(
 
 export const drainCleaner: ChartDefinition = {
   chart: "oci://quay.io/strimzi-helm/strimzi-drain-cleaner",
-  version: "1.7.0",
+  version: "1.6.1",
   namespace: "strimzi-drain-cleaner",
   podSecurity: "restricted",
   images: { "image.registry": "quay.io" },

@@ -226,9 +226,21 @@ test("Prometheus gets the memory that it is given, from the start", () => {
 test("Grafana reads dashboards in its own namespace, where Strimzi puts its own, and Secrets of no other", () => {
   const { grafana } = prometheusValues({ highlyAvailable: true }, {});
   expect(grafana).toMatchObject({ rbac: { namespaced: true }, sidecar: { dashboards: { resource: "configmap" } } });
-  expect(grafana.sidecar.dashboards).not.toHaveProperty("searchNamespace");
+  expect(grafana.sidecar.dashboards.searchNamespace).toBe(charts.prometheus.namespace);
   const { dashboards } = strimziValues({ highlyAvailable: true, isMonitored: true });
   expect(dashboards).toEqual({ enabled: true, namespace: charts.prometheus.namespace });
+});
+
+test("cert-manager reaches an API server and a challenge's gateway at any port", () => {
+  const controller = certManagerValues({ highlyAvailable: true, isMonitored: true }, true);
+  for (const { networkPolicy } of [controller, controller.webhook, controller.cainjector]) {
+    expect(networkPolicy).toEqual({ enabled: true, egress: [{}] });
+  }
+});
+
+test("the Drain Cleaner is the one that Strimzi's release has in install/drain-cleaner", () => {
+  const byStrimzi: Record<string, string> = { "1.2.0": "1.6.1" };
+  expect(charts.drainCleaner.version).toBe(byStrimzi[charts.strimzi.version]);
 });
 
 test("a certificate's alert names the certificate's namespace", () => {
