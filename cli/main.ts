@@ -1,8 +1,10 @@
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { suggestion } from "../components/shared/suggestion";
+import { hasRegistry } from "../stack-file/image-names";
 import { loadCompilerOnDemand } from "./plan/light-sdk";
 import { hasAbandonedProgram, leaveProcessToPrograms } from "./plan/program-end";
+import { shellWord } from "./shared/command-line";
 import { fail, messageOf, missingPackage, UserError } from "./shared/errors";
 import { formatStacksWithMessages } from "./plan/stack-traces";
 import { type AnyValues, type Command, listedOptions, type Option, type Options, optionsOf } from "./command";
@@ -26,7 +28,7 @@ async function main(argv: string[]): Promise<void> {
   if (values.help || command.run === undefined) return console.log(helpOf(command, path));
   const [unexpected] = positionals;
   if (unexpected !== undefined && command.further === undefined) {
-    throw new UsageError(`unexpected argument "${unexpected}"`, path);
+    throw new UsageError(`unexpected argument "${unexpected}"`, path, withOptionNames(command, values, positionals));
   }
   loadCompilerOnDemand();
   formatStacksWithMessages();
@@ -65,8 +67,23 @@ function find(argv: readonly string[]): Found {
   return { command, path, rest: [] };
 }
 
+/** Commands of other tools, with what does their work here. */
+const usualCommands = new Map([
+  ["deploy", "pulumi up"],
+  ["apply", "pulumi up"],
+  ["destroy", "pulumi destroy"],
+  ["new", `${start} init`],
+  ["create", `${start} init`],
+  ["validate", `${start} plan`],
+  ["push", `${start} build`],
+  ["version", `${start} --version`],
+  ["rehearse destroy", `${start} rehearse down`],
+]);
+
 /** Also a command of a group, without its group. */
 function meantBy(word: string, commands: NonNullable<Command["commands"]>, path: string[]): string | undefined {
+  const usual = usualCommands.get([...path, word].join(" "));
+  if (usual !== undefined) return usual;
   const listed = Object.entries(commands).flatMap(([name, { commands: inner = {} }]) => [
     [name, name] as const,
     ...Object.keys(inner).map((each) => [each, `${name} ${each}`] as const),
@@ -77,6 +94,21 @@ function meantBy(word: string, commands: NonNullable<Command["commands"]>, path:
   );
   const found = listed.find(([name]) => name === near)?.[1];
   return found && [start, ...path, found].join(" ");
+}
+
+/** The options for values that were typed without them: `--stack dev` for `plan dev`. Undefined if it isn't clear which. */
+function withOptionNames({ options }: Command, values: AnyValues, words: readonly string[]): string | undefined {
+  const unset = ["from", "region", "stack"].filter((name) => name in options && values[name] === undefined);
+  const meant: string[] = [];
+  for (const word of words) {
+    // As with make: `plan STACK=dev`.
+    const [, key, value = word] = /^(\w+)=(.+)$/.exec(word) ?? [];
+    const isRegistry = "registry" in options && hasRegistry(word);
+    const name = key?.toLowerCase() ?? (isRegistry ? "registry" : unset.shift());
+    if (name === undefined || !Object.hasOwn(options, name)) return undefined;
+    meant.push(`--${name} ${shellWord(value)}`);
+  }
+  return meant.join(" ");
 }
 
 function parse(command: Command, path: string[], args: string[]): { values: AnyValues; positionals: string[] } {

@@ -129,15 +129,18 @@ type Shape = z.core.JSONSchema.BaseSchema;
 const isShape = (value: unknown): value is Shape =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
+/** Made for the first error that needs it. */
+let platformShape: Shape | undefined;
+
 /** The forms that a value may have at this place. */
 function shapesAt(path: readonly PropertyKey[]): Shape[] {
   const withChoices = (shape: Shape): Shape[] => [shape, ...(shape.anyOf ?? []).filter(isShape).flatMap(withChoices)];
   const below = ({ properties = {}, additionalProperties, items }: Shape, part: PropertyKey): Shape[] =>
     [typeof part === "number" ? items : (properties[String(part)] ?? additionalProperties)].filter(isShape);
-  const all = z.toJSONSchema(platformSchema, { io: "input" });
+  platformShape ??= z.toJSONSchema(platformSchema, { io: "input" });
   return path.reduce<Shape[]>(
     (shapes, part) => shapes.flatMap((shape) => below(shape, part)).flatMap(withChoices),
-    [all],
+    [platformShape],
   );
 }
 
@@ -154,6 +157,46 @@ function asMap({ input, path }: z.core.$ZodIssue): string {
   return isEnough && (form.enum?.includes(input) ?? true) ? ` such as { ${key}: ${input} }` : "";
 }
 
+/** How to write what a value of the wrong type probably means. Empty if that isn't clear. */
+function howToWrite(issue: z.core.$ZodIssueInvalidType): string {
+  const { expected, input, path } = issue;
+  const isMap = expected === "object" || expected === "record";
+  if (isMap && input === false) return isRequired(path) ? "" : switchOff(path);
+  if (isMap && (input === true || input === null || input === "")) return `: write ${smallestMap(path)}`;
+  if (input === null) return ", but is empty: give it a value";
+  if (isMap && Array.isArray(input)) return ': write its entries as "key: value", without "-"';
+  if (expected === "object") return asMap(issue) || ` with keys such as ${keysAt(path).slice(0, 3).join(", ")}`;
+  if (expected === "array" && ["command", "args"].includes(String(path.at(-1))))
+    return " of words, such as [node, web.js]";
+  if (expected === "array") return ': begin each entry with "- ", or put the entries in [ ]';
+  if (expected === "boolean") return ": write true or false, without quotes";
+  if (expected === "string" && typeof input !== "object") return ": put it in quotes";
+  return "";
+}
+
+const requiredKeysAt = (path: readonly PropertyKey[]): string[] =>
+  shapesAt(path).flatMap(({ required = [] }) => required);
+
+const isRequired = (path: readonly PropertyKey[]): boolean =>
+  requiredKeysAt(path.slice(0, -1)).includes(String(path.at(-1)));
+
+const hasSwitch = (path: readonly PropertyKey[]): boolean => keysAt(path).includes("enabled");
+
+const switchOff = (path: readonly PropertyKey[]): string =>
+  hasSwitch(path) ? ": write { enabled: false }" : ", or be left out";
+
+function sampleAt(path: readonly PropertyKey[]): string {
+  const [shape] = shapesAt(path);
+  if (shape?.enum !== undefined) return `<${shape.enum.join(", ")}>`;
+  return shape?.type === "boolean" ? "true" : "…";
+}
+
+function smallestMap(path: readonly PropertyKey[]): string {
+  const entries = requiredKeysAt(path).map((key) => `${key}: ${sampleAt([...path, key])}`);
+  if (entries.length > 0) return `{ ${entries.join(", ")} }`;
+  return hasSwitch(path) ? "{ enabled: true }" : "{} for the defaults";
+}
+
 /** Whether a number could stand here, perhaps beside other forms. */
 const acceptsNumber = (issue: z.core.$ZodIssue): boolean =>
   issue.code === "invalid_union"
@@ -168,7 +211,7 @@ function reasonOf(issue: z.core.$ZodIssue): string {
     case "invalid_type":
       return issue.input === undefined
         ? `is missing: must be ${article(issue.expected)}`
-        : `must be ${article(issue.expected)}${issue.expected === "object" ? asMap(issue) : ""}`;
+        : `must be ${article(issue.expected)}${howToWrite(issue)}`;
     case "too_small":
       if (issue.origin === "string" && issue.minimum === 1) return "must not be empty";
       return issue.origin === "array" ? `must have at least ${issue.minimum}` : `must be at least ${issue.minimum}`;

@@ -27,7 +27,10 @@ export function projectFrom(
   { name, platform, node }: Choices,
 ): { files: Files; description: string } {
   const known = readdirSync(templates);
-  if (!known.includes(template)) throw new UserError(`there is no template "${template}": ${known.join(", ")}`);
+  if (!known.includes(template)) {
+    const fix = `For a project of that name, write --name ${template}, or --dir ${template} for its folder`;
+    throw new UserError(`there is no template "${template}": ${known.join(", ")}. ${fix}`);
+  }
   const files = filesIn(join(templates, template));
   files.delete(".gitignore");
 

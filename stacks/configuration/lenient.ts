@@ -6,6 +6,7 @@ type Definition = z.core.$ZodTypeDef & {
   shape: Record<string, Schema>;
   catchall?: Schema;
   element: Schema;
+  in: Schema;
   innerType: Schema;
   valueType: Schema;
   defaultValue: unknown;
@@ -44,9 +45,11 @@ function takingAnything(schema: Schema, fallback?: unknown): z.ZodType {
       return z.string().catch((fallback as string | undefined) ?? "");
     case "number":
       return z.number().catch((fallback as number | undefined) ?? NaN);
-    case "pipe":
+    case "pipe": {
       // There are several ways to write it. Rules check the result.
-      return (schema as z.ZodType).catch(fallback ?? "");
+      const empty = definition.in._zod.def.type === "array" ? [] : "";
+      return (schema as z.ZodType).catch(fallback ?? empty);
+    }
     default:
       // For an unknown word there is nothing to check.
       return (schema as z.ZodType).catch(fallback);

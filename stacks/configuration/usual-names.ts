@@ -1,7 +1,44 @@
 /** Keys of other tools, with the key that means the same here. */
 type Names = Readonly<Record<string, string>>;
 
+const ofStores: Names = {
+  db: "database",
+  postgres: "database",
+  postgresql: "database",
+  mysql: "database",
+  redis: "cache",
+  valkey: "cache",
+};
+
+const ofSections: Names = {
+  ...ofStores,
+  kafka: "events",
+  eventStream: "events",
+  eventBus: "events",
+  topics: "events.topics",
+  vitess: "database",
+  aurora: "database",
+  dragonfly: "cache",
+  tieredCache: "cache",
+  cdn: "edge",
+  cloudflare: "edge",
+  apiGateway: "gateway",
+  apps: "services",
+  deployments: "services",
+  workers: "services",
+  cronJobs: "jobs",
+  migrations: "jobs",
+  monitoring: "observability",
+  tracing: "observability",
+  featureFlags: "flags",
+  registry: "imageRegistry",
+  imagePullSecrets: "imageRegistry",
+};
+
 const ofWorkloads: Names = {
+  ...ofStores,
+  dockerfile: "build.dockerfile",
+  platform: "build.platforms",
   env: "configuration",
   environment: "configuration",
   variables: "configuration",
@@ -61,6 +98,9 @@ const ofWorkloads: Names = {
 
 /** By path, without the indexes of lists. */
 const namesAt = new Map<string, Names>([
+  ["", ofSections],
+  ["imageRegistry", { host: "server", url: "server", user: "username" }],
+  ["database", { type: "engine" }],
   ["services", ofWorkloads],
   ["jobs", ofWorkloads],
   ["ingress", { ingressClass: "className", ingressClassName: "className" }],

@@ -58,7 +58,22 @@ test.each([
   [["rehearse", "pp"], 'unknown command "pp"', "npx omega-platform rehearse up", "npx omega-platform rehearse --help"],
   [["plan", "--stak", "dev"], "unknown option --stak", "--stack", "npx omega-platform plan --help"],
   [["constructor"], 'unknown command "constructor"', undefined, "npx omega-platform --help"],
-  [["plan", "dev"], 'unexpected argument "dev"', undefined, "npx omega-platform plan --help"],
+  [["plan", "dev"], 'unexpected argument "dev"', "--stack dev", "npx omega-platform plan --help"],
+  [["plan", "STACK=dev"], 'unexpected argument "STACK=dev"', "--stack dev", "npx omega-platform plan --help"],
+  [["plan", "-s", "dev", "now"], 'unexpected argument "now"', undefined, "npx omega-platform plan --help"],
+  [
+    ["promote", "dev", "prod"],
+    'unexpected argument "dev"',
+    "--from dev --stack prod",
+    "npx omega-platform promote --help",
+  ],
+  [
+    ["build", "ghcr.io/acme"],
+    'unexpected argument "ghcr.io/acme"',
+    "--registry ghcr.io/acme",
+    "npx omega-platform build --help",
+  ],
+  [["deploy"], 'unknown command "deploy"', "pulumi up", "npx omega-platform --help"],
 ])("%j is refused with what was probably meant", async (argv, message, meant, usage) => {
   const suggestion = meant === undefined ? "" : `\nDid you mean this?\n  ${meant}\n`;
   expect(await omega(...argv)).toMatchObject({

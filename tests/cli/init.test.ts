@@ -52,6 +52,7 @@ test("existing files are all named, and nothing is written", () => {
 
 test.each([
   [["../docs"], undefined, 'there is no template "../docs": region, service, team'],
+  [["my-app"], undefined, "write --name my-app, or --dir my-app for its folder"],
   [["service", "shop"], undefined, 'unexpected argument "shop". --dir names the folder'],
   [[], "my shop", '--name: "my shop" must be'],
 ])("%j with the name %s is refused", (further, name, message) => {

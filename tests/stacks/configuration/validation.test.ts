@@ -1,4 +1,4 @@
-import type { SecretKey } from "../../../stacks/schema";
+import { platformSchema, type SecretKey } from "../../../stacks/schema";
 import { formatPath, validate } from "../../../stacks/validation";
 
 const service = {
@@ -25,6 +25,40 @@ describe("a valid configuration", () => {
       health: { intervalSeconds: 5 },
     });
   });
+});
+
+test.each([
+  [{ kafka: {} }, "kafka: is called events here"],
+  [{ redis: {} }, "redis: is called cache here"],
+  [{ database: true }, "database: must be a map: write { engine: <vitess, aurora, postgres, external> }"],
+  [{ cache: null }, "cache: must be a map: write {} for the defaults"],
+  [{ cache: "" }, "cache: must be a map: write {} for the defaults"],
+  [{ cache: false }, "cache: must be a map, or be left out"],
+  [{ services: [{ ...service, database: true }] }, "services[0].database: must be a map: write {} for the defaults"],
+  [{ services: [{ ...service, cache: null }] }, "services[0].cache: must be a map: write {} for the defaults"],
+  [{ services: [{ ...service, db: {} }] }, "services[0].db: is called database here"],
+  [
+    { services: [{ ...service, configuration: ["A=b"] }] },
+    'services[0].configuration: must be a map: write its entries as "key: value", without "-"',
+  ],
+  [
+    { services: [{ ...service, command: "node a.js" }] },
+    "services[0].command: must be a list of words, such as [node, web.js]",
+  ],
+  [{ imageRegistry: "ghcr.io" }, "imageRegistry: must be a map with keys such as server, username"],
+  [{ imageRegistry: true }, "imageRegistry: must be a map: write { server: …, username: … }"],
+  [{ networkPolicy: true }, "networkPolicy: must be a map: write { enabled: true }"],
+  [{ networkPolicy: false }, "networkPolicy: must be a map: write { enabled: false }"],
+  [{ hasZones: "yes" }, "hasZones: must be a boolean: write true or false, without quotes"],
+  [{ namespace: null }, "namespace: must be a string, but is empty: give it a value"],
+])("mistake %# of a newcomer is refused with its fix", (sections, error) => {
+  expect(errorsOf({ ...valid, ...sections })).toContain(error);
+});
+
+test("a section that is empty, or lacks its keys, ends no check with an exception", () => {
+  for (const section of Object.keys(platformSchema.shape)) {
+    for (const value of [{}, [{}]]) expect(() => validate({ ...valid, [section]: value }, [])).not.toThrow();
+  }
 });
 
 describe("a wrong configuration", () => {
@@ -364,9 +398,9 @@ describe("a wrong configuration", () => {
       targets: [{ service: "cart" }, { service: "gifts" }],
     };
     expect(errorsOf({ ...valid, services, gateway, chaos })).toEqual([
-      "gateway.hosts: must be a list",
+      'gateway.hosts: must be a list: begin each entry with "- ", or put the entries in [ ]',
       'services[0].routes[0].path: must start with "/"',
-      "services[0].dependencies[1].service: must be a string",
+      "services[0].dependencies[1].service: must be a string: put it in quotes",
       "services[0].dependencies[2].retries: must be at most 5",
       "services[0].version: must be a semantic version such as 2.1.0",
       "chaos.limits: is missing: must be a map",

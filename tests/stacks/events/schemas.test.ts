@@ -43,7 +43,9 @@ test("all mistakes in them are reported at once, each at its version", () => {
 });
 
 test("a file's name is no schema, and the message doesn't suggest it as a type", () => {
-  expect(validated({ "invoice.sent": ["./invoice.json"] }).errors).toMatchObject([{ reason: "must be a map" }]);
+  expect(validated({ "invoice.sent": ["./invoice.json"] }).errors).toMatchObject([
+    { reason: expect.stringMatching(/^must be a map/) },
+  ]);
 });
 
 test("a type without a schema gets a warning, once the stack has schemas of its own", () => {
