@@ -1,4 +1,5 @@
 import { valueAtPath as at } from "../shared/property-path";
+import type { NamedImage } from "../../stack-file/images";
 import { isRecord, itemsOf, type Settings, textOf } from "../../stack-file/values";
 
 /** `set` has the keys of the stack file that mend it, with their values. */
@@ -11,6 +12,8 @@ export interface Case {
   version: string;
   sections: Settings;
   objects: Settings[];
+  /** Those that a stack file names. Default none. */
+  images?: NamedImage[];
   /** Whether it is a program with the classes, which has no sections. Default false. */
   isProgram?: boolean;
 }

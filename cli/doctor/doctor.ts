@@ -11,7 +11,7 @@ import { Kubectl } from "../operate/kubectl";
 import { at, type Case, distinct, type Finding, mapsIn, paths, type Rule, textAt } from "./case";
 import { ingressRules } from "./ingress";
 import { apiServer, loadBalancers } from "./network";
-import { placement, storage } from "./nodes";
+import { placement, processors, storage } from "./nodes";
 import { needRules, unansweredPath } from "./operator-needs";
 import { istioCni, kindRules, operators, ownNamespace, twice } from "./operators";
 import { ignoredSections, meshesIn } from "../plan/classes";
@@ -24,7 +24,7 @@ export type Answers = Record<string, Settings | Error>;
 /** All that speaks against a stack in a cluster, each once. A rule that reads a refused answer has no verdict. */
 export function findings(given: Case, answers: Answers): Finding[] {
   const all = versionFindings(given.version);
-  const others = [ownNamespace, istioCni, placement, storage, loadBalancers, ...ingressRules, apiServer];
+  const others = [ownNamespace, istioCni, placement, processors, storage, loadBalancers, ...ingressRules, apiServer];
   for (const rule of [...twice, ...kindRules(given), ...needRules(given), ...others])
     all.push(...applyRule(rule, given, answers));
   const byContent = new Map(all.map((each) => [JSON.stringify(each), each]));
@@ -51,11 +51,11 @@ function applyRule(rule: Rule, given: Case, answers: Answers): Finding[] {
 }
 
 /** What a plan puts into the stack's own cluster. A program may export the platform's outputs under any name. */
-export function caseOf({ resources, outputs }: Plan, { name, sections }: Stack, version: string): Case {
+export function caseOf({ resources, outputs }: Plan, { name, sections, images }: Stack, version: string): Case {
   const own = resources.filter(({ type, provider }) => /^kubernetes:/.test(type) && /^$|::kubernetes$/.test(provider));
   const objects = own.map(({ props, type, urn }) => ({ kind: type.split(":").at(-1), ...props, urn }));
   const { namespace = name, region = "default" } = mapsIn(outputs).find((each) => each.outputsVersion) ?? sections;
-  return { sections, objects, version, namespace: String(namespace), region: String(region) };
+  return { sections, images, objects, version, namespace: String(namespace), region: String(region) };
 }
 
 /** Reads the cluster that a stack would use. Exit code 1 if something wouldn't work there. */

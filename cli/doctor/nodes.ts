@@ -1,5 +1,5 @@
 import { claimNameOf, type ServiceVolume } from "../../components/service/files";
-import { isRecord, type Settings, textOf, workloadsIn } from "../../stack-file/values";
+import { isRecord, recordOf, type Settings, textOf, workloadsIn } from "../../stack-file/values";
 import {
   at,
   distinct,
@@ -63,6 +63,26 @@ function vitessZones(vitess: Settings, region: string, read: Read): Finding[] {
   }
   return error(`Vitess needs the zones ${wanted.join(", ")}, and the nodes are in ${zones.join(", ")}`, set);
 }
+
+/** Images that are built for another processor than nodes have. */
+export const processors: Rule = ({ sections, images = [] }, read) =>
+  images.flatMap(({ path, written, build }): Finding[] => {
+    const [, builtFor] = textAt(build, "platforms[0]").split("/");
+    if (builtFor === undefined) return [];
+    const label = "kubernetes.io/arch";
+    const others = valuesOf(label, read).filter((each) => each !== builtFor);
+    if (others.length === 0) return [];
+    const built = `${written} is built for ${builtFor}`;
+    // Pods may tolerate a taint, so each node counts here.
+    const hasNode = listAt(read(paths.nodes)).some((node) => at(node, `metadata.labels["${label}"]`) === builtFor);
+    if (hasNode) {
+      if (at(sections, `${path}.pod.spec.nodeSelector`) !== undefined) return [];
+      const reason = `${built}, and some nodes have ${others.join(", ")}. Its pods need ${label} in pod.spec.nodeSelector`;
+      return [{ level: "warning", reason }];
+    }
+    const fitting = { ...recordOf(build), platforms: [`linux/${others[0]}`] };
+    return error(`${built}, and the nodes have ${others.join(", ")}`, { [`${path}.build`]: fitting });
+  });
 
 /** The section that names the StorageClass of an object's volumes. Undefined for one of the user's program. */
 function sectionOf(sections: Settings, object: Settings, className: string): string | undefined {

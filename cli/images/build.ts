@@ -20,6 +20,7 @@ import { lineOf } from "../../stack-file/errors";
 import { refusal, type Stack } from "../../stack-file/stack";
 import { recordOf } from "../../stack-file/values";
 import { changedBuilds } from "./changes";
+import { nodeNeeds } from "./node-needs";
 import { release } from "./release";
 
 interface Flags {
@@ -61,6 +62,7 @@ export async function build(stack: string, { isLocal, onlyChanged, registry, bui
       .flatMap((image) => imageKey(image.written, recordOf(written.sections.images)) ?? []);
     for (const key of [each.name, ...withTags]) entries[key] = version;
   }
+  if (!isLocal) console.error(nodeNeeds(written, builds, repositories).join("\n"));
   release(written, entries);
 }
 

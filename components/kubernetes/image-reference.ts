@@ -10,3 +10,13 @@ export const imageParts = {
 };
 export const imageReference = new RegExp(`^${imageParts.repository}(:${imageParts.tag})?(@${imageParts.digest})?$`);
 export const imageReason = "must be an image such as acme/web:1.0.0, with its path in lower case";
+
+/** The registry of an image, as a login names it. */
+export function registryHostOf(image: string): string {
+  const [first = "", ...path] = image.split("/");
+  const isHost = path.length > 0 && /[.:]|^localhost$/.test(first);
+  return isHost ? first : "docker.io";
+}
+
+/** Nodes pull from Amazon ECR with their role, and need no login. */
+export const isEcr = (host: string): boolean => host.includes(".dkr.ecr.");

@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
 import { errorLine } from "./error-line";
+import { causeOfPull, type ImageProblem, otherProcessor, pullProblem } from "./image-problems";
 import { type Event, type Live, type LiveObject, ofKind, type Pod } from "./live";
 
 /** A program's own text, as one line that can't move the cursor. */
@@ -21,12 +22,45 @@ export const containersOf = ({ status }: Live<Pod>) => [
   ...(status?.containerStatuses ?? []),
 ];
 
-/** Why a pod isn't ready, or has failed, in Kubernetes' words. */
+/** The status of a container whose image the node has failed to pull. */
+export const unpulledContainer = (pod: Live<Pod>) =>
+  containersOf(pod).find(({ state }) => ["ErrImagePull", "ImagePullBackOff"].includes(state?.waiting?.reason ?? ""));
+
+/** Undefined unless an image keeps the pod from running. `evidence` is in the node's words. */
+export function imageProblemOf(
+  pod: Live<Pod>,
+  events: readonly Live<Event>[],
+): (ImageProblem & { evidence: string }) | undefined {
+  const unpulled = unpulledContainer(pod);
+  if (unpulled !== undefined) {
+    const { image = "", state: { waiting } = {} } = unpulled;
+    // Between two tries, a kubelet may have the cause only in an event.
+    const failures = events.filter(({ message }) => message?.startsWith(`Failed to pull image "${image}"`));
+    const cause = causeOfPull(waiting?.message ?? "") || causeOfPull(lastWarning(pod, failures)?.message ?? "");
+    const hasLogin = (pod.spec?.imagePullSecrets ?? []).length > 0;
+    return { ...pullProblem(image, cause, hasLogin), evidence: joined(waiting?.reason, image, cause) };
+  }
+  // A node pulls an image that has only one platform, whichever that is.
+  const outputs = containersOf(pod).map(
+    ({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.message,
+  );
+  const refusal = outputs.map(oneLine).find((line) => /^exec \S+: exec format error$/.test(line));
+  if (refusal === undefined) return undefined;
+  return {
+    summary: "the node can't run its program",
+    fix: `${otherProcessor.fix}. A script needs a first line with #!`,
+    evidence: refusal,
+  };
+}
+
+/** Why a pod isn't ready, or has failed, in Kubernetes' words. A problem of an image comes with its fix. */
 export function reasonOf(pod: Live<Pod>, events: readonly Live<Event>[] = []): string {
   const { conditions = [], reason, message, phase } = pod.status ?? {};
   if (reason !== undefined) return joined(reason, message);
   const unscheduled = conditions.find(({ type, status }) => type === "PodScheduled" && status === "False");
   if (unscheduled !== undefined) return joined(unscheduled.reason, unscheduled.message);
+  const ofImage = imageProblemOf(pod, events);
+  if (ofImage !== undefined) return `${ofImage.summary}. ${ofImage.fix}. ${ofImage.evidence}`;
   const unready = containersOf(pod).filter(({ ready }) => ready !== true);
   for (const { name, state: { waiting, terminated } = {}, lastState } of unready) {
     const ended = terminated ?? (waiting?.reason === "CrashLoopBackOff" ? lastState?.terminated : undefined);

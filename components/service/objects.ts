@@ -159,6 +159,7 @@ function podTemplate(service: ServiceObjects, pod: PodParts, settings: PodSettin
         ...(service.inMesh ? proxyAnnotations : {}),
         ...pod.annotations,
         ...credentialsAnnotations(service.stores),
+        ...pullSecretAnnotations(service),
       },
     },
     spec: podSpec({
@@ -172,6 +173,11 @@ function podTemplate(service: ServiceObjects, pod: PodParts, settings: PodSettin
       isSingle: service.isSingle,
     }),
   };
+}
+
+/** A pod gets its account's pull secret only when it is created. So a new login must replace the pods that can't pull without it. */
+function pullSecretAnnotations({ imagePullSecretName }: ServiceObjects): Record<string, pulumi.Input<string>> {
+  return imagePullSecretName === undefined ? {} : { "omega-platform/pull-secret": imagePullSecretName };
 }
 
 /** @param dependsOn its address, and the policies that its pods need from their start */

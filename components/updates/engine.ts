@@ -113,3 +113,8 @@ export function reportProgress(message: string): Promise<void> {
   const isEphemeral = true;
   return pulumi.log.warn(message, undefined, undefined, isEphemeral);
 }
+
+/** Shows a warning in a resource's row, and again in the update's summary. A hook has only the resource's URN. */
+export function warnAt(urn: string, message: string): Promise<void> {
+  return pulumi.log.warn(message, new pulumi.DependencyResource(urn));
+}

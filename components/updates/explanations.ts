@@ -1,6 +1,6 @@
 import { type Live, type LiveObject, ofKind, type Pod } from "../kubernetes/live";
 import { runLabel, syncWaveAnnotation } from "../kubernetes/names";
-import { containersOf, isReady, joined, podNotes } from "../kubernetes/reasons";
+import { containersOf, isReady, joined, podNotes, unpulledContainer } from "../kubernetes/reasons";
 import type { ClusterAccess } from "./cluster-access";
 import { type DeclaredObject, referenceOf } from "./declared-object";
 
@@ -30,11 +30,21 @@ export async function troubledPods(cluster: ClusterAccess, object: DeclaredObjec
       const millisecondsSince = Date.now() - Date.parse(lastState?.terminated?.finishedAt ?? "");
       return millisecondsSince < longestBackOffMilliseconds;
     });
-  const pods = ofKind("Pod", all).filter((pod) => isTroubled(pod) || isCrashing(pod));
+  const pods = withoutOldPulls(ofKind("Pod", all)).filter((pod) => isTroubled(pod) || isCrashing(pod));
   if (pods.length === 0) return [];
   // An account may lack the right to read events.
   const events = await cluster.get(namespace, "events", "--field-selector=type=Warning").catch(() => []);
   return [...pods, ...events];
+}
+
+/**
+ * A pod of the release before may still fail to pull, although this update has brought the fix.
+ *
+ * @param pods the newest first
+ */
+export function withoutOldPulls(pods: readonly Live<Pod>[]): Live<Pod>[] {
+  const releaseOf = (pod: Live<Pod> | undefined): string | undefined => pod?.metadata?.labels?.["pod-template-hash"];
+  return pods.filter((pod) => unpulledContainer(pod) === undefined || releaseOf(pod) === releaseOf(pods[0]));
 }
 
 /** The kubelet restarts a container after five minutes at most. */
@@ -101,6 +111,8 @@ function nextCommand(object: DeclaredObject, pods: readonly Live<Pod>[]): string
     const previous = crashed.state?.terminated === undefined ? " --previous" : "";
     return `Read its log: ${kubectl} logs ${pod.metadata?.name ?? ""} -c ${crashed.name ?? ""}${previous}`;
   }
+  const unpulled = pods.find((pod) => unpulledContainer(pod) !== undefined);
+  if (unpulled !== undefined) return `For more: ${kubectl} describe pod ${unpulled.metadata?.name ?? ""}`;
   const selector = podSelector(object);
   if (selector === undefined) return `For more: ${kubectl} describe ${referenceOf(object)}`;
   const source = object.kind === "Job" ? `job/${object.metadata.name}` : `--selector=${selector}`;

@@ -1,17 +1,17 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import { ofKind } from "../kubernetes/live";
-import { isStarting, reasonOf } from "../kubernetes/reasons";
+import { imageProblemOf, isStarting, reasonOf } from "../kubernetes/reasons";
 import { ClusterAccess, providerOf } from "./cluster-access";
 import type { DeclaredObject } from "./declared-object";
-import { currentRun, errorHook, hookOwner, infoHook, reportProgress, supportsHooks, valuesOf } from "./engine";
+import { currentRun, errorHook, hookOwner, infoHook, reportProgress, supportsHooks, valuesOf, warnAt } from "./engine";
 import { detailsOf, evidenceOf, headlineOf, troubledPods } from "./explanations";
 import { handOverFields } from "./field-ownership";
 
 // With `pulumi.com/waitFor` the provider says only "timed out waiting for the condition". These hooks add the reasons.
 
-/** Pods are examined after the first pause, and then ever less often. */
-const pauseSeconds = { first: 10, longest: 60 };
+/** Pods are examined after the first pause, and then less often. A failed pull must still show within a minute. */
+const pauseSeconds = { first: 10, longest: 30 };
 
 /** The hooks that all objects of one provider share. */
 class ClusterHooks {
@@ -42,11 +42,17 @@ class ClusterHooks {
       const object = await valuesOf<DeclaredObject>(newInputs);
       if (object === undefined) return;
       const found = await troubledPods(this.cluster, object);
+      const events = ofKind("Event", found);
       for (const pod of ofKind("Pod", found)) {
-        const reason = reasonOf(pod, ofKind("Event", found));
-        if (isStarting(reason) || reported.has(reason) || !this.awaited.has(urn)) continue;
-        reported.add(reason);
+        const reason = reasonOf(pod, events);
+        const ofImage = imageProblemOf(pod, events);
+        // A failed pull takes turns between two reasons.
+        const topic = ofImage?.summary ?? reason;
+        if (isStarting(reason) || reported.has(topic) || !this.awaited.has(urn)) continue;
+        reported.add(topic);
         await reportProgress(`${object.metadata.name} isn't ready yet: ${reason}`);
+        // The fix must outlast Ctrl-C, and a Job's deadline, which deletes its pod. The wait goes on, because the node tries again.
+        if (ofImage !== undefined) await warnAt(urn, `${ofImage.summary}. ${ofImage.fix}`);
       }
     }
   }

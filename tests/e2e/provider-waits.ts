@@ -34,7 +34,7 @@ export function testWaits({ openStack, provider, kubectl }: Bench): void {
       onEvent: ({ diagnosticEvent }) =>
         diagnosticEvent?.urn?.includes("Deployment") && ofProvider.push(diagnosticEvent.message),
     });
-    await expect(again).rejects.toThrow(/didn't become ready in time.*ImagePullBackOff.*Read its log: kubectl/s);
+    await expect(again).rejects.toThrow(/didn't become ready in time.*ImagePullBackOff.*kubectl .* describe pod/s);
     expect(ofProvider.join()).toContain("timed out waiting for the condition");
     expect(ofProvider.join()).not.toContain("ImagePullBackOff");
     await stack.up({ program: service(name, args) });

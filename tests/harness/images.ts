@@ -82,14 +82,25 @@ export async function builderWithBaseImage(folder: string, image: string): Promi
   return variables;
 }
 
-/** Docker's own registry on loopback, without TLS and logins. */
-export async function startRegistry(folder: string): Promise<{ address: string; stop(): void }> {
+export const registryLogin = { username: "acme", password: "made-up-token" };
+
+/** The bcrypt hash of that password, as `htpasswd -B` writes it. */
+const passwordHash = "$2b$04$TfhIUeLjD5Xx/lYShJ3SSuS3EuwxfiPz8uUfYgMkhAbbjTSwtfkI.";
+
+/** Docker's own registry on loopback, without TLS. With `needsLogin` it serves only `registryLogin`. */
+export async function startRegistry(
+  folder: string,
+  { needsLogin = false } = {},
+): Promise<{ address: string; command: string[]; stop(): void }> {
   const { "docker-registry": program } = await provideTools(["docker-registry"]);
   const address = `127.0.0.1:${await freePort()}`;
   const file = join(folder, "registry.json");
   const storage = { filesystem: { rootdirectory: join(folder, "registry") } };
-  writeFileSync(file, JSON.stringify({ version: "0.1", storage, http: { addr: address } }));
+  const users = join(folder, "registry-users");
+  if (needsLogin) writeFileSync(users, `${registryLogin.username}:${passwordHash}\n`);
+  const auth = needsLogin ? { htpasswd: { realm: "tests", path: users } } : undefined;
+  writeFileSync(file, JSON.stringify({ version: "0.1", storage, auth, http: { addr: address } }));
   const child = spawn(program, ["serve", file], { stdio: "ignore" });
   await waitFor("the registry", () => answers(address), 60);
-  return { address, stop: () => void child.kill() };
+  return { address, command: [program, "serve", file], stop: () => void child.kill() };
 }

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { registryHostOf } from "../../../components/kubernetes/image-reference";
 import type { Build } from "../../../stack-file/builds";
 import { isOnLoopback, repositoryOf } from "../../../stack-file/image-names";
 import { UserError } from "../../shared/errors";
@@ -80,7 +81,7 @@ export class Builder {
   /** @returns the digest that the registry has for it */
   async push(reference: string): Promise<string> {
     const { kind, options } = this.program;
-    const failure = `The push of ${reference} failed. If its registry needs a login, run \`${kind} login\` first`;
+    const failure = `The push of ${reference} failed. If its registry needs a login, run \`${kind} login ${registryHostOf(reference)}\` first`;
     const folder = mkdtempSync(join(tmpdir(), "omega-push-"));
     const file = join(folder, "digest");
     // Docker does the same for a registry on this machine.

@@ -109,6 +109,22 @@ test("a version outside those of the manual is a warning", async () => {
   ]);
 });
 
+test("an image must be built for the nodes' processor", async () => {
+  const sections = {
+    services: [
+      { name: "web", build: "./app" },
+      { name: "api", like: "web" },
+    ],
+  };
+  const nodesWith = (...processors: string[]) => ({
+    [paths.nodes]: list(...processors.map((each) => node(each, { "kubernetes.io/arch": each }))),
+  });
+  expect(await mended(sections, nodesWith("arm64"))).toEqual({
+    "services[0].build": { context: "./app", dockerfile: "Dockerfile", platforms: ["linux/arm64"] },
+  });
+  expect(await examined(sections, nodesWith("amd64", "arm64"))).toEqual(one("warning", "some nodes have arm64"));
+});
+
 describe("volumes", () => {
   const services = [web, { ...web, name: "files", replicas: 1, volumes: [{ path: "/data", gibibytes: 1 }] }];
 

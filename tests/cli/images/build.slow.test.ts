@@ -35,6 +35,12 @@ test("the stack runs what was built, also if the builder keeps images to itself 
   expect(Object.keys(docker.store().tags).filter((tag) => tag.includes(":build-"))).toEqual([]);
 });
 
+test("a push says what the nodes need", async () => {
+  const { output } = await build("# needs", "docker");
+  expect(output).toContain("The images need nodes with linux/amd64");
+  expect(output).toContain("pulumi config set --stack dev --path omega:imageRegistry.server registry.example.com\n");
+});
+
 test("a context with the project in it gets a warning, until its .dockerignore excludes the project's files", async () => {
   const warning =
     "web can copy .rehearsal and Pulumi.dev.yaml into its image: exclude the project's files in .dockerignore";

@@ -29,6 +29,11 @@ export class OwnPulumi {
     );
   }
 
+  /** From now on Pulumi reads and edits the project's stack file, and not the rehearsal's copy with its local images. */
+  async useOwnStackFile(): Promise<void> {
+    await this.project.type(`echo "unset PULUMI_OPTION_CONFIG_FILE" >> ${this.folder}/variables`);
+  }
+
   private inShell(line: string): string {
     const { folder } = this;
     // The template's types are checked elsewhere, and take seconds at each start.

@@ -1,14 +1,14 @@
 import * as http from "node:http";
 import * as https from "node:https";
+import { registryHostOf } from "../../../../components/kubernetes/image-reference";
 import { hasRegistry, isOnLoopback, repositoryOf } from "../../../../stack-file/image-names";
 
 export { ownRegistry } from "../../../../stack-file/image-names";
 
 /** Host of the registry that an image's name stands for. */
 export function registryOf(image: string): string {
-  const [first = "", ...rest] = image.split("/");
-  const isHost = rest.length > 0 && first !== "docker.io" && /[.:]|^localhost$/.test(first);
-  return isHost ? first : "registry-1.docker.io";
+  const host = registryHostOf(image);
+  return host === "docker.io" ? "registry-1.docker.io" : host;
 }
 
 /** The name under which the kubelet asks containerd for an image: with its registry, and with either its digest or its tag. */
