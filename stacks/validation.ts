@@ -18,7 +18,7 @@ import type { RelatedStacks } from "./configuration/platform-config";
 import { type DataLayout, emptyLayout } from "./configuration/previous";
 import { smallStackErrors } from "./configuration/small-stack";
 import { clientPlaces, withClients } from "./configuration/team-clients";
-import { keyWithUnit, usualName } from "./configuration/usual-names";
+import { keyWithUnit, removalAdvice, usualName } from "./configuration/usual-names";
 import { databaseErrors } from "./database/database";
 import { withDatabaseReplicas } from "./database/replicas";
 import { edgeErrors, edgeContext } from "./edge/plan";
@@ -109,8 +109,7 @@ function describeIssue(issue: z.core.$ZodIssue): ConfigurationError[] {
       const usual = usualName(issue.path, key);
       const known = keysAt(issue.path);
       const near = keyWithUnit(key, known) ?? suggestion(key, known);
-      const advice =
-        near === undefined ? "remove it (docs/reference/configuration.md lists all keys)" : `did you mean ${near}?`;
+      const advice = near === undefined ? removalAdvice(issue.path, key) : `did you mean ${near}?`;
       const reason = usual === undefined ? `is not known here: ${advice}` : `is called ${usual} here`;
       return { path: formatPath([...issue.path, key]), reason };
     });

@@ -119,3 +119,11 @@ const withoutUnit = (key: string): string =>
 /** The known key that differs only in its ending: `cooldownSeconds` for `cooldown` or `cooldownPeriod`, `className` for `class`. */
 export const keyWithUnit = (key: string, known: readonly string[]): string | undefined =>
   known.find((each) => withoutUnit(each) === withoutUnit(key));
+
+/** What to do about an unknown key that resembles no other. */
+export function removalAdvice(path: readonly PropertyKey[], key: string): string {
+  const isMesh = path.length === 0 && ["mesh", "serviceMesh", "istio"].includes(key);
+  return isMesh
+    ? "remove it. The mesh comes with a gateway, or with a service's dependencies (docs/components/mesh.md)"
+    : "remove it (docs/reference/configuration.md lists all keys)";
+}

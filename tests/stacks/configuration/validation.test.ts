@@ -29,6 +29,10 @@ describe("a valid configuration", () => {
 
 test.each([
   [{ kafka: {} }, "kafka: is called events here"],
+  [
+    { mesh: {} },
+    "mesh: is not known here: remove it. The mesh comes with a gateway, or with a service's dependencies (docs/components/mesh.md)",
+  ],
   [{ redis: {} }, "redis: is called cache here"],
   [{ database: true }, "database: must be a map: write { engine: <vitess, aurora, postgres, external> }"],
   [{ cache: null }, "cache: must be a map: write {} for the defaults"],
