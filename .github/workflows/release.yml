@@ -38,8 +38,9 @@ jobs:
       - name: Pack
         # npm accepts provenance only if a package names the repository that built it.
         run: |
-          if [ "$(npm pkg get version)" != "\"${GITHUB_REF_NAME#v}\"" ]; then
-            echo "The tag is $GITHUB_REF_NAME, but package.json has $(npm pkg get version)." >&2
+          version=$(node -p 'require("./package.json").version')
+          if [ "$version" != "${GITHUB_REF_NAME#v}" ]; then
+            echo "The tag is $GITHUB_REF_NAME, but package.json has $version." >&2
             exit 1
           fi
           npm pkg set --workspaces --include-workspace-root repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"

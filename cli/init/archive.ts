@@ -29,15 +29,21 @@ export function ownArchive(): Buffer {
 function builtFiles(): Files {
   console.log(`Building the package in ${packageRoot}`);
   npm("run", "build");
-  const [{ files }] = JSON.parse(npm("pack", "--dry-run", "--json", "--ignore-scripts")) as [
-    { files: { path: string }[] },
-  ];
-  return new Map(files.map(({ path }) => [path, readFileSync(join(packageRoot, path))]));
+  return new Map(packedPaths().map((path) => [path, readFileSync(join(packageRoot, path))]));
+}
+
+/** The files that `npm pack` takes from a clone. */
+export function packedPaths(): string[] {
+  // npm 10 runs `prepare` in spite of --ignore-scripts, and would print its name before the JSON.
+  const printed = npm("pack", "--dry-run", "--json", "--ignore-scripts", "--foreground-scripts=false");
+  // Up to version 11 npm prints a list, and later an object by name.
+  const packages = Object.values(JSON.parse(printed) as Record<string, { files: { path: string }[] }>);
+  return packages.flatMap(({ files }) => files.map(({ path }) => path));
 }
 
 function npm(...argv: string[]): string {
-  const options = { cwd: packageRoot, encoding: "utf8", maxBuffer: Infinity } as const;
-  const { error, status, stdout, stderr } = spawnSync("npm", ["--silent", ...argv], options);
+  const options = { cwd: packageRoot, env: process.env, encoding: "utf8", maxBuffer: Infinity } as const;
+  const { error, status, stdout, stderr } = spawnSync("npm", ["--loglevel=error", ...argv], options);
   if (error !== undefined) throw new UserError("npm is not on PATH. A clone needs it to build the package");
   if (status !== 0) throw new UserError(`npm ${argv.join(" ")} failed in ${packageRoot}:\n${stdout}${stderr}`);
   return stdout;

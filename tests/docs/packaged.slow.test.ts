@@ -11,9 +11,17 @@ const inRoot = (command: string, ...argv: string[]): string =>
 const hasPath = (files: readonly string[], path: string): boolean =>
   files.some((file) => file === path || file.startsWith(path.replace(/\/?$/, "/")));
 
-const packages = JSON.parse(
-  inRoot("npm", "pack", "--dry-run", "--json", "--ignore-scripts", "--include-workspace-root", "--workspaces"),
-) as { name: string; files: { path: string }[] }[];
+const withoutScripts = ["--ignore-scripts", "--foreground-scripts=false"];
+const listed = inRoot(
+  "npm",
+  "pack",
+  "--dry-run",
+  "--json",
+  ...withoutScripts,
+  "--include-workspace-root",
+  "--workspaces",
+);
+const packages = Object.values<{ name: string; files: { path: string }[] }>(JSON.parse(listed));
 const filesOf = (name: string): string[] =>
   packages.flatMap((each) => (each.name === name ? each.files.map(({ path }) => path) : []));
 const packed = filesOf("omega-platform");

@@ -87,7 +87,7 @@ async function release(tag: string): Promise<string> {
 const published = async (name: string) => (await (await fetch(`http://${address}/${name}`)).json()).versions ?? {};
 
 test("a tag of another version publishes nothing", async () => {
-  await expect(release("v99.0.0")).rejects.toThrow(`The tag is v99.0.0, but package.json has "${version}"`);
+  await expect(release("v99.0.0")).rejects.toThrow(`The tag is v99.0.0, but package.json has ${version}`);
   for (const name of names) expect(await published(name)).toEqual({});
 });
 
@@ -112,7 +112,7 @@ describe("without a clone", () => {
   test("npx makes a project that installs the platform from the registry, and plans", async () => {
     expect(await asUser("shop", "npx --yes omega-platform init")).not.toContain(".tgz");
     expect(readdirSync(join(home, "shop")).filter((file) => file.endsWith(".tgz"))).toEqual([]);
-    expect(await asUser("shop", "npm pkg get dependencies.omega-platform")).toContain(`"^${version}"`);
+    expect(await asUser("shop", "npm pkg get dependencies.omega-platform")).toContain(`^${version}`);
     expect(await asUser("shop", "npm install && npx omega-platform plan")).toContain("0 policy violations");
   });
 

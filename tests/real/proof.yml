@@ -40,7 +40,6 @@ jobs:
           node-version: 24.x
           cache: npm
       - run: npm ci
-      - run: npm run build --workspace policies
       - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
         with:
           role-to-assume: ${{ vars.AWS_PROOF_ROLE }}
