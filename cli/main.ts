@@ -6,6 +6,8 @@ import { loadCompilerOnDemand } from "./plan/light-sdk";
 import { hasAbandonedProgram, leaveProcessToPrograms } from "./plan/program-end";
 import { shellWord } from "./shared/command-line";
 import { fail, messageOf, missingPackage, UserError } from "./shared/errors";
+import { isClone, packageRoot } from "./shared/paths";
+import { grpcProxyExceptions } from "./shared/proxy";
 import { formatStacksWithMessages } from "./plan/stack-traces";
 import { type AnyValues, type Command, listedOptions, type Option, type Options, optionsOf } from "./command";
 import { program } from "./commands";
@@ -30,6 +32,7 @@ async function main(argv: string[]): Promise<void> {
   if (unexpected !== undefined && command.further === undefined) {
     throw new UsageError(`unexpected argument "${unexpected}"`, path, withOptionNames(command, values, positionals));
   }
+  Object.assign(process.env, grpcProxyExceptions());
   loadCompilerOnDemand();
   formatStacksWithMessages();
   // A rehearsal has work of its own beside the program.
@@ -138,6 +141,7 @@ function valueOf(option: Option, flag: unknown): AnyValues[string] {
 
 main(process.argv.slice(2)).catch((error: unknown) => {
   const missing = missingPackage(error);
-  fail(missing === undefined ? error : `This command needs ${missing}: npm install --save-dev ${missing}`);
+  const fix = isClone ? `run npm ci in ${packageRoot}` : `npm install --save-dev ${missing}`;
+  fail(missing === undefined ? error : `This command needs ${missing}: ${fix}`);
   if (hasAbandonedProgram()) setTimeout(() => process.exit(), 1000).unref();
 });

@@ -216,7 +216,10 @@ export async function chooseNodes(
   }
   const againstSimulation = chosen === undefined ? await obstacleOfSimulation() : undefined;
   if (againstSimulation === undefined) {
-    log(`nodes: simulated, because ${reason}`);
+    const canSkipBuild =
+      chosen === undefined && obstacleInStack(resources) === undefined && (await kindSavesBuild(paths));
+    const advice = `. Kubernetes must be compiled for them first. ${option("nodes", "kind")} runs real pods without that`;
+    log(`nodes: simulated, because ${reason}${canSkipBuild ? advice : ""}`);
     return none;
   }
   const againstKind =
@@ -231,6 +234,12 @@ export async function chooseNodes(
   }
   log(`nodes: kind, because ${againstSimulation}`);
   return { ...running, choice: { ...choice, nodes: "kind" } };
+}
+
+/** Kubernetes' servers have no download for a Mac. */
+async function kindSavesBuild(paths: RehearsalPaths): Promise<boolean> {
+  const { tools } = await examineTools(["kube-apiserver"]);
+  return tools.some(({ from }) => from === "registry") && (await obstacleOfKind(paths)) === undefined;
 }
 
 function clusterOfParent(paths: RehearsalPaths, stack: string): string | undefined {

@@ -9,6 +9,7 @@ import {
   isOnKind,
   provideEnvironment,
 } from "../rehearsal/environment";
+import { commandLine } from "../shared/command-line";
 import { UserError } from "../shared/errors";
 import { examinationReport } from "./examination-report";
 import {
@@ -23,6 +24,7 @@ import { rehearsalPaths, rehearsalPlaces, stackKubeconfig } from "../rehearsal/s
 import { screen } from "../rehearsal/shared/screen";
 import { projectOfShop, removeShop } from "../rehearsal/shop-project";
 import { examineTools, obstacleOfTools, provideTools, type ToolName } from "../rehearsal/toolchain";
+import { planNeedsNoTools } from "../rehearsal/toolchain/provide";
 
 const wantedTools = (nodes: string | undefined): ToolName[] =>
   nodes === "kind" ? ["pulumi", ...toolsOfKind] : [...allTools, ...(chosenNodes(nodes) === "real" ? toolsOfNodes : [])];
@@ -42,6 +44,10 @@ export async function doctor(chosen: string | undefined): Promise<void> {
   const nodes = chosen ?? (await defaultNodes());
   const examination = await examineTools(wantedTools(nodes));
   console.log(examinationReport(examination));
+  if (examination.tools.some(({ from }) => from !== "PATH" && from !== "cached")) {
+    console.log(`\nNo download was tried. \`${commandLine("rehearse setup")}\` installs the missing tools.`);
+    console.log(planNeedsNoTools);
+  }
   const obstacle = await obstacleOf(nodes);
   if (nodes === "real" || nodes === "kind")
     console.log(`\nNodes that run containers: ${obstacle ?? "this machine can have them"}`);

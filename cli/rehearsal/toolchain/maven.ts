@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { missingOnPath } from "./command";
-import { unpackWheel } from "./pypi";
+import { missingPip, unpackWheel } from "./pypi";
 import type { Source, Work } from "./tool";
 
 /** An artifact of a Maven repository: `<group>:<artifact>`, and its version if it differs from the tool's. */
@@ -61,7 +61,7 @@ export function strimziDefinitions(classes: readonly string[]): Source {
     from: "registry",
     how: "generated from its Maven artifacts",
     recipe: { artifacts, javaRuntime, options, classes },
-    whyUnavailable: () => missingOnPath("mvn") ?? missingOnPath("python3"),
+    whyUnavailable: () => missingOnPath("mvn") ?? missingPip(),
     make: async (work) => {
       const jars = join(work.scratch, "jars");
       const [wheel] = await Promise.all([

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { commandLine } from "../../shared/command-line";
 import { messageOf, UserError } from "../../shared/errors";
 import { duration, screen } from "../shared/screen";
 import { cachedFolder, cacheFolder, fill } from "./cache";
@@ -81,7 +82,10 @@ async function forAll<Result>(orders: readonly Order[], step: (order: Order) => 
     }
   };
   const results = await Promise.all(orders.map(attempt));
-  if (failures.length > 0) throw new UserError(["Could not install these tools:", ...failures, remedies()].join("\n"));
+  const failed = orders.filter(({ state }) => state === "failed");
+  if (failed.length > 0) {
+    throw new UserError(["Could not install these tools:", ...failures, "", ...remedies(failed)].join("\n"));
+  }
   return results.flatMap((result) => result);
 }
 
@@ -189,10 +193,17 @@ function inTurn<Result>(task: () => Promise<Result>): Promise<Result> {
   return turn;
 }
 
-function remedies(): string {
+function remedies(failed: readonly Order[]): string[] {
+  const fromPath = failed.filter(({ tool }) => tool.askVersion !== undefined).map(({ name }) => name);
   return [
-    "To supply a tool, let the network reach its release or registry, and install the programs that are missing above;",
-    "or put a usable version on PATH; or copy the tool cache of a machine that has it, which is here",
-    `${cacheFolder()} (OMEGA_TOOLCHAIN_DIR moves it).`,
-  ].join("\n");
+    "To supply a tool, do one of these:",
+    "  - let the network reach its release. Behind a proxy, set HTTPS_PROXY",
+    "  - install the programs that are missing above",
+    ...(fromPath.length > 0 ? [`  - put a usable version on PATH: ${fromPath.join(", ")}`] : []),
+    `  - copy the tool cache of another machine to ${cacheFolder()} (OMEGA_TOOLCHAIN_DIR moves it)`,
+    "",
+    planNeedsNoTools,
+  ];
 }
+
+export const planNeedsNoTools = `\`${commandLine("plan")}\` needs none of these tools. It checks a stack, and shows what it would create.`;

@@ -2,9 +2,11 @@ import { createHash } from "node:crypto";
 import { createWriteStream } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { Transform } from "node:stream";
+import { Readable, Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import type { ReadableStream } from "node:stream/web";
 import { messageOf } from "../../shared/errors";
+import { fetchWithProxy } from "../../shared/proxy";
 import { unpackProgram } from "./archive";
 import type { PublishedChecksum } from "./checksum";
 import type { Source, Work } from "./tool";
@@ -33,8 +35,7 @@ export interface Timeouts {
 
 /**
  * An official release, checked against its pinned checksum, or else the one that its project publishes. That comes from the same
- * place as the file, so it protects from damage, but not from a compromised release. Only a pin in checksums.json does. Proxies
- * aren't used: behind one, only the registries' clients work.
+ * place as the file, so it protects from damage, but not from a compromised release. Only a pin in checksums.json does.
  *
  * @param locate returns undefined for a platform without a release
  */
@@ -137,7 +138,9 @@ async function download(
     },
   });
   try {
-    await pipeline(response.body, watch, createWriteStream(file), { signal: stalled.signal });
+    // On Node 24 an abort doesn't end a pipeline that waits for a web stream.
+    const body = Readable.fromWeb(response.body as ReadableStream);
+    await pipeline(body, watch, createWriteStream(file), { signal: stalled.signal });
     return hash.digest("hex");
   } catch (error) {
     stalled.signal.throwIfAborted();
@@ -183,15 +186,20 @@ async function ask(url: URL, milliseconds: number): Promise<Response> {
   const timer = setTimeout(() => controller.abort(new Error(`no answer in ${milliseconds} ms`)), milliseconds);
   try {
     const { signal } = controller;
-    return await fetch(url, { signal, redirect: "manual", headers: { "accept-encoding": "identity" } });
+    return await fetchWithProxy(url, { signal, redirect: "manual", headers: { "accept-encoding": "identity" } });
   } catch (error) {
-    // If a host has several addresses and all refuse, only the code says so.
-    const { cause = error } = error as { cause?: Error & { code?: string } };
-    const reason = messageOf(cause) || (cause as { code?: string }).code;
-    const failure = new Unreachable(`${url.host} can't be reached (${reason})`);
+    const failure = new Unreachable(`${url.host} can't be reached (${innermostReason(error)})`);
     unreachable.set(url.host, failure);
     throw failure;
   } finally {
     clearTimeout(timer);
   }
+}
+
+/** `fetch` wraps the network's error, and wraps a proxy's refusal twice. */
+function innermostReason(error: unknown): string {
+  const { cause, code = "" } = error as { cause?: unknown; code?: string };
+  if (cause) return innermostReason(cause);
+  // If a host has several addresses and all refuse, only the code says so.
+  return messageOf(error) || code;
 }

@@ -88,11 +88,11 @@ export function obstacleOfMachine(): string | undefined {
   } catch {
     return "/sys/fs/cgroup is read-only";
   }
-  const { status } = spawnSync("unshare", ["--mount", "--net", "--pid", "--fork", "true"], {
-    stdio: "ignore",
+  const { status, stderr } = spawnSync("unshare", ["--mount", "--net", "--pid", "--fork", "true"], {
+    encoding: "utf8",
     env: process.env,
   });
-  return status === 0 ? undefined : "this machine doesn't let root make namespaces";
+  return status === 0 ? undefined : `this machine doesn't let root make namespaces (${stderr.trim()})`;
 }
 
 /** Images of all pods, without those that repeat and without Istio's proxies. */

@@ -1,6 +1,5 @@
-import * as http from "node:http";
-import * as https from "node:https";
 import { registryHostOf } from "../../../../components/kubernetes/image-reference";
+import { fetchWithProxy } from "../../../shared/proxy";
 import { hasRegistry, isOnLoopback, repositoryOf } from "../../../../stack-file/image-names";
 
 export { ownRegistry } from "../../../../stack-file/image-names";
@@ -24,14 +23,10 @@ export function fullName(image: string): string {
 
 /** Whatever it answers: most registries first ask for a login. */
 export function answers(host: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const [{ request }, scheme] = isOnLoopback(host) ? [http, "http"] : [https, "https"];
-    const sent = request(`${scheme}://${host}/v2/`, { method: "HEAD", timeout: 5_000 }, (response) => {
-      response.resume();
-      resolve(true);
-    });
-    sent.on("timeout", () => sent.destroy());
-    sent.on("error", () => resolve(false));
-    sent.end();
-  });
+  const url = new URL(`${isOnLoopback(host) ? "http" : "https"}://${host}/v2/`);
+  const response = fetchWithProxy(url, { method: "HEAD", redirect: "manual", signal: AbortSignal.timeout(5_000) });
+  return response.then(
+    () => true,
+    () => false,
+  );
 }

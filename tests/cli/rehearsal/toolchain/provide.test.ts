@@ -154,3 +154,12 @@ test("what is done in turn never overlaps", async () => {
   await provideFrom({ a: tool, b: tool, c: tool }, ["a", "b", "c"]);
   expect(most).toBe(1);
 });
+
+test("a Python without pip is no source, and the error leads to the plan", async () => {
+  putProgram(sandbox.programs, "python3", "#!/bin/sh\nexit 1\n");
+  const tool = { version: "1.3.0", sources: [wheelFile("tool", "tool")], diskMegabytes: 1 };
+  const message = await rejectionOf(provideFrom({ tool }, ["tool"]));
+  expect(message).toMatch(/python3 has no pip[^]*HTTPS_PROXY[^]*`make plan` needs none/);
+  // This tool is never taken from there.
+  expect(message).not.toContain("on PATH");
+});

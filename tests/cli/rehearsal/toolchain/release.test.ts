@@ -239,6 +239,15 @@ describe("the catalogue's releases", () => {
     expect(await download(name)).toBe(script(version));
   });
 
+  test("helm: from its archive, by the line beside it", async () => {
+    const { version } = catalog.helm;
+    const folder = `${platform.os}-${platform.architecture}`;
+    const file = `helm-v${version}-${folder}.tar.gz`;
+    const contents = archive(folder, ["helm"], version);
+    serve("get.helm.sh", "", { [file]: contents, [`${file}.sha256sum`]: `${digest(contents)}  ${file}\n` });
+    expect(await download("helm")).toBe(script(version));
+  });
+
   const onLinux = process.platform === "linux" ? test : test.skip;
 
   // As `shasum -a 256` writes it over a release's archives.

@@ -12,7 +12,7 @@ export interface Sandbox {
   programs: string;
 }
 
-/** Gives every test of a file a cache and a PATH folder of its own. */
+/** Gives every test of a file a cache and a PATH folder of its own, and no proxy. */
 export function useSandbox(): Sandbox {
   const sandbox: Sandbox = { root: "", cache: "", programs: "" };
   const { PATH, OMEGA_TOOLCHAIN_DIR } = process.env;
@@ -21,6 +21,9 @@ export function useSandbox(): Sandbox {
     sandbox.cache = join(sandbox.root, "cache");
     sandbox.programs = join(sandbox.root, "programs");
     mkdirSync(sandbox.programs);
+    for (const name of Object.keys(process.env)) {
+      if (/^(https?|no)_proxy$/i.test(name)) delete process.env[name];
+    }
     process.env.OMEGA_TOOLCHAIN_DIR = sandbox.cache;
     process.env.PATH = [sandbox.programs, PATH].join(delimiter);
   });

@@ -9,8 +9,7 @@ import { putProgram, useSandbox } from "../../toolchain/sandbox";
 const sandbox = useSandbox();
 const { platform, arch } = process;
 const ofNodes = ["apt-get", "go", "micromamba", "ip", "nsenter", "openssl", "unshare"];
-// Helm's source is chosen when the catalog loads. On Linux it needs Python.
-const withDocker = ["docker", "python3"];
+const withDocker = ["docker"];
 
 function setSystem(system: string, architecture: string): void {
   Object.defineProperties(process, { platform: { value: system }, arch: { value: architecture } });
@@ -54,7 +53,11 @@ test.each([
   ["linux arm64 root", ofNodes, "simulated, because coredns can't be installed here"],
   ["linux x64 user", withDocker, "simulated, because only root"],
   ["darwin arm64 user", withDocker, "kind, because kube-apiserver, kube-controller-manager, kube-scheduler can't"],
-  ["darwin arm64 user", [...withDocker, "go"], "simulated, because containers need Linux"],
+  [
+    "darwin arm64 user",
+    [...withDocker, "go"],
+    "simulated, because containers need Linux. Kubernetes must be compiled for them first. NODES=kind runs",
+  ],
 ])("on %s with %j the nodes are %s", async (machine, programs, reason) => {
   expect(await choose(machine, programs)).toContain(`nodes: ${reason}`);
 });
