@@ -63,7 +63,7 @@ export class Kubectl {
     const { code, output, errors } = await ended.catch((error: unknown) => {
       throw limited.signal?.aborted === true ? failure("the cluster didn't answer in time") : error;
     });
-    if (code !== 0) throw failure(errors.trim().split("\n").at(-1));
+    if (code !== 0) throw failure(withoutLogLines(errors));
     return output;
   }
 
@@ -74,4 +74,11 @@ export class Kubectl {
     const found = JSON.parse(text) as Found & { items?: Found[] };
     return found.items ?? [found];
   }
+}
+
+/** kubectl logs each failed attempt before its error. The other lines may be those of a sign-in's command, such as `aws`. */
+function withoutLogLines(errors: string): string {
+  const lines = errors.trim().split("\n");
+  const messages = lines.filter((line) => line !== "" && !/^[IWE]\d{4} /.test(line));
+  return [...new Set(messages.length > 0 ? messages : lines.slice(-1))].join("\n");
 }

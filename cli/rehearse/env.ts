@@ -1,9 +1,8 @@
 import { existsSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { join, relative } from "node:path";
 import { policyPack } from "../plan/policy-pack";
 import { provideEnvironment, rememberCluster } from "../rehearsal/environment";
-import { languageHostFolder } from "../rehearsal/providers/install";
-import { openSession } from "../rehearsal/pulumi/session";
+import { ignoredVariables, openSession } from "../rehearsal/pulumi/session";
 import { rehearsalPaths } from "../rehearsal/shared/paths";
 import { messageOf } from "../shared/errors";
 import { projectRoot } from "../shared/paths";
@@ -15,12 +14,12 @@ export async function env(stack: string, flags: RunFlags): Promise<void> {
   await onStandardError(() => prepareForUpdate(stack, flags));
   const tools = await provideEnvironment(paths, stack, flags);
   const { environment } = await openSession(paths, tools, stack);
-  const PATH = [languageHostFolder(paths.pulumiHome), dirname(tools.pulumi), environment.PATH].join(":");
+  // Only a link is put first, because the folder of an installed Pulumi also has its plug-ins.
+  const PATH = [join(paths.pulumiHome, "cli/bin"), environment.PATH].join(":");
   for (const [name, value] of Object.entries({ ...environment, PATH })) {
     console.log(`export ${name}='${value.replaceAll("'", `'\\''`)}'`);
   }
-  // It would win over the rehearsal's file.
-  console.log("unset PULUMI_CONFIG_PASSPHRASE");
+  console.log(`unset ${ignoredVariables.join(" ")}`);
   console.error(commandsToType(stack));
 }
 

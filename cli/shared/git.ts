@@ -6,7 +6,7 @@ export function git(folder: string, argv: readonly string[], input = ""): string
   const options = { cwd: folder, input, encoding: "utf8", maxBuffer: Infinity } as const;
   const { pid, status, stdout, stderr } = spawnSync("git", argv, options);
   if (status === 0) return stdout;
-  throw new UserError(pid ? stderr.trim() : "git is not on PATH: install it");
+  throw new UserError(pid ? stderr.trim() || stdout.trim() : "git is not on PATH: install it");
 }
 
 /** The same for a question whose answer may be "none": the text is empty if git fails, or isn't installed. */

@@ -1,9 +1,9 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { engineEnvironment, installCommands } from "../../cli/rehearsal/pulumi/session";
 import { policyPack } from "../../cli/plan/policy-pack";
 import { commandFile } from "../../cli/shared/paths";
-import { installPlugins, languageHostFolder } from "../../cli/rehearsal/providers/install";
+import { installPlugins } from "../../cli/rehearsal/providers/install";
 import { provideTools, type ToolName } from "../harness/tools";
 import { type Outcome, run, type TestRehearsal } from "./support";
 
@@ -31,9 +31,9 @@ export class LiteralCli {
     const folder = join(paths.root, "hosts");
     mkdirSync(folder);
     for (const host of hosts) symlinkSync(tools[host], join(folder, host));
-    const path = [dirname(pulumi), environment.PATH];
+    const path = [join(paths.pulumiHome, "cli/bin"), environment.PATH];
     return new LiteralCli(
-      { ...environment, PATH: [folder, languageHostFolder(paths.pulumiHome), ...path].join(":") },
+      { ...environment, PATH: [folder, ...path].join(":") },
       { ...environment, PATH: path.join(":") },
     );
   }

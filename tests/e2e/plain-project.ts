@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { buildSync } from "esbuild";
 import { compile as compileProgram } from "../../cli/plan/compile";
-import { installPlugins, languageHostFolder } from "../../cli/rehearsal/providers/install";
+import { installPlugins } from "../../cli/rehearsal/providers/install";
 import { engineEnvironment, installCommands } from "../../cli/rehearsal/pulumi/session";
 import type { RehearsalPaths } from "../../cli/rehearsal/shared/paths";
 import { projectRoot } from "../../cli/shared/paths";
@@ -26,7 +26,7 @@ export async function createPlainProject(
   writeFileSync(paths.passphraseFile, "rehearsal");
   const tools = { pulumi: command, customResourceDefinitions: project, kubeconfig: paths.kubeconfig };
   const variables = engineEnvironment(paths, tools);
-  const PATH = [languageHostFolder(paths.pulumiHome), dirname(kubectl), variables.PATH].join(":");
+  const PATH = [dirname(kubectl), variables.PATH].join(":");
   const environment = { ...process.env, ...variables, PATH };
 
   mkdirSync(pack, { recursive: true });

@@ -1,10 +1,11 @@
-import { mkdirSync, readdirSync, statSync } from "node:fs";
+import { mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { buildSync, type Metafile } from "esbuild";
-import { readFileIfExists, writePrivateFile } from "../../shared/files";
+import { readFileIfExists, replaceLink, writePrivateFile } from "../../shared/files";
 import { isClone, packageRoot } from "../../shared/paths";
 import { policyPack } from "../../plan/policy-pack";
+import { findOnPath } from "../toolchain/command";
 
 const standInPackages = ["kubernetes", "aws", "cloudflare", "random"] as const;
 
@@ -41,7 +42,7 @@ const compiled = (name: string): string => join(packageRoot, "dist", `${name}.js
 /** The policy pack's program. Its folder has only what that is built of. */
 export const compiledPolicyPack = compiled("policy-pack");
 
-/** For the PATH of a CLI in the user's shell. */
+/** For the engine's PATH. */
 export const languageHostFolder = (pulumiHome: string): string => join(pulumiHome, "node-host");
 
 /** Makes the engine find the stand-ins where it looks for plug-ins, so that it never downloads a real one. */
@@ -54,6 +55,17 @@ export function installPlugins(pulumiHome: string): void {
   }
   installCommand(join(pulumiHome, "bin", "aws"), [compiled("aws")]);
   installCommand(join(languageHostFolder(pulumiHome), "pulumi-language-nodejs"), [compiled("language-host")]);
+}
+
+/** The engine prefers a plug-in on PATH, where Nix installs them. A cloud's real one would change a real account. */
+export function hideCloudPlugins(pulumiHome: string): void {
+  for (const packageName of ["aws", "cloudflare"].filter(hasSdk)) {
+    const name = `pulumi-resource-${packageName}`;
+    const link = join(pulumiHome, "bin", name);
+    // The engine warns of each plug-in that it takes from PATH.
+    if (findOnPath(name) === undefined) rmSync(link, { force: true });
+    else replaceLink(link, pluginExecutable(pulumiHome, packageName));
+  }
 }
 
 /** Has the time of the sources that were compiled last. */
@@ -87,7 +99,7 @@ export function compileStandIns(): Metafile {
 
 /** When the sources or the packages were changed last, in milliseconds since 1970. */
 function lastChange(): number {
-  const files = ["cli", "policies", "stack-file"].flatMap((folder) =>
+  const files = ["cli", "components", "policies", "stack-file"].flatMap((folder) =>
     readdirSync(join(packageRoot, folder), { recursive: true, encoding: "utf8" }).map((file) => join(folder, file)),
   );
   return Math.max(...["package-lock.json", ...files].map((file) => statSync(join(packageRoot, file)).ctimeMs));

@@ -92,11 +92,15 @@ async function follow(
     const listed = violations.map(({ policy, message }) => `  ${policy}: ${message.replaceAll("\n", "\n    ")}`);
     throw new UserError(`The policy pack stopped the ${operation}${before}:\n${listed.join("\n")}`);
   }
-  const reasons = observation.errors.length > 0 ? observation.errors : [engineMessage(failure)];
+  const errors = observation.errors.length > 0 ? observation.errors : [engineMessage(failure)];
+  const reasons = [...errors, ...observation.standardError.filter((line) => line !== "").slice(-shownErrorLines)];
   throw new UserError(
     `The ${operation} failed:\n${reasons.map((reason) => `  ${reason.replaceAll("\n", "\n  ")}`).join("\n")}`,
   );
 }
+
+/** Enough for an error of Node with its stack trace. */
+const shownErrorLines = 30;
 
 const again = "The next run settles what was under way and goes on from there.";
 

@@ -14,6 +14,8 @@ export interface Observation {
   changes: { operation: OpType; type: string; name: string; properties: string[]; isCounted: boolean }[];
   /** Errors of resources and of the engine, without repetitions. */
   errors: string[];
+  /** What plug-ins and the policy pack wrote to standard error. It has the reason of a crash. */
+  standardError: string[];
   violations: { policy: string; message: string; mandatory: boolean }[];
   /** Creates that may have been done, although the provider ended before it answered. */
   unanswered: StateResource[];
@@ -43,7 +45,15 @@ export interface Observer {
  * @param expected number of resources, if it is known before
  */
 export function observer(log: (line: string) => void, preview: boolean, verbs: Verbs, expected: number): Observer {
-  const observation: Observation = { changes: [], errors: [], violations: [], unanswered: [], kept: [], resources: 0 };
+  const observation: Observation = {
+    changes: [],
+    errors: [],
+    standardError: [],
+    violations: [],
+    unanswered: [],
+    kept: [],
+    resources: 0,
+  };
   const started = new Map<string, number>();
   const done = new Set<string>();
   let latest = "";
@@ -104,6 +114,8 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
     } else if (diagnosticEvent?.severity === "error") {
       note(observation.errors, diagnosticEvent.urn, diagnosticEvent.message);
       if (diagnosticEvent.urn && lostAnswer.test(diagnosticEvent.message)) lost.add(diagnosticEvent.urn);
+    } else if (diagnosticEvent?.severity === "info#err") {
+      observation.standardError.push(plain(diagnosticEvent.message));
     }
     if (policyEvent) {
       const mandatory = policyEvent.enforcementLevel === "mandatory";

@@ -5,9 +5,10 @@ import { LocalWorkspace, PulumiCommand, Stack } from "@pulumi/pulumi/automation"
 import { version } from "@pulumi/pulumi/version";
 import { createOnce, replaceLink, writePrivateFile } from "../../shared/files";
 import { projectRoot } from "../../shared/paths";
+import { grpcProxyExceptions } from "../../shared/proxy";
 import { type RehearsalPaths, workFolder } from "../shared/paths";
 import { policyPack, readPolicyConfig } from "../../plan/policy-pack";
-import { compiledPolicyPack, installPlugins, languageHostFolder } from "../providers/install";
+import { compiledPolicyPack, hideCloudPlugins, installPlugins, languageHostFolder } from "../providers/install";
 import { runWithInput } from "./command";
 import { connectBeforePrograms } from "./connection";
 import { loadProgram } from "../../plan/program";
@@ -49,12 +50,24 @@ export interface Session {
   policyPackConfigs: string[];
 }
 
+/** Settings for the user's real stacks. They would change a rehearsal's passphrase, its plug-ins or the format of its state. */
+export const ignoredVariables = [
+  "PULUMI_CONFIG_PASSPHRASE",
+  "PULUMI_IGNORE_AMBIENT_PLUGINS",
+  "PULUMI_DIY_BACKEND_GZIP",
+  "PULUMI_DIY_BACKEND_ZSTD",
+  "PULUMI_DIY_BACKEND_LEGACY_LAYOUT",
+  "PULUMI_SELF_MANAGED_STATE_GZIP",
+  "PULUMI_SELF_MANAGED_STATE_LEGACY_LAYOUT",
+];
+
 /** Variables with which the CLI uses the rehearsal. */
 export function engineEnvironment(paths: RehearsalPaths, tools: EngineTools): Record<string, string> {
-  // A shell with `rehearse env` has a language host. Without it the engine starts the policy pack directly.
-  const PATH = (process.env.PATH ?? "").split(":").filter((folder) => folder !== languageHostFolder(paths.pulumiHome));
+  // The engine starts a policy pack through the first language host on PATH, which must not be that of an installed Pulumi.
+  const ownFolders = [join(paths.pulumiHome, "bin"), languageHostFolder(paths.pulumiHome)];
   return {
-    PATH: [join(paths.pulumiHome, "bin"), ...PATH].join(":"),
+    PATH: [...ownFolders, process.env.PATH].join(":"),
+    ...grpcProxyExceptions(),
     PULUMI_HOME: paths.pulumiHome,
     // Without attribute files beside the state, because a killed engine leaves incomplete ones.
     PULUMI_BACKEND_URL: `file://${paths.state}?metadata=skip`,
@@ -80,6 +93,7 @@ export async function openSession(paths: RehearsalPaths, tools: EngineTools, sta
   if (tools.kubectl !== undefined) replaceLink(join(paths.pulumiHome, "bin/kubectl"), realpathSync(tools.kubectl));
   keepNoEngineLog(paths);
   installPlugins(paths.pulumiHome);
+  hideCloudPlugins(paths.pulumiHome);
 
   const workDirectory = workFolder(paths, stackName);
   const file = join(workDirectory, `Pulumi.${stackName}.yaml`);
@@ -92,8 +106,7 @@ export async function openSession(paths: RehearsalPaths, tools: EngineTools, sta
   const environment = { ...engineEnvironment(paths, tools), PULUMI_OPTION_CONFIG_FILE: file };
   // The program runs in this process, where SDKs read variables that a language host would pass on, such as KUBECONFIG.
   Object.assign(process.env, environment);
-  // The passphrase of the user's real stacks would win over the rehearsal's file.
-  delete process.env.PULUMI_CONFIG_PASSPHRASE;
+  for (const name of ignoredVariables) delete process.env[name];
   connectBeforePrograms();
   const workspace = await LocalWorkspace.create({
     ...{ workDir: workDirectory, pulumiHome: paths.pulumiHome, envVars: environment },
@@ -145,14 +158,15 @@ export function installCommands(paths: RehearsalPaths, pulumi: string): void {
   const commands = join(paths.pulumiHome, "bin");
   const cli = join(paths.pulumiHome, "cli", "bin");
   for (const folder of [commands, cli]) mkdirSync(folder, { recursive: true, mode: 0o700 });
-  replaceLink(join(cli, "pulumi"), pulumi);
+  // In a shell with `rehearse env`, the pulumi on PATH is this link itself.
+  replaceLink(join(cli, "pulumi"), realpathSync(pulumi));
   const runner = require.resolve("@pulumi/pulumi/cmd/run-policy-pack");
-  // The engine keeps the standard input open. Without watching it, the pack would outlive a killed engine.
+  // The host keeps the standard input open. Without watching it, the pack would outlive a killed engine.
   const guard = 'data:text/javascript,process.stdin.on("end",()=>process.exit()).resume()';
-  // Without a language host, the engine starts a policy pack by this name. PULUMI_CONFIG contains the configuration with its
+  // The rehearsal's language host starts a policy pack by this name. PULUMI_CONFIG contains the configuration with its
   // secrets in plain text, which no rule needs.
   const node = `exec "${process.execPath}" --import '${guard}'`;
-  // The engine starts a pack in its folder. The runner for any pack loads the TypeScript compiler first, which takes a second.
+  // A pack starts in its folder. The runner for any pack loads the TypeScript compiler first, which takes a second.
   const own = `[ . -ef "${policyPack}" ] && ${node} "${compiledPolicyPack}" "$@"`;
   const analyzer = `unset PULUMI_CONFIG\n${own}\n${node} "${runner}" "$@"`;
   writePrivateFile(join(commands, "pulumi-analyzer-policy-nodejs"), `#!/bin/sh\n${analyzer}\n`, 0o700);
