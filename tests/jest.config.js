@@ -1,9 +1,16 @@
+const { realpathSync } = require("node:fs");
+const { tmpdir } = require("node:os");
 const { dirname } = require("node:path");
 
 // So that tests do the same as root. Those of real nodes choose for themselves.
 process.env.OMEGA_NODES = "simulated";
 // So that a resource type or an input that cli/plan/tables lacks fails a test.
 process.env.OMEGA_STRICT_TABLES = "true";
+// gRPC and curl would send the tests' connections to the shell's proxy.
+const withoutProxy = [process.env.no_proxy || process.env.NO_PROXY, "127.0.0.1", "localhost"];
+process.env.no_proxy = withoutProxy.filter(Boolean).join(",");
+// A Mac's temporary folder is behind a link, and Node names files by their real paths.
+process.env.TMPDIR = realpathSync(tmpdir());
 
 const rootDir = dirname(__dirname);
 const compile = (syntax) => ["@swc/jest", { jsc: { target: "es2022", parser: { syntax } } }];
@@ -35,6 +42,8 @@ const withoutEngines = {
 
 module.exports = {
   rootDir,
+  // No test asserts a time: what a busy machine takes long for is no failure.
+  testTimeout: 60_000,
   projects: [
     {
       ...withoutEngines,

@@ -112,6 +112,13 @@ export const longParts: Record<string, LongPart> = {
     tools: ["pulumi-language-nodejs", "pulumi-language-yaml", "node-20", "node-24", "pnpm"],
     nodeTools: builder,
   },
+  readme: {
+    covers:
+      "the README, the Makefile, or what commands take from the machine. A user without root types its blocks in a clone of your last commit",
+    files: ["long/readme"],
+    tools: ["pulumi-language-nodejs", "node-24", "npm-12"],
+    isSerial: true,
+  },
   "ways-past": {
     covers: "`policies/in-program`, or when the pack refuses. A bad workload tries each ordinary way past it",
     files: ["ways-past"],
@@ -389,7 +396,7 @@ export const ciParts: Record<string, Part> = {
     files: [...longest, ...between, ...sharing].filter((file) => !elsewhere.has(file)),
     tools: [
       ...[...kafka, ...vitess, ...mesh],
-      ...(["redis-server", "postgres", "chromium", "wirefilter", "actionlint", "shellcheck"] as const),
+      ...(["redis-server", "postgres", "chromium", "wirefilter", "actionlint", "shellcheck", "node-24"] as const),
     ],
   },
   week,

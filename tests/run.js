@@ -7,9 +7,8 @@ const { tmpdir } = require("node:os");
 const { join, relative } = require("node:path");
 const { stripVTControlCharacters } = require("node:util");
 
-// No test asserts a time: what a busy machine takes long for is no failure.
 // A worker keeps the modules of its files: a new one takes over before Node's heap is full.
-const unit = ["--maxWorkers=100%", "--testTimeout=60000", "--workerIdleMemoryLimit=2GB"];
+const unit = ["--maxWorkers=100%", "--workerIdleMemoryLimit=2GB"];
 const projects = { unit, slow: unit, e2e: ["--maxWorkers=2"] };
 // In MiB. A plan makes many objects that are gone at its end: with Node's own 16, a fifth of its time goes into them.
 const youngSpace = "--max-semi-space-size=128";

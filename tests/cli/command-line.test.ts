@@ -1,8 +1,9 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import type { Command } from "../../cli/command";
 import { program } from "../../cli/commands";
 import { helpOf } from "../../cli/help";
 import { projectRoot } from "../../cli/shared/paths";
+import { readSource, sourceFiles } from "../source-files";
 
 test("the help lists all commands, and each command its options", () => {
   const help = helpOf(program, []);
@@ -16,12 +17,7 @@ test("the help lists all commands, and each command its options", () => {
 
 /** Each match in the tools' sources. */
 const matches = (pattern: string): string[] =>
-  execFileSync("git", ["grep", "-ohE", pattern, "cli"], {
-    cwd: projectRoot,
-    encoding: "utf8",
-  })
-    .trim()
-    .split("\n");
+  sourceFiles("cli/**/*.ts").flatMap((file) => readSource(file).match(new RegExp(pattern, "g")) ?? []);
 
 test("messages name only commands that exist", () => {
   const named = matches('commandLine\\("[^"]+').map((call) => call.split('"')[1] ?? "");

@@ -1,12 +1,11 @@
-import { execFileSync } from "node:child_process";
 import fc from "fast-check";
 import { deploymentHealth } from "../../components/kubernetes/rollouts";
 import { isMet, parseExpectation } from "../../cli/rehearsal/providers/kubernetes/jsonpath";
-import { projectRoot } from "../../cli/shared/paths";
 import { AgenticService } from "../../components";
 import type { Live, LiveObject, Pod } from "../../components/kubernetes/live";
 import { detailsOf, headlineOf } from "../../components/updates/explanations";
 import { isRunning, isRunOf } from "../../components/updates/job";
+import { readSource, sourceFiles } from "../source-files";
 import { made } from "./service/made";
 
 test("an update and `status --wait` end exactly when all wanted pods are new and available", async () => {
@@ -35,8 +34,9 @@ test("an update and `status --wait` end exactly when all wanted pods are new and
 });
 
 test("no component creates a Deployment without that wait", () => {
-  const argv = ["grep", "--untracked", "-lE", String.raw`new .*v1\.Deployment\(`, "--", "components", "stacks"];
-  expect(execFileSync("git", argv, { cwd: projectRoot, encoding: "utf8" })).toBe("components/updates/deployment.ts\n");
+  const files = sourceFiles("{components,stacks}/**/*.ts");
+  const creating = files.filter((file) => /new .*v1\.Deployment\(/.test(readSource(file)));
+  expect(creating).toEqual(["components/updates/deployment.ts"]);
 });
 
 const template = { spec: { containers: [{ name: "api" }] } };

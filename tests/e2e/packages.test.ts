@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { projectRoot } from "../../cli/shared/paths";
+import { pack } from "./packed";
 import { run, succeeded } from "./support";
 
 jest.setTimeout(900_000);
@@ -32,14 +33,8 @@ function linkDependenciesOf(name: string): void {
   }
 }
 
-test("the package builds itself when npm installs it from git, and names the SDKs that are missing", async () => {
-  const clone = join(folder, "clone");
-  await succeeded(run("git", ["clone", "--quiet", projectRoot, clone]));
-  symlinkSync(join(projectRoot, "node_modules"), join(clone, "node_modules"));
-  // As npm prepares a git dependency, after it has installed what the build needs.
-  await succeeded(run("npm", ["run", "prepare"], { cwd: clone, env: { ...process.env, npm_package_resolved: clone } }));
-  await succeeded(run("npm", ["pack", "--silent", "--ignore-scripts", "--pack-destination", folder], { cwd: clone }));
-  await unpack(folder, "omega-platform");
+test("the package has no sources, and names the SDKs that are missing", async () => {
+  await unpack(dirname(await pack(folder)), "omega-platform");
   const files = readdirSync(join(modules, "omega-platform"), { recursive: true, encoding: "utf8" });
   const unwanted = /^(tests|scripts|examples)\b|\.map$|^(?!templates).*(?<!\.d)\.ts$/;
   expect(files.filter((file) => unwanted.test(file))).toEqual([]);

@@ -1,5 +1,5 @@
 import { createReadStream, createWriteStream } from "node:fs";
-import { chmod, copyFile, readdir } from "node:fs/promises";
+import { chmod, copyFile, readdir, rename } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createBrotliDecompress } from "node:zlib";
@@ -51,6 +51,17 @@ export function npmLibrary(project: string, path: string): Source {
     recipe: { project, path },
     whyUnavailable: whyNoLinuxPackage,
     make: async (work) => copyFile(join(await unpackPackage(project, work), path), join(work.output, basename(path))),
+  };
+}
+
+/** All files of an npm package that contains its dependencies. */
+export function npmFiles(project: string): Source {
+  return {
+    from: "registry",
+    how: "unpacked from its npm package",
+    recipe: { project },
+    whyUnavailable: () => missingOnPath("npm"),
+    make: async (work) => rename(await unpackPackage(project, work), work.output),
   };
 }
 

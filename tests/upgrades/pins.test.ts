@@ -1,27 +1,15 @@
-import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { images } from "../../components/shared/images";
-import { projectRoot } from "../../cli/shared/paths";
 import { catalog } from "../../cli/rehearsal/toolchain/catalog";
 import renovate from "../../.github/renovate.json";
 import { publishedDefinitions } from "../../scripts/definitions/published";
+import { readSource, sourceFiles } from "../source-files";
 import { planned } from "../stacks/planned";
-
-const read = (file: string) => readFileSync(join(projectRoot, file), "utf8");
-const filesOf = (...globs: string[]) =>
-  execFileSync("git", ["ls-files", "--", ...globs.map((glob) => `:(glob)${glob}`)], {
-    cwd: projectRoot,
-    encoding: "utf8",
-  })
-    .split("\n")
-    .filter((file) => file !== "");
 
 /** What Renovate's custom managers extract, each with the place at which its version ends. */
 const found = renovate.customManagers.flatMap(({ managerFilePatterns, matchStrings }) =>
-  filesOf(...managerFilePatterns).flatMap((file) =>
+  sourceFiles(...managerFilePatterns).flatMap((file) =>
     matchStrings.flatMap((pattern) =>
-      [...read(file).matchAll(new RegExp(pattern, "dg"))].map(({ groups = {}, indices }) => ({
+      [...readSource(file).matchAll(new RegExp(pattern, "dg"))].map(({ groups = {}, indices }) => ({
         name: groups.depName,
         version: groups.currentValue,
         place: `${file}:${indices?.groups?.currentValue?.[1]}`,
@@ -33,7 +21,7 @@ const found = renovate.customManagers.flatMap(({ managerFilePatterns, matchStrin
 /** Lines in which a pattern's group is a version that Renovate doesn't find. */
 const unwatched = (files: string[], pattern: RegExp): string[] =>
   files.flatMap((file) =>
-    [...read(file).matchAll(pattern)]
+    [...readSource(file).matchAll(pattern)]
       .filter(({ indices }) => !found.some(({ place }) => place === `${file}:${indices?.[1]?.[1]}`))
       .map(
         ({ index, input }) => `${file}: ${input.slice(input.lastIndexOf("\n", index) + 1, input.indexOf("\n", index))}`,
@@ -41,14 +29,14 @@ const unwatched = (files: string[], pattern: RegExp): string[] =>
   );
 
 test("Renovate finds each image: the platform's are in components/shared/images.ts", () => {
-  const files = filesOf("components/**/*.ts", "stacks/**/*.ts", "templates/**/*.yaml", "Pulumi.*.yaml");
+  const files = sourceFiles("components/**/*.ts", "stacks/**/*.ts", "templates/**/*.yaml", "Pulumi.*.yaml");
   expect(unwatched(files, /\w\.(?:io|aws)\/[\w./-]+:(v?\d[\w.-]*)/dg)).toEqual([]);
   expect(found.map(({ name, version }) => `${name}:${version}`)).toEqual(expect.arrayContaining(Object.values(images)));
 });
 
 test("and each chart and tool: a new one may need `// renovate: datasource=… depName=…` above its version", () => {
   const files = [
-    ...filesOf("components/foundation/operators/*.ts"),
+    ...sourceFiles("components/foundation/operators/*.ts"),
     "cli/rehearsal/toolchain/catalog.ts",
     "scripts/definitions/published.ts",
     "tests/harness/tools.ts",
@@ -56,7 +44,7 @@ test("and each chart and tool: a new one may need `// renovate: datasource=… d
   expect(unwatched(files, /"v?(\d+\.\d[^":]*)"/dg)).toEqual([]);
   expect(
     unwatched(
-      filesOf("**/.github/**/*.yml", "examples/workflows/*.yml", "tests/real/*.yml"),
+      sourceFiles("**/.github/**/*.yml", "examples/workflows/*.yml", "tests/real/*.yml"),
       /(?:pulumi-version: |go install \S+@v)(\S+)/dg,
     ),
   ).toEqual([]);

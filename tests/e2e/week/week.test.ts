@@ -87,7 +87,7 @@ function week(): void {
   });
 
   step("a changed line", async () => {
-    await type("sed -i s/Hello/Hi/ app/web.js");
+    await type("perl -pi -e s/Hello/Hi/ app/web.js");
     await type("npx omega-platform rehearse up");
     expect(await greetingOf(dev)).toBe("Hi");
   });
@@ -168,7 +168,7 @@ function week(): void {
 
   if (process.env.WEEK === undefined) return;
   step("a promotion gives staging the digest that dev runs", async () => {
-    await type("sed -i s/Hi/Welcome/ app/web.js");
+    await type("perl -pi -e s/Hi/Welcome/ app/web.js");
     await type("npx omega-platform build --stack dev --no-push");
     await type("npx omega-platform rehearse up --stack dev --no-build");
     expect([await greetingOf(dev), await greetingOf(staging)]).toEqual(["Welcome", "Hi"]);
@@ -182,9 +182,9 @@ function week(): void {
 
   step("Friday: two pull requests side by side, through the gateway of dev", async () => {
     const [first, second] = previews();
-    await type("sed -i s/Welcome/Hola/ app/web.js");
+    await type("perl -pi -e s/Welcome/Hola/ app/web.js");
     await type("npx omega-platform rehearse up --stack pr-1");
-    await type("sed -i s/Hola/Salut/ app/web.js");
+    await type("perl -pi -e s/Hola/Salut/ app/web.js");
     await type("npx omega-platform rehearse up --stack pr-2");
     for (const site of [first, second]) await site.opened();
     expect(await first.addNote("refused", "second-token")).toBe(401);
