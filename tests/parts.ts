@@ -196,8 +196,8 @@ export const longParts: Record<string, LongPart> = {
     isSerial: true,
   },
   "kafka-users": {
-    covers: "Kafka's users and their passwords, or what a service does when its sign-in is refused",
-    files: ["long/kafka-users", "long/kafka-sign-in"],
+    covers: "Kafka's users and their passwords, the dated defaults, or what a service does when its sign-in is refused",
+    files: ["long/kafka-users", "long/kafka-sign-in", "long/dated-defaults"],
     tools: [...kafka, ownProvider],
     isSerial: true,
   },

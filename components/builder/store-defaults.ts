@@ -29,12 +29,15 @@ interface Context {
   warnings: ArgumentProblem[];
 }
 
+/** A rehearsal shows a warning that compares with the last update only if it has "This change". */
+const headline = "This change leaves deployed stores without some defaults of defaultsVersion:";
+
 /** Fills in the stores' switches that aren't set, and warns of each that a deployed store keeps off. */
 export function withStoreDefaults(model: RegionModel, history: History, reporter: Reporter): RegionModel {
   const context: Context = { defaults: model.defaults, history, warnings: [] };
   const events = model.events && withStrimziDefaults(model.events, context);
   const databases = model.databases.map((each, index) => withVitessDefaults(each, `databases[${index}]`, context));
-  if (context.warnings.length > 0) reporter.warn(context.warnings);
+  if (context.warnings.length > 0) reporter.warn(context.warnings, headline);
   return { ...model, events, databases };
 }
 

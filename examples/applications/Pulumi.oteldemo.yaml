@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../stacks/stack-file.schema.json
 # OpenTelemetry demo 3.0.0: services in a dozen languages with Kafka, PostgreSQL, Valkey and feature flags. Without its assistant.
 config:
+  omega:defaultsVersion: "0.6.0"
   omega:scope: single
   omega:environment: dev
   omega:namespace: astronomy

@@ -4,7 +4,7 @@ import { ApiGateway, Database, Edge, EventStream, Mesh, Service, TieredCache } f
 const config = new pulumi.Config();
 const registry = config.require("registry");
 
-const mesh = new Mesh("books");
+const mesh = new Mesh("books", { defaultsVersion: "0.6.0" });
 const database = new Database("database", {
   mesh,
   keyspaces: [{ name: "books", shards: 2 }],
@@ -13,7 +13,7 @@ const database = new Database("database", {
 const tiers = { browserSeconds: 60, edgeSeconds: 3600, regionalSeconds: 600, originSeconds: 30 };
 const cache = new TieredCache("cache", { mesh, tiers });
 const topics = [{ name: "books", events: ["book.*"] }];
-const events = new EventStream("events", { mesh, topics, usersWithBrokers: true });
+const events = new EventStream("events", { mesh, topics });
 
 const stock = new Service("stock", {
   mesh,

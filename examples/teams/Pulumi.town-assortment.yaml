@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../stacks/stack-file.schema.json
 config:
+  omega:defaultsVersion: "0.6.0"
   omega:platform: town
   omega:services:
     - name: catalog

@@ -3,7 +3,6 @@
 config:
   omega:inherits: dev
   omega:preview: true
-  omega:strictPreviews: true
   # Routes need gateway.previews in Pulumi.dev.yaml. With that, remove these lines.
   omega:servicePatches:
     podinfo: { routes: null }

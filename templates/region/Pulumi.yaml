@@ -5,12 +5,8 @@ main: index.ts
 # The oldest CLI that the platform is tested with. Up to 3.243 a failed update lacks its explanation.
 requiredPulumiVersion: ">=3.250.0"
 config:
-  # Refuses a stack that has the host or the environment of another one.
-  omega:strictNames: { value: true }
-  # Refuses an update that would leave data behind under an old name, e.g. that of a keyspace.
-  omega:allowDataRenames: { value: false }
-  # A stack inherits no permission to do harm, e.g. allowDataDeletion.
-  omega:strictInheritance: { value: true }
+  # All stacks get the defaults of this release, also after an upgrade: docs/reference/defaults.md
+  omega:defaultsVersion: { value: "0.6.0" }
   # Roles begin with the stack's name, so that the deploying role can be limited to them: allow it role/dev-* for the stack dev.
   pulumi:autonaming:
     value:

@@ -1,7 +1,5 @@
 # yaml-language-server: $schema=./node_modules/omega-platform/stacks/stack-file.schema.json
 config:
-  # Refuses an update that would go to another cluster than the last one.
-  omega:allowClusterChange: false
   # Only pods of this stack may connect. Add others with allowedNamespaces, e.g. that of your ingress controller.
   omega:networkPolicy: { enabled: true }
   omega:database: { engine: postgres }

@@ -3,4 +3,3 @@
 config:
   omega:inherits: dev
   omega:preview: true
-  omega:strictPreviews: true

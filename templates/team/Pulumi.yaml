@@ -5,10 +5,8 @@ main: index.ts
 # The oldest CLI that the platform is tested with. Up to 3.243 a failed update lacks its explanation.
 requiredPulumiVersion: ">=3.250.0"
 config:
-  # Refuses an update that would leave data behind under an old name, e.g. that of a volume.
-  omega:allowDataRenames: { value: false }
-  # A stack inherits no permission to do harm, e.g. allowDataDeletion.
-  omega:strictInheritance: { value: true }
+  # All stacks get the defaults of this release, also after an upgrade: docs/reference/defaults.md
+  omega:defaultsVersion: { value: "0.6.0" }
 template:
   description: Services of one team, in a region that another project has made
   quickstart: |

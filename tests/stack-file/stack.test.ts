@@ -179,6 +179,8 @@ describe("a preview", () => {
   test("names each inherited address, and with strictPreviews it is refused", () => {
     expect(previewOf(reaching)).toEqual({ errors: [], warnings: paths });
     expect(previewOf(reaching, { strictPreviews: true })).toEqual({ errors: paths, warnings: [] });
+    expect(previewOf(reaching, { defaultsVersion: "0.6.0" }).errors).toEqual(paths);
+    expect(previewOf(reaching, { defaultsVersion: "0.6.0", strictPreviews: false }).errors).toEqual([]);
   });
 
   test("may name its own, and the names of images and labels are no addresses", () => {

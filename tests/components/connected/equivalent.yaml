@@ -1,4 +1,5 @@
 # The sections of a stack file that says the same as examples/six-components. Where a default of the two differs, it has the classes'.
+defaultsVersion: "0.6.0"
 namespace: books
 environment: books-dev
 scope: single
@@ -22,16 +23,13 @@ database:
   keyspaces: [{ name: books, shards: 2 }]
   vitess:
     zones: { books: [eu-west-1a, eu-west-1b, eu-west-1c] }
-    etcdAcrossZones: true
     backups:
       buckets: { books: { bucket: books-backups, region: eu-west-1, folder: omega-dev } }
-      deleteExpired: true
 cache:
   namespace: books-cache
   countersName: cache-counters
   tiers: { browserSeconds: 60, edgeSeconds: 3600, regionalSeconds: 600, originSeconds: 30 }
 events:
-  usersWithBrokers: true
   namespace: books-events
   topics: [{ name: books, events: [book.*] }]
 entities:

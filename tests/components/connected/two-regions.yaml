@@ -1,4 +1,5 @@
 # The sections of a shared stack that says the same as examples/two-regions. Where a default of the two differs, it has the classes'.
+defaultsVersion: "0.6.0"
 namespace: books
 environment: prod
 cluster: { source: eks }

@@ -1,0 +1,47 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { stackIn } from "../../cli/plan/stack-file";
+import { projectRoot } from "../../cli/shared/paths";
+import { datedDefaults, defaultsOf, latestDefaultsVersion } from "../../components/shared/dated-defaults";
+import { sharedNames } from "../../stacks/configuration/shared-names";
+import { structureErrors } from "../../stacks/structure";
+import { project } from "./project";
+
+const dated = { defaultsVersion: "0.6.0" };
+const heir = { inherits: "dev" };
+const prodOf = (stacks: Parameters<typeof project>[0]) => stackIn(project(stacks).folder, "prod");
+
+test.each(Object.entries(datedDefaults))("%s changes only with its version", (name, { since, before, value }) => {
+  expect(value).not.toEqual(before);
+  expect(defaultsOf(undefined)).toHaveProperty(name, before);
+  expect(defaultsOf("0.5.0")).toHaveProperty(name, before);
+  expect(defaultsOf(since)).toHaveProperty(name, value);
+});
+
+test.each([{}, { scope: "region" }, { preview: true }])("an heir with %j has its parent's version", (own) => {
+  expect(prodOf({ dev: dated, prod: { ...heir, ...own } }).sections).toMatchObject(dated);
+});
+
+test("an heir gets no permission, unless it has an older version or the key", () => {
+  const dev = { ...dated, allowDataDeletion: true };
+  const mayDelete = (own: object): unknown => prodOf({ dev, prod: { ...heir, ...own } }).sections.allowDataDeletion;
+  expect(mayDelete({})).toBe(false);
+  expect(mayDelete({ defaultsVersion: "0.5.0" })).toBe(true);
+  expect(mayDelete({ strictInheritance: false })).toBe(true);
+});
+
+test("a shared namespace is refused, unless the key allows it", () => {
+  const dev = { ...dated, namespace: "shop" };
+  expect(sharedNames(prodOf({ dev, prod: heir })).errors).toMatchObject([{ path: "namespace" }]);
+  expect(sharedNames(prodOf({ dev, prod: { ...heir, strictNames: false } })).errors).toEqual([]);
+});
+
+test("the version needs no quotes, which Pulumi's CLI removes", () => {
+  expect(prodOf({ prod: "config:\n  omega:defaultsVersion: 0.6.0\n" }).sections).toMatchObject(dated);
+});
+
+test.each(readdirSync(join(projectRoot, "templates")))("the template %s has the latest version", (template) => {
+  const stack = stackIn(join(projectRoot, "templates", template), "dev");
+  expect(stack.sections.defaultsVersion).toBe(latestDefaultsVersion);
+  expect(structureErrors(stack)).toEqual([]);
+});
