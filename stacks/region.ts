@@ -100,7 +100,9 @@ export function finishRegion(
   const partitions = Object.fromEntries(topics.map(({ name, resource }) => [name, resource.partitions]));
   const msk = stores.events?.bus.source;
   const isWorker = (service: string) => config.services.some(({ name, port }) => name === service && port === noPort);
-  const reasons = config.scope === Scope.Services ? operatorReasons(config) : [];
+  // The builder may have left Vitess' operator to another installation.
+  const choices = { ...config.operators, vitess: operators.vitess.length > 0 };
+  const reasons = config.scope === Scope.Services ? operatorReasons({ ...config, operators: choices }) : [];
   return {
     outputsVersion,
     region: region.name,

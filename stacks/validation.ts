@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { parseBlock, vpcPrefixes } from "../components/foundation/address-plan";
-import { chartNamespaces } from "../components/foundation/operators/charts";
+import { chartNamespaces, charts } from "../components/foundation/operators/charts";
 import { alertReceiverProblems } from "../components/observability/alert-receivers";
 import { healthPortProblems } from "../components/service/argument-problems";
 import { contractProblems } from "../components/service/contract";
@@ -9,6 +9,7 @@ import { placed } from "../components/shared/arguments";
 import { suggestion } from "../components/shared/suggestion";
 import { cacheErrors } from "./cache";
 import { chaosErrors } from "./chaos";
+import { installs } from "./configuration/operator-needs";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { egressErrors } from "./configuration/egress";
 import { isolationErrors } from "./configuration/isolation";
@@ -317,14 +318,12 @@ function serviceErrors(sections: PlatformSections, relatedStacks: RelatedStacks)
 }
 
 /** Each store needs a namespace of its own. Two stores in one would overwrite its policies, and one would delete the other's. */
-function namespaceErrors({
-  namespace,
-  gateway,
-  cache,
-  database,
-  events,
-  chaos,
-}: PlatformSections): ConfigurationError[] {
+function namespaceErrors(sections: PlatformSections): ConfigurationError[] {
+  const { namespace, gateway, cache, database, events, chaos } = sections;
+  // A database may share its namespace with an operator that was installed by hand.
+  const ofControllers = chartNamespaces.filter(
+    (name) => name !== charts.vitess.namespace || installs("vitess", sections),
+  );
   const given = Object.entries({
     namespace,
     "gateway.namespace": gateway?.namespace,
@@ -337,7 +336,7 @@ function namespaceErrors({
     if (/^(istio-system|default|kube-.*)$/.test(name)) {
       return [{ path, reason: `must be a namespace of its own: ${name} belongs to the cluster` }];
     }
-    if (chartNamespaces.includes(name)) {
+    if (ofControllers.includes(name)) {
       return [{ path, reason: `must be a namespace of its own: ${name} belongs to a controller` }];
     }
     const [taken] = given.slice(0, index).filter(([, other]) => other === name);

@@ -87,7 +87,7 @@ export const longParts: Record<string, LongPart> = {
   owners: {
     covers:
       "what a stack inherits, or who owns an operator. Three stacks share a cluster, and the first one is destroyed",
-    files: ["long/three-stacks"],
+    files: ["long/three-stacks", "long/vitess-operator"],
     tools: ["pulumi-resource-kubernetes"],
   },
   aws: {

@@ -30,6 +30,7 @@ export const operators: Record<Operator | "istio", [release: string, apiVersion:
   dragonfly: ["dragonfly-operator", "dragonflydb.io/v1alpha1", "Dragonfly"],
   cloudNativePg: ["cloudnative-pg", "postgresql.cnpg.io/v1", "Cluster"],
   barmanCloud: ["plugin-barman-cloud", "barmancloud.cnpg.io/v1", "ObjectStore"],
+  vitess: ["vitess-operator", "planetscale.com/v2", "VitessCluster"],
 };
 
 const regionLabel = "metadata.labels.omega-platform/region";
@@ -124,6 +125,8 @@ function ruleOfGroup(group: string, used: string[][]): Rule {
     // The stack never installs the Gateway API for a Gateway of the cluster.
     const keys = key === undefined || (key === "gatewayApi" && given.sections.ingress) ? [] : ["install", key];
     const off = keys.map((each) => `operators.${each}`).filter((path) => at(given.sections, path) === false);
+    // Its key isn't true by default.
+    if (key === "vitess" && given.sections.platform === undefined) off.push("operators.vitess");
     if (off.length === 0) return error(`${reason}. Install the operator first`);
     return error(reason, Object.fromEntries(off.map((path) => [path, true])));
   };

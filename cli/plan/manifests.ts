@@ -8,6 +8,7 @@ import { isObject } from "../shared/properties";
 import type { PlannedResource } from "./plan";
 import { kindOf } from "../shared/urn";
 import { originalOf, withOriginalSecrets } from "./secret-copies";
+import { isVitessRelease, reasonAgainstVitess, vitessApplicationSource } from "./vitess-manifests";
 import { yamlText } from "../../stack-file/yaml-text";
 
 export interface Manifests {
@@ -146,6 +147,7 @@ const byName = ([one]: [string, string], [other]: [string, string]): number => (
 
 function reasonAgainst({ type, props, secretProperties }: PlannedResource): string | undefined {
   if (kindOf(type) === "Secret" || secretProperties.length > 0) return "has secret values";
+  if (isVitessRelease(props)) return reasonAgainstVitess(props);
   const [unknown] = unknownPaths(props);
   return unknown === undefined ? undefined : `${unknown} is known only after an update`;
 }
@@ -162,11 +164,12 @@ function* unknownPaths(value: unknown, path = ""): Generator<string> {
 
 function objectsOf({ type, name, props }: PlannedResource): KubernetesObject[] {
   if (type !== helmRelease) return [objectOf(name, props)];
+  if (isVitessRelease(props)) return [applicationOf(props, vitessApplicationSource())];
   const chart = String(props.chart);
-  // Argo CD can't reach a chart of the program's own. Ours has only definitions.
+  // Argo CD can't reach a chart of the program's own. The Gateway API's has only definitions.
   return isAbsolute(chart)
     ? readManifests(join(chart, "templates"), "CustomResourceDefinition")
-    : [applicationOf(props)];
+    : [applicationOf(props, chartSource(props))];
 }
 
 /** Without what only Pulumi's provider reads. */
@@ -182,31 +185,26 @@ function objectOf(name: string, props: PlannedResource["props"]): KubernetesObje
   };
 }
 
-/** A Helm release as Argo CD installs it. */
-function applicationOf({
-  name,
-  chart,
-  version,
-  namespace,
-  repositoryOpts,
-  values,
-}: Record<string, unknown>): KubernetesObject {
-  const reference = String(chart);
+function chartSource({ name, chart, version, repositoryOpts, values }: PlannedResource["props"]): object {
   // Argo CD writes registries without their protocol.
-  const path = reference.replace(/^oci:\/\//, "");
-  const repository = isObject(repositoryOpts) ? repositoryOpts.repo : path.slice(0, path.lastIndexOf("/"));
+  const path = String(chart).replace(/^oci:\/\//, "");
+  return {
+    repoURL: isObject(repositoryOpts) ? repositoryOpts.repo : path.slice(0, path.lastIndexOf("/")),
+    chart: path.split("/").at(-1),
+    targetRevision: version,
+    helm: { releaseName: name, valuesObject: values },
+  };
+}
+
+/** A Helm release as Argo CD installs it. */
+function applicationOf({ name, namespace }: PlannedResource["props"], source: object): KubernetesObject {
   return {
     apiVersion: "argoproj.io/v1alpha1",
     kind: "Application",
     metadata: { name: String(name), namespace: "argocd" },
     spec: {
       project: "default",
-      source: {
-        repoURL: repository,
-        chart: path.split("/").at(-1),
-        targetRevision: version,
-        helm: { releaseName: name, valuesObject: values },
-      },
+      source,
       destination: { server: "https://kubernetes.default.svc", namespace },
       // Definitions of some charts are too long for the annotation of a client-side apply.
       syncPolicy: { syncOptions: ["ServerSideApply=true"] },

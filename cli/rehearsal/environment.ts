@@ -352,7 +352,7 @@ export async function controlPlaneOptions(
       kubeScheduler: tools["kube-scheduler"],
       kwok: hasKwok ? tools.kwok : undefined,
       kubectl: tools.kubectl,
-      // Vitess' operator has no chart, so its definitions are always installed. Others come with their chart, as on a real
+      // Vitess' operator may be installed by hand, so its definitions are always there. Others come with their chart, as on a real
       // cluster. So what needs them too early fails here too.
       customResourceDefinitions: [
         ownDefinitions.vitess,

@@ -52,6 +52,9 @@ export function summary(
     ...(recorded.length > 0
       ? [`what the charts ${recorded.join(", ")} contain, except their CRDs: these charts aren't installed`]
       : []),
+    ...(hasRealNodes() && count("kubernetes:planetscale.com/") > 0
+      ? ["Vitess' operator: an emulator starts the real servers, without replicas or backups"]
+      : []),
     ...ownKinds()
       .filter(({ type }) => hasSimulatedNodes && count(type) > 0)
       .map(({ kind, writtenFrom }) => `what a ${kind} may be: ours, written from the reference of ${writtenFrom}`),

@@ -109,7 +109,7 @@ export function buildDatabase(database: DatabaseModel, site: StoreSite): RegionD
   const ofAws = cloud && buildOnAws(database, common, namespace, cloud);
   const { certManager, prometheus, cloudNativePg, barmanCloud } = operators;
   const before = [namespace, authority, namespaces.resources, certManager, prometheus, cloudNativePg, barmanCloud];
-  const options = inCluster(placement, place, [...before, ofAws?.server ?? []].flat());
+  const options = inCluster(placement, place, [...before, operators.vitess, ofAws?.server ?? []].flat());
   const component = new ShardedDatabase(name, { ...common, ...ofAws?.args }, options);
   const connectionOf = (service: string): StoreConnection =>
     forUser(component.connectionOf(service), users.get(service));

@@ -92,9 +92,11 @@ export interface RegionModel {
   edge?: EdgeModel;
 }
 
-export interface OperatorsModel extends Pick<OperatorsArgs, "highlyAvailable" | "metrics"> {
+export interface OperatorsModel extends Pick<OperatorsArgs, "highlyAvailable" | "metrics" | "vitessSource"> {
   /** False for what the cluster has already. */
   mayInstall: (name: Operator | "istio" | "priorityClasses") => boolean;
+  /** Whether the key `vitess` itself asks for that operator, and not only the dated defaults. @default false */
+  insistsOnVitess?: boolean;
   /** Whether the region runs inside or beside another stack's, which answers for the operators. @default false */
   isGuest?: boolean;
   /** Operators beside those that the model's parts need. */

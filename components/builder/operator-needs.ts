@@ -43,6 +43,7 @@ export function operatorReason(operator: Operator, demands: Demands, isOnAws: bo
       return section("gateway", "events", "database", "cache");
     case "prometheus":
     case "cloudNativePg":
+    case "vitess":
       return forEngine;
     case "metricsServer":
       return section("gateway") ?? service(isAutoscaled, "has an autoscaler");

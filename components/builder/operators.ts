@@ -33,7 +33,7 @@ const after = (checked: OwnersChecked, options: pulumi.ComponentResourceOptions)
 
 /** Creates the priority classes, the operators that the region needs, and Istio. */
 export function buildOperators(model: RegionModel, placement: Placement, checked: OwnersChecked): RegionOperators {
-  const { mayInstall, existsEmpty, highlyAvailable, metrics } = model.operators;
+  const { mayInstall, existsEmpty, highlyAvailable, metrics, vitessSource } = model.operators;
   const { cloud, defaults } = placement.cluster;
   const priorities = buildPriorities(model, placement, checked);
   const isNeeded = (operator: Operator): boolean => needs(operator, model, cloud !== undefined);
@@ -46,6 +46,7 @@ export function buildOperators(model: RegionModel, placement: Placement, checked
       ...wanted,
       highlyAvailable,
       metrics,
+      vitessSource,
       isMonitored: wanted.prometheus || isMonitored,
       hasGatewayApi: wanted.gatewayApi || model.gateway !== undefined,
       hasArgoRollouts: isNeeded("argoRollouts"),

@@ -15,6 +15,7 @@ import { buildObservability } from "./observability";
 import { buildOperators } from "./operators";
 import { UpdateOrder } from "./order/update-order";
 import { checkOwners } from "./owners/owners";
+import { withoutOthersVitess } from "./owners/vitess";
 import type { Placement } from "./placement";
 import type { Site } from "./site";
 import { withStoreDefaults } from "./store-defaults";
@@ -66,7 +67,8 @@ export function buildRegion<Placed extends Placement & Extensions>(
   const placement = place();
   const order = new UpdateOrder(safe, history, placement, reporter);
   const { model } = order;
-  const operators = buildOperators(model, placement, checkOwners(model, placement, history.stack, reporter));
+  const installing = withoutOthersVitess(model, placement, history, reporter);
+  const operators = buildOperators(installing, placement, checkOwners(installing, placement, history.stack, reporter));
   const ofTeams = teamNamespaces(model, placement, operators.istio);
   const namespaces = buildNamespaces(model, placement, operators.istio, ofTeams);
   const site = { model, placement, operators, namespaces };

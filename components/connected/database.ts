@@ -97,7 +97,7 @@ export interface DatabaseBackups extends Omit<
  * The sharded database. A service that has it in `uses` gets an account for one keyspace, a pool that fits, the path through both
  * network policies, the CA and the variables `DATABASE_*`.
  *
- * Creates a namespace, the servers with their backups, and a job for the tables. Vitess' operator must be in the cluster already.
+ * Creates a namespace, the servers with their backups, and a job for the tables.
  *
  * @example
  * import { Database, Mesh, Service } from "omega-platform";

@@ -32,7 +32,7 @@ import { type JoinedPlatform, regionOf } from "./platform";
 export interface MeshArgs
   extends
     Pick<MeshNamespaceArgs, "labels" | "imageRegistry" | "createNamespace" | "networkPolicy">,
-    Pick<OperatorsArgs, "metrics"> {
+    Pick<OperatorsArgs, "metrics" | "vitessSource"> {
   /** The release whose defaults its components get, e.g. "0.6.0". An argument that is set wins. See docs/reference/defaults.md. @default "0.5.0" */
   defaultsVersion?: string;
   /** Namespace that is created for the services. Changing it replaces the stores, and with them their data. @default the component's name */
@@ -40,7 +40,7 @@ export interface MeshArgs
   /**
    * What the cluster has already, and the mesh must not install, e.g. `{ certManager: false }`. `{ install: false }` installs nothing, for a second
    * mesh in a cluster.
-   * @default it installs what its components need
+   * @default it installs what its components need, and Vitess' operator only from `defaultsVersion` 0.6.0
    */
   operators?: Partial<Record<Operator | "istio" | "priorityClasses" | "install", boolean>>;
   /** Versions and values of the Helm charts that it installs, by name, e.g. `istio-cni` or `cert-manager`. @default none */
@@ -282,8 +282,11 @@ function meshModel(name: string, args: MeshArgs): MeshSettings {
   const labels = aws && regionLabels(aws.environment, region);
   const observability = args.observability && { traceSamplingPercent: defaultSamplingPercent, ...args.observability };
   const isMonitored = args.isMonitored === true || observability !== undefined;
+  const defaults = defaultsOf(args.defaultsVersion);
+  const isInstalledByDefault = (key: string): boolean =>
+    choices.install !== false && (key !== "vitess" || defaults.vitessOperator);
   return {
-    defaults: defaultsOf(args.defaultsVersion),
+    defaults,
     namespace,
     labels,
     namespaceSettings: {
@@ -306,7 +309,9 @@ function meshModel(name: string, args: MeshArgs): MeshSettings {
     operators: {
       highlyAvailable,
       metrics,
-      mayInstall: (key) => choices[key] ?? choices.install ?? true,
+      vitessSource: args.vitessSource,
+      insistsOnVitess: choices.vitess,
+      mayInstall: (key) => choices[key] ?? isInstalledByDefault(key),
       // Aurora's and MSK's alerts are Prometheus' rules.
       further: isMonitored || aws !== undefined ? ["prometheus"] : [],
       existsEmpty: true,

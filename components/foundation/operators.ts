@@ -8,6 +8,8 @@ import { disposable } from "../shared/protection";
 import { byOperator, charts, type Operator, operators, referenceOf, releaseName } from "./operators/charts";
 import type { Chart, ChartDefinition } from "./operators/definition";
 import { metricsProblems, type MetricsStorage, prometheusUrl } from "./operators/monitoring";
+import { defaultVitessSource } from "./operators/vitess";
+import { vitessObjects, vitessSourceProblems } from "./operators/vitess-release";
 
 export interface OperatorsArgs {
   /** Two replicas or more, over zones, of each controller whose chart allows it. @default true */
@@ -44,6 +46,10 @@ export interface OperatorsArgs {
   cloudNativePg?: boolean;
   /** CloudNativePG's plug-in for backups, which needs cert-manager. @default false: only where such a database has backups */
   barmanCloud?: boolean;
+  /** @default false: only where there is a database on it */
+  vitess?: boolean;
+  /** Address of a mirror that has the files of Vitess' operator, each at `<address>/<tag>/deploy/<file>`. @default GitHub */
+  vitessSource?: pulumi.Input<string>;
   /** PriorityClass of the controllers, Prometheus and Alertmanager, so that services don't evict them. @default none */
   priorityClassName?: pulumi.Input<string>;
   /** Retention, volume and memory of Prometheus. @default as `MetricsStorage` says */
@@ -78,14 +84,23 @@ export class Operators extends pulumi.ComponentResource {
   readonly dragonfly: pulumi.Resource[];
   readonly cloudNativePg: pulumi.Resource[];
   readonly barmanCloud: pulumi.Resource[];
+  readonly vitess: pulumi.Resource[];
   /** Where Prometheus answers Chaos Mesh's and KEDA's queries; nobody else outside its namespace reaches it. */
   readonly prometheusUrl: string = prometheusUrl;
 
   constructor(name: string, args: OperatorsArgs, options?: pulumi.ComponentResourceOptions) {
-    const problemsOf = (given: OperatorsArgs) => ifUnwrapped(given.metrics ?? {}, metricsProblems);
+    const problemsOf = (given: OperatorsArgs) => [
+      ...ifUnwrapped(given.metrics ?? {}, metricsProblems),
+      ...ifUnwrapped(given.vitessSource ?? defaultVitessSource, vitessSourceProblems),
+    ];
     super("omega:index:Operators", name, {}, checked(`Operators "${name}"`, args, problemsOf, options));
     const { highlyAvailable = true, priorityClassName } = args;
-    const own = { ...args, ...byOperator((operator) => args[operator] ?? operators[operator].isUsual) };
+    const wanted = byOperator((operator) => args[operator] ?? operators[operator].isUsual);
+    const own = {
+      ...args,
+      ...wanted,
+      vitessObjects: wanted.vitess ? vitessObjects(this, args.vitessSource) : undefined,
+    };
     const common = { highlyAvailable, isMonitored: args.isMonitored ?? own.prometheus, priorityClassName };
     const made = new Map<string, pulumi.Resource[]>();
     const release = (chart: ChartDefinition<typeof own>): pulumi.Resource => {
@@ -115,6 +130,7 @@ export class Operators extends pulumi.ComponentResource {
     this.dragonfly = install("dragonfly");
     this.cloudNativePg = install("cloudNativePg");
     this.barmanCloud = install("barmanCloud");
+    this.vitess = install("vitess");
 
     this.registerOutputs({ prometheusUrl: this.prometheusUrl });
   }

@@ -77,6 +77,13 @@ export const datedDefaults = {
     key: "database.vitess.backups.deleteExpired",
     effect: "A new Vitess deletes its expired backups.",
   }),
+  vitessOperator: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    key: "operators.vitess",
+    effect: "The stack installs the operator of a new Vitess.",
+  }),
 };
 
 /** The value of each row in one version. */

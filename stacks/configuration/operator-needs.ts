@@ -3,6 +3,7 @@ import type { OperatorsModel } from "../../components/builder/model";
 import { operatorReason } from "../../components/builder/operator-needs";
 import { engineFacts } from "../../components/database/engines";
 import { type Operator, operators } from "../../components/foundation/operators/charts";
+import { defaultsOf } from "../../components/shared/dated-defaults";
 import { ClusterSource, type PlatformSections, Scope, type Workload } from "../schema";
 import { isDedicated } from "./isolation";
 
@@ -14,6 +15,7 @@ const isOperator = (name: string): name is OperatorName => name in definitions;
 
 type Sections = Pick<
   PlatformSections,
+  | "defaultsVersion"
   | "scope"
   | "cluster"
   | "platform"
@@ -85,15 +87,17 @@ export const isMonitored = (sections: Sections & Pick<PlatformSections, "observa
   sections.observability !== undefined || (sections.scope === Scope.Services && isNeeded("prometheus", sections));
 
 /** False for an operator that the cluster has. In a stack that joins a region, the region has them all. */
-const mayInstall = (operator: OperatorName, { platform, operators: choices }: Sections): boolean =>
-  platform === undefined && choices.install !== false && choices[operator];
+function mayInstall(operator: OperatorName, { platform, operators: choices, defaultsVersion }: Sections): boolean {
+  if (platform !== undefined || choices.install === false) return false;
+  return operator === "vitess" ? (choices.vitess ?? defaultsOf(defaultsVersion).vitessOperator) : choices[operator];
+}
 
 /** Whether the stack installs an operator: something needs it, and the cluster doesn't have it. */
 export const installs = (operator: OperatorName, sections: Sections): boolean =>
   mayInstall(operator, sections) && isNeeded(operator, sections);
 
 export function operatorsModel(sections: Sections & Pick<PlatformSections, "observability">): OperatorsModel {
-  const { highlyAvailable, metrics } = sections.operators;
+  const { highlyAvailable, metrics, vitess, vitessSource } = sections.operators;
   // Priorities hold for the whole cluster, so the pods of a stack that shares it would evict others.
   const ownsCluster = sections.scope !== Scope.Services && sections.platform === undefined;
   const further = Object.keys(operators)
@@ -102,6 +106,8 @@ export function operatorsModel(sections: Sections & Pick<PlatformSections, "obse
   return {
     highlyAvailable,
     metrics,
+    vitessSource,
+    insistsOnVitess: vitess,
     further,
     mayInstall: (name) => name === "priorityClasses" || mayInstall(name, sections),
     isGuest: sections.platform !== undefined || sections.preview === true,

@@ -1,5 +1,6 @@
 import { DatabaseEngine } from "../../components";
 import type { DatabaseShape } from "../../components/database/problems";
+import { defaultsOf } from "../../components/shared/dated-defaults";
 import type { DataLayout } from "../configuration/previous";
 import type { DatabaseSection, PlatformSections } from "../schema";
 import type { StackEngine } from "./engine";
@@ -13,7 +14,10 @@ export const vitessInStack: StackEngine = {
 };
 
 /** Also of what can't be checked without an earlier update: in a plan, and in a stack's first update. */
-export function vitessWarnings({ database }: Pick<PlatformSections, "database">, { shards }: DataLayout): string[] {
+export function vitessWarnings(
+  { database, operators, defaultsVersion }: Pick<PlatformSections, "database" | "operators" | "defaultsVersion">,
+  { shards }: DataLayout,
+): string[] {
   if (database?.engine !== DatabaseEngine.Vitess) return [];
   const steps = database.keyspaces.flatMap(({ name, reshardStep }, index) =>
     reshardStep === undefined || Object.hasOwn(shards, name)
@@ -26,7 +30,8 @@ export function vitessWarnings({ database }: Pick<PlatformSections, "database">,
   const operator =
     "database.engine: vitess needs its operator, which the stack doesn't install " +
     "(docs/components/vitess.md, What a cluster must have for Vitess)";
-  return [...(Object.keys(shards).length === 0 ? [operator] : []), ...steps];
+  const isDecided = operators.vitess !== undefined || defaultsOf(defaultsVersion).vitessOperator;
+  return isDecided || Object.keys(shards).length > 0 ? steps : [operator, ...steps];
 }
 
 /** Vitess' settings for one region. */

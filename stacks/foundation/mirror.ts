@@ -54,8 +54,6 @@ function fieldsWithImages(fields: Fields, moved: (image: string) => string, isIm
 /** Its chart comes from an OCI registry, also if its project has a repository of the older kind. */
 function releaseFrom(mirror: string, { repositoryOpts, ...props }: Fields): Fields {
   const chart = String(props.chart);
-  // The package has it.
-  if (/^\.?\//.test(chart)) return props;
   const repository = isPlain(repositoryOpts) ? `${String(repositoryOpts.repo)}/` : "";
   const address = `${repository}${chart}`.replace(/^\w+:\/\//, "");
   const images = Object.entries(chartImages[basename(address)] ?? {});
@@ -63,7 +61,8 @@ function releaseFrom(mirror: string, { repositoryOpts, ...props }: Fields): Fiel
     (all, [path, image]) => withValue(all, path.split("."), `${mirror}/${image}`),
     props.values,
   );
-  return { ...props, chart: `oci://${mirror}/${address}`, values };
+  const isInPackage = /^\.?\//.test(chart);
+  return { ...props, chart: isInPackage ? chart : `oci://${mirror}/${address}`, values };
 }
 
 function withValue(values: unknown, [key = "", ...inner]: string[], value: string): Fields {

@@ -58,7 +58,10 @@ export function buildPreviews(
         hosts,
         hasAuthentication: config.gateway?.authentication !== undefined,
       },
-      operators: neededOperators(config).map(({ name }) => name),
+      // A cluster may have Vitess' operator without any stack, so previews aren't checked for it.
+      operators: neededOperators(config)
+        .map(({ name }) => name)
+        .filter((name) => name !== "vitess"),
       ...(keepsVolumes ? { storageClassName } : {}),
     },
   };

@@ -18,7 +18,7 @@ export function previewErrors(sections: PlatformSections, { parent }: RelatedSta
   }
   const present = parent.previews?.operators;
   const missing = neededOperators(sections).filter(
-    ({ name }) => present?.includes(name) === false && sections.operators[name],
+    ({ name }) => name !== "vitess" && present?.includes(name) === false && sections.operators[name],
   );
   return [
     ...routeErrors(sections, parent),

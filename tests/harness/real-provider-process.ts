@@ -5,11 +5,13 @@ import * as grpc from "@grpc/grpc-js";
 import { ResourceProviderService } from "@pulumi/pulumi/proto/provider_grpc_pb";
 import { createStandIn } from "../../cli/rehearsal/providers/kubernetes";
 import { releaseType } from "../../cli/rehearsal/providers/kubernetes/helm";
+import { kustomizeFunction } from "../../cli/rehearsal/providers/kubernetes/vitess-release";
 import { ProviderServer } from "../../cli/rehearsal/providers/server";
 
 /**
  * Runs Pulumi's real Kubernetes provider, and passes it each call of the engine but those about Helm releases: it would download
- * their charts. These go to the stand-in.
+ * their charts, and the release of Vitess' operator. These go to the stand-in. A test that serves that release itself
+ * sets SERVES_VITESS_RELEASE.
  */
 async function main(realProvider = "", ...engineArguments: string[]): Promise<void> {
   const env = { ...process.env, KUBECONFIG: process.env.LATE_KUBECONFIG ?? process.env.KUBECONFIG };
@@ -24,10 +26,13 @@ async function main(realProvider = "", ...engineArguments: string[]): Promise<vo
   const calls = Object.entries(ResourceProviderService as unknown as Record<string, Definition>);
   for (const [name, { path, requestDeserialize }] of calls) {
     const forward: grpc.handleUnaryCall<Buffer, Buffer> = (call, callback) => {
-      const request = requestDeserialize(call.request) as { getUrn?(): string };
+      const request = requestDeserialize(call.request) as { getUrn?(): string; getTok?(): string };
       const isForRelease = request.getUrn?.().includes(`${releaseType}::`) === true;
       if (prepares.includes(name)) releases.makeUnaryRequest(path, same, same, call.request, () => undefined);
-      const receiver = isForRelease ? releases : real;
+      const isDownload = request.getTok?.() === kustomizeFunction;
+      const isForVitess = isDownload || request.getUrn?.().endsWith("-vitess-operator") === true;
+      const isServed = isForVitess && process.env.SERVES_VITESS_RELEASE === "true";
+      const receiver = (isForRelease || isDownload) && !isServed ? releases : real;
       receiver.makeUnaryRequest(path, same, same, call.request, callback);
     };
     server.register(path, forward, same, same, "unary");

@@ -1,7 +1,5 @@
 /** Holds what the real operators made against the platform's own objects. README.md says how to renew it. */
 
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import type { Situation } from "../../cli/assess/cost/charge";
 import { claimedGigabytes, podsOf, specOf } from "../../cli/assess/cost/pods";
 import { gibibytes } from "../../cli/assess/cost/sizes";
@@ -11,7 +9,6 @@ import { supportedKafkaVersions } from "../../components/events/strimzi/cluster"
 import { charts } from "../../components/foundation/operators/charts";
 import { Bulkhead, podPriority } from "../../components/mesh/bulkheads";
 import type { Plan } from "../../cli/plan/plan";
-import { projectRoot } from "../../cli/shared/paths";
 import { quantity } from "../../components/kubernetes/quantity";
 import { isMet, parseExpectation } from "../../cli/rehearsal/providers/kubernetes/jsonpath";
 import {
@@ -81,13 +78,9 @@ const selected = (namespace: string, selector: Selector) =>
 
 describe("the recordings are current", () => {
   test("each is of the operator's pinned version", () => {
-    const installation = readFileSync(
-      join(projectRoot, "components/database/vitess/operator/kustomization.yaml"),
-      "utf8",
-    );
     expect(names.map((name) => recorded[name].operator.version)).toEqual([
       charts.strimzi.version,
-      /ref=v([\d.]+)/.exec(installation)?.[1],
+      charts.vitess.version,
       charts.dragonfly.version.slice(1),
     ]);
   });

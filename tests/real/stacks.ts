@@ -54,7 +54,7 @@ function small(): Sections {
 const without = (record: Sections, keys: readonly string[]): Sections =>
   Object.fromEntries(Object.entries(record).filter(([key]) => !keys.includes(key)));
 
-/** What of dev needs an account: the edge, with tenants and flags. Or an operator that has no chart: Vitess, with entities. */
+/** What of dev needs an account: the edge, with tenants and flags. Or a bucket: Vitess, with entities. */
 const elsewhere = ["edge", "cloudflareAccountId", "tenancy", "tenants", "flags", "database", "entities", "chaos"];
 
 function dev(): Sections {

@@ -45,12 +45,13 @@ interface Conflict {
 }
 
 function conflictOf(key: InstallationKey, { name, state }: Claimant, found: Found): Conflict[] {
-  const { objects, release = "" } = installations[key];
+  const { objects, release = "", sign = "" } = installations[key];
   const owners = objects.flatMap((object) => found.objects.get(object) ?? []);
   // A killed update has left it, and `recover` takes care of that.
   if (owners.includes(name)) return [];
   const owner = owners.find((each) => each !== "") ?? "";
-  const hasOthersRelease = found.releases.includes(release) && storedRelease(state, release) === undefined;
+  const isInstalled = found.releases.includes(release) || found.objects.has(sign);
+  const hasOthersRelease = isInstalled && storedRelease(state, release) === undefined;
   // An object of its own may still have the stack's former name.
   const foreign = objects.filter((object) => found.objects.has(object) && storedObject(state, object) === undefined);
   const isCertain = hasOthersRelease || (foreign.length > 0 && owner !== "");
@@ -118,6 +119,7 @@ export function followOwners(
     reason:
       `the stack ${owner} has removed ${titlesOf(keys)} from the cluster, which this stack still needs. ` +
       "Let one stack install what is gone: take its false out of operators. " +
+      (keys.includes("vitess") ? "Set vitess to true there. " : "") +
       "Then run pulumi up --refresh in each stack of the cluster, that one first. See docs/operations/ownership.md",
   }));
   return { owners, problems };

@@ -10,7 +10,7 @@ export async function readObjects(
   cluster: ClusterAccess,
   keys: readonly InstallationKey[],
 ): Promise<Found["objects"] | undefined> {
-  const references = keys.flatMap((key) => installations[key].objects);
+  const references = keys.flatMap((key) => installations[key].objects.concat(installations[key].sign ?? []));
   if (references.length === 0) return new Map();
   const found = await cluster.get(undefined, ...references).catch(() => undefined);
   if (found === undefined) return undefined;

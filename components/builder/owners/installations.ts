@@ -5,6 +5,7 @@ import type { Chart } from "../../foundation/operators/definition";
 import { bulkheads, priorityClassName } from "../../mesh/bulkheads";
 import { rootNamespace } from "../../mesh/service-mesh";
 import { type StoredResource, type StoredState, textAt } from "../../shared/stored-state";
+import type { Placement } from "../placement";
 
 export type InstallationKey = Operator | "istio" | "priorityClasses";
 
@@ -15,6 +16,8 @@ export interface Installation {
   objects: string[];
   /** Its first Helm release, as `<namespace>/<name>`. */
   release?: string;
+  /** A cluster-wide object that shows an installation without Helm, in whichever namespace. */
+  sign?: string;
   /** The builder's part that creates it. */
   part: "operators" | "istio" | "priorities";
   /** The names that its first object and that release have in the stack, after the part's name. */
@@ -40,6 +43,7 @@ export const installations: Record<InstallationKey, Installation> = {
     children: ["namespace", "base"],
   },
   ...byOperator(ofOperator),
+  vitess: { ...ofOperator("vitess"), sign: "PriorityClass/vitess-operator-control-plane" },
   priorityClasses: {
     title: "the priority classes",
     objects: bulkheads.map((bulkhead) => `PriorityClass/${priorityClassName(bulkhead)}`),
@@ -61,6 +65,14 @@ export const storedRelease = (state: StoredState, release: string | undefined): 
   state
     .ofKind("Release")
     .find(({ outputs }) => `${textAt(outputs, "namespace")}/${textAt(outputs, "name")}` === release);
+
+/** Whether the region's last update has installed it. The stack may have another mesh, whose installations don't count. */
+export function isStored(key: InstallationKey, state: StoredState, placement: Placement): boolean {
+  const { objects, release, part, children } = installations[key];
+  const names = children.map((child) => `${placement.of(part).name}-${child}`);
+  const own = state.filter(({ name }) => names.includes(name));
+  return (storedRelease(own, release) ?? storedObject(own, objects[0] ?? "")) !== undefined;
+}
 
 /** What a region needs of its cluster. */
 export interface Needs {

@@ -18,9 +18,8 @@ import {
   type InstallationKey,
   installations,
   isInstallationKey,
+  isStored,
   type Needs,
-  storedObject,
-  storedRelease,
   switchesOff,
   titlesOf,
 } from "./installations";
@@ -92,12 +91,8 @@ function warnOfOtherMeshes(resident: Resident): void {
 /** A stack may inherit the switch that is meant for a second one, or get it by mistake. */
 function warnOfRemovals({ used, state, placement, reporter }: Resident): void {
   const problems = used.flatMap((key): ArgumentProblem[] => {
-    const { title, objects, release, part, children } = installations[key];
-    // The stack may have another mesh, which installs it.
-    const names = children.map((child) => `${placement.of(part).name}-${child}`);
-    const own = state.filter(({ name }) => names.includes(name));
-    const stored = storedRelease(own, release) ?? storedObject(own, objects[0] ?? "");
-    if (stored === undefined) return [];
+    if (!isStored(key, state, placement)) return [];
+    const { title } = installations[key];
     const reason = `this update removes ${title} from the cluster, for all stacks there. This stack owns it, and still needs it`;
     return [{ path: "operators", reason: `${reason}: to keep it, don't switch it off here` }];
   });

@@ -15,7 +15,7 @@ export const vitessDefinition: EngineDefinition<{ vitess?: VitessSettings }> = {
   facts: ({ size }) => ({
     dialect: Dialect.MySql,
     connectionBudget: vitessBudget(size),
-    operators: [...usualFacts.operators, "prometheus"],
+    operators: [...usualFacts.operators, "prometheus", "vitess"],
     // Backups are outside the cluster. The operator sets only the user of its pods, and nothing else that "restricted" requires.
     namespace: { hasData: true, reachesOutside: true, podSecurity: PodSecurity.Baseline, metricsPorts: [15_000] },
     // Jobs of backups get the label `<name>-vbsc-all-shards-<8 digits>`.

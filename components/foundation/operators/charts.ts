@@ -12,6 +12,7 @@ import { keda } from "./keda";
 import { metricsServer } from "./metrics-server";
 import { prometheus } from "./monitoring";
 import { drainCleaner, strimzi } from "./strimzi";
+import { vitess } from "./vitess";
 
 /** By the name of its argument, its output and its key in `omega:operators`. */
 export const operators = {
@@ -26,6 +27,7 @@ export const operators = {
   dragonfly,
   cloudNativePg,
   barmanCloud,
+  vitess,
 };
 export type Operator = keyof typeof operators;
 const isOperator = (name: string): name is Operator => name in operators;

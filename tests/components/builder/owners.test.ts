@@ -84,3 +84,9 @@ test("an operator whose owner was seen is missed until it is back, and one witho
   expect(followOwners(["certManager"], gone.owners, cluster("").objects)).toEqual({ owners: {}, problems: [] });
   expect(followOwners(["certManager", "metricsServer"], {}, new Map())).toEqual({ owners: {}, problems: [] });
 });
+
+test("Vitess' operator is found without Helm, in whichever namespace", () => {
+  const objects = new Map([["PriorityClass/vitess-operator-control-plane", ""]]);
+  const problem = claimProblem({ ...staging, installed: ["certManager", "vitess"] }, { objects, releases: [] });
+  expect(problem).toMatchObject({ isRefused: true, reason: expect.stringContaining("{ vitess: false }") });
+});

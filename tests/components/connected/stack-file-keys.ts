@@ -14,6 +14,7 @@ export const places: Record<string, string> = {
   imageRegistryPassword: "MeshArgs.imageRegistry",
   allowDataDeletion: "MeshArgs.protectData",
   "operators.highlyAvailable": "MeshArgs.highlyAvailable",
+  "operators.vitessSource": "MeshArgs.vitessSource",
   "operators.metrics": "MeshArgs.metrics",
   gateway: "ApiGatewayArgs",
   "gateway.certificateSecret": "ApiGatewayArgs.certificateSecretName",

@@ -334,6 +334,8 @@ export const serviceSamples = [
         dragonfly: true,
         cloudNativePg: true,
         barmanCloud: true,
+        vitess: true,
+        vitessSource: "https://files.example.com/vitess-operator",
       },
     },
   ),

@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
+import { referenceOf } from "../../../components/foundation/operators/charts";
+import { defaultVitessSource, vitess as operator } from "../../../components/foundation/operators/vitess";
 import type { BackupArgs, ShardedDatabaseArgs, VitessClusterArgs, VitessSettings } from "../../../components";
 import { databaseProblems } from "../../../components/database/problems";
 import { vitessDefaults } from "../../../components/database/vitess/settings";
@@ -105,6 +107,11 @@ test("the operator's installation has one version, the namespace that stacks adm
   };
   expect(namespace).toBe(vitessDefaults.operatorNamespace);
   expect(text).toContain(`/subjects/0/namespace, value: ${namespace} `);
-  expect(resources.at(-1)?.split("?ref=")[1]).toBe(images[0]?.newTag);
+  expect(namespace).toBe(operator.namespace);
+  const release = `${defaultVitessSource}/v${operator.version}/deploy/`;
+  expect(resources.filter((file) => !file.startsWith(release))).toEqual(["namespace.yaml"]);
+  expect(images[0]?.newTag).toBe(`v${operator.version}`);
+  const chart = readFileSync(join(referenceOf(operator), "Chart.yaml"), "utf8");
+  expect(parse(chart)).toMatchObject({ version: operator.version });
   expect(Number(/path: \/value, value: (\d+)/.exec(text)?.[1])).toBeGreaterThan(podPriority(Bulkhead.Critical));
 });

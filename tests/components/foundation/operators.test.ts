@@ -68,6 +68,7 @@ const choices = [
   "dragonfly",
   "cloudNativePg",
   "barmanCloud",
+  "vitess",
 ] as const;
 const chartsOf = {
   gatewayApi: ["gateway-api-crds"],
@@ -81,6 +82,7 @@ const chartsOf = {
   dragonfly: ["dragonfly-operator"],
   cloudNativePg: ["cloudnative-pg"],
   barmanCloud: ["plugin-barman-cloud"],
+  vitess: ["vitess-operator"],
 };
 
 const operators = Object.fromEntries(choices.map((key) => [key, true]));

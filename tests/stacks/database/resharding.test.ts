@@ -4,6 +4,7 @@ import { emptyLayout } from "../../../stacks/configuration/previous";
 import { vitessWarnings } from "../../../stacks/database/vitess";
 import { Scope } from "../../../stacks/schema";
 import { databaseSchema } from "../../../stacks/schema/database";
+import { operatorsSchema } from "../../../stacks/schema/operators";
 import { evaluate } from "../../policies/evaluate";
 import { plannedFile } from "../planned";
 
@@ -64,7 +65,7 @@ test("without an earlier update it warns of the operator, and that the order of 
     vitess,
     keyspaces: [{ name: "shop", ...step("complete") }],
   });
-  const sections = { scope: Scope.Services, database };
+  const sections = { scope: Scope.Services, database, operators: operatorsSchema.parse({}) };
   expect(vitessWarnings(sections, emptyLayout)).toEqual([
     expect.stringContaining("vitess needs its operator"),
     expect.stringContaining("keyspaces[0].reshardStep: the order of steps isn't checked"),

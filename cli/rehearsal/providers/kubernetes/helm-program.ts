@@ -6,6 +6,7 @@ import type { Operation } from "../stand-in";
 import type { Properties } from "../../../shared/properties";
 import { chartName } from "../../cluster/definitions/charts";
 import { objectAt, stringAt } from "./objects";
+import { isVitessChart } from "./vitess-release";
 
 /** Arguments of a release that are passed on to Helm, and what becomes of them. */
 const options: Record<string, (value: unknown) => string[]> = {
@@ -27,6 +28,7 @@ const options: Record<string, (value: unknown) => string[]> = {
 function chartArguments(inputs: Properties): string[] | undefined {
   const { OMEGA_HELM: helm = "", OMEGA_CHARTS_DIR: folder = "", OMEGA_RECORDED_CHART: except } = process.env;
   const chart = stringAt(inputs, "chart");
+  if (isVitessChart(chart)) return undefined;
   const own = join(folder, chartName(chart));
   if (helm === "" || chartName(chart) === except || (folder !== "" && !existsSync(own))) return undefined;
   if (folder !== "") return [own];

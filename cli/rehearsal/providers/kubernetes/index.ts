@@ -11,6 +11,7 @@ import { isNodePool, provideNodes, removeNodes } from "./node-pools";
 import { annotation, identifier, stringAt, valueAt, withMetadata } from "./objects";
 import { readiness } from "./readiness";
 import { adviceFor, checkKind, inputsNow, inputsOfImported, pathOf } from "./resources";
+import { downloadsVitess } from "./vitess-release";
 import { isAwaitSkipped, NotReadyError, waitUntilGone, waitUntilReady } from "./waits";
 import {
   InitializationError,
@@ -155,7 +156,8 @@ class KubernetesStandIn implements StandIn {
     }
   }
 
-  async invoke(token: string): Promise<Properties> {
+  async invoke(token: string, given: Properties): Promise<Properties> {
+    if (downloadsVitess(token, given)) return { result: [] };
     throw new Error(`${token} is not rehearsed: use typed resources or kubernetes:helm.sh/v3:Release`);
   }
 

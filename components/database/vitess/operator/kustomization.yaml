@@ -1,11 +1,24 @@
-# Installs the Vitess operator for all namespaces: kubectl apply --server-side -k <this folder>
-# It takes the release's own manifests, which need git, and corrects them.
+# The Vitess operator for all namespaces: the release's own manifests, with corrections. Stacks install the result.
+# Without a stack: kubectl apply --server-side -k <this folder>
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: vitess-operator
 resources:
   - namespace.yaml
-  - https://github.com/planetscale/vitess-operator//deploy?ref=v2.17.0
+  # Single files, because a remote folder needs git.
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/operator.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/role.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/role_binding.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/service_account.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/priority.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/crds/planetscale.com_etcdlockservers.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/crds/planetscale.com_vitessbackups.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/crds/planetscale.com_vitessbackupschedules.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/crds/planetscale.com_vitessbackupstorages.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/crds/planetscale.com_vitesscells.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/crds/planetscale.com_vitessclusters.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/crds/planetscale.com_vitesskeyspaces.yaml
+  - https://raw.githubusercontent.com/planetscale/vitess-operator/v2.17.0/deploy/crds/planetscale.com_vitessshards.yaml
 images:
   - { name: planetscale/vitess-operator, newName: docker.io/planetscale/vitess-operator, newTag: v2.17.0 }
 patches:
@@ -22,7 +35,7 @@ patches:
   - target: { kind: PriorityClass }
     patch: |
       - { op: replace, path: /value, value: 1000000 }
-  # It keeps the pods and Secrets of all namespaces in memory.
+  # It keeps the pods and Secrets of all namespaces in memory. The user is that of its image.
   - patch: |
       apiVersion: apps/v1
       kind: Deployment
@@ -30,8 +43,18 @@ patches:
       spec:
         template:
           spec:
+            securityContext:
+              runAsNonRoot: true
+              runAsUser: 1001
+              seccompProfile: { type: RuntimeDefault }
+            volumes: [{ name: tmp, emptyDir: { sizeLimit: 64Mi } }]
             containers:
               - name: vitess-operator
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities: { drop: [ALL] }
+                  readOnlyRootFilesystem: true
+                volumeMounts: [{ name: tmp, mountPath: /tmp }]
                 env:
                   - { name: WATCH_NAMESPACE, value: "", valueFrom: null }
                 resources:

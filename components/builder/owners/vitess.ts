@@ -1,0 +1,48 @@
+/** Databases may be older than the stack's ability to install Vitess' operator. They keep the operator that they have. */
+
+import { vitess } from "../../foundation/operators/vitess";
+import type { Reporter } from "../guards/guards";
+import type { History } from "../history/history";
+import type { OperatorsModel, RegionModel } from "../model";
+import { needs } from "../operator-needs";
+import type { Placement } from "../placement";
+import { isStored } from "./installations";
+
+/**
+ * Switches Vitess' operator off if the region's databases have another installation. The state tells that, so it needs no cluster.
+ *
+ * @throws the reporter's refusal if a database would shut out the operator that the region is told to install
+ */
+export function withoutOthersVitess(
+  model: RegionModel,
+  placement: Placement,
+  history: History,
+  reporter: Reporter,
+): RegionModel {
+  const { operators, databases } = model;
+  if (!operators.mayInstall("vitess") || !needs("vitess", model, placement.cluster.cloud !== undefined)) return model;
+  const otherNamespace = databases
+    .map(({ settings }) => settings.vitess?.operatorNamespace ?? vitess.namespace)
+    .find((namespace) => namespace !== vitess.namespace);
+  if (operators.insistsOnVitess === true) {
+    if (otherNamespace === undefined) return model;
+    const fact = `vitess: true installs the operator in ${vitess.namespace}, but the database admits it only from ${otherNamespace}`;
+    throw reporter.refusal([
+      { path: "operators", reason: `${fact}. Remove that key, or the database's vitess.operatorNamespace` },
+    ]);
+  }
+  if (otherNamespace !== undefined) return switchedOff(model);
+
+  const isRunning = databases.some((database) => history.of(database).ofKind("VitessCluster").length > 0);
+  if (!isRunning || isStored("vitess", history.stack, placement)) return model;
+  const reason =
+    `${vitess.title} stays as it is, because the database already runs on an installation that isn't this stack's. ` +
+    "Add vitess: false to keep it so, or vitess: true if the cluster no longer has it";
+  reporter.warn([{ path: "operators", reason }]);
+  return switchedOff(model);
+}
+
+function switchedOff(model: RegionModel): RegionModel {
+  const mayInstall: OperatorsModel["mayInstall"] = (name) => name !== "vitess" && model.operators.mayInstall(name);
+  return { ...model, operators: { ...model.operators, mayInstall } };
+}
