@@ -6,7 +6,7 @@ import type { History } from "../history/history";
 import type { OperatorsModel, RegionModel } from "../model";
 import { needs } from "../operator-needs";
 import type { Placement } from "../placement";
-import { isStored } from "./installations";
+import { installations, isStored, storedRelease } from "./installations";
 
 /**
  * Switches Vitess' operator off if the region's databases have another installation. The state tells that, so it needs no cluster.
@@ -33,13 +33,23 @@ export function withoutOthersVitess(
   }
   if (otherNamespace !== undefined) return switchedOff(model);
 
-  const isRunning = databases.some((database) => history.of(database).ofKind("VitessCluster").length > 0);
-  if (!isRunning || isStored("vitess", history.stack, placement)) return model;
+  const isRunning = databases.some(
+    (database) => history.of(database).outputsOf("VitessCluster", `${database.name}-cluster`) !== undefined,
+  );
+  if (!isRunning || isOwner(history, placement)) return model;
   const reason =
     `${vitess.title} stays as it is, because the database already runs on an installation that isn't this stack's. ` +
     "Add vitess: false to keep it so, or vitess: true if the cluster no longer has it";
   reporter.warn([{ path: "operators", reason }]);
   return switchedOff(model);
+}
+
+function isOwner({ stack, namespace }: History, placement: Placement): boolean {
+  // A mesh that has a database and no history of its own was renamed. Its release still has the former name.
+  const isRenamed = namespace === undefined;
+  return isRenamed
+    ? storedRelease(stack, installations.vitess.release) !== undefined
+    : isStored("vitess", stack, placement);
 }
 
 function switchedOff(model: RegionModel): RegionModel {

@@ -1,3 +1,4 @@
+import * as kubernetes from "@pulumi/kubernetes";
 import { parse } from "yaml";
 import { manifestsOf } from "../../../cli/plan/manifests";
 import { isInstalled } from "../../../cli/rehearsal/providers/kubernetes/helm-program";
@@ -73,6 +74,29 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
     [{ vitessSource: "files.example.com" }, "vitessSource: must be an HTTP or HTTPS address"],
   ])("%j is refused", async (settings, reason) => {
     await expect(update({ ...current, ...settings })).rejects.toThrow(reason);
+  });
+});
+
+describe("after an update of one mesh", () => {
+  const vitess = { zones, backups: bucket };
+
+  test("it keeps its operator under a new name", async () => {
+    const renamed = () => {
+      const mesh = new Mesh("library", { ...current, namespace: "books" }, { aliases: [{ name: "books" }] });
+      new Database("database", { mesh, keyspaces, vitess });
+    };
+    const first = await updateOf(() => program(current));
+    expect(releaseOf(await updateOf(renamed, first))).toBeDefined();
+  });
+
+  test("a mesh in another cluster gets an operator, although the first one has none", async () => {
+    const both = () => {
+      program({});
+      const mesh = new Mesh("music", current, { providers: [new kubernetes.Provider("other")] });
+      new Database("songs", { mesh, keyspaces, vitess });
+    };
+    const first = await updateOf(() => program({}));
+    expect(releaseOf(await updateOf(both, first))?.name).toBe("music-vitess-operator");
   });
 });
 
