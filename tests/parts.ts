@@ -245,8 +245,9 @@ export const longParts: Record<string, LongPart> = {
     variables: { WEEK: "rehearsed" },
   },
   releases: {
-    covers: "how a Deployment is awaited. Twenty crashing and twenty good releases go through plain `pulumi up`",
-    files: ["long/green-releases"],
+    covers:
+      "how a Deployment is awaited, or image pulls. Twenty crashing and twenty good releases go through plain `pulumi up`",
+    files: ["long/green-releases", "long/private-registry"],
     nodeTools: [...toolsOfNodes, ...builder, ownProvider],
     isSerial: true,
   },

@@ -11,12 +11,11 @@ export const otherProcessor: ImageProblem = {
   fix: "Build the image for the nodes, e.g. with build.platforms: [linux/arm64]",
 };
 
-/** A runtime names the image up to three times before the cause, and a name may have any word in it. */
-export function causeOfPull(message: string): string {
-  return message
-    .replace(/^.*(?:image|reference) "[^"]*":? ?/s, "")
-    .replace(/\S*@sha256:[0-9a-f]+: /g, "")
-    .replace(/(https?:\/\/[^/\s"]+)[^\s"]*[^\s":]/g, "$1");
+/** The end of a runtime's message, which names the image several times before the cause. */
+export function causeOfPull(image: string, message = ""): string {
+  const afterImage = message.replace(/^.*(?:image|reference) "[^"]*":? ?/s, "").replace(`${image}: `, "");
+  // Only its host is kept of a URL, which may be signed.
+  return afterImage.replace(/(https?:\/\/[^/\s"]+)\/[^\s"]*[^\s":]/g, "$1");
 }
 
 function loginFix(host: string, hasLogin: boolean): string {
@@ -32,7 +31,7 @@ function loginFix(host: string, hasLogin: boolean): string {
  */
 export function pullProblem(image: string, cause: string, hasLogin: boolean): ImageProblem {
   const host = registryHostOf(image);
-  const says = (pattern: RegExp): boolean => pattern.test(cause.replaceAll(image, ""));
+  const says = (pattern: RegExp): boolean => pattern.test(cause);
   if (says(/no match for platform|no matching manifest|no image found in/i)) return otherProcessor;
   if (says(/too ?many ?requests/i)) {
     return { summary: `${host} limits pulls`, fix: "Wait, sign in with imageRegistry, or use a mirror" };

@@ -36,7 +36,7 @@ export function imageProblemOf(
     const { image = "", state: { waiting } = {} } = unpulled;
     // Between two tries, a kubelet may have the cause only in an event.
     const failures = events.filter(({ message }) => message?.startsWith(`Failed to pull image "${image}"`));
-    const cause = causeOfPull(waiting?.message ?? "") || causeOfPull(lastWarning(pod, failures)?.message ?? "");
+    const cause = causeOfPull(image, waiting?.message) || causeOfPull(image, lastWarning(pod, failures)?.message);
     const hasLogin = (pod.spec?.imagePullSecrets ?? []).length > 0;
     return { ...pullProblem(image, cause, hasLogin), evidence: joined(waiting?.reason, image, cause) };
   }

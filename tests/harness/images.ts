@@ -100,7 +100,9 @@ export async function startRegistry(
   if (needsLogin) writeFileSync(users, `${registryLogin.username}:${passwordHash}\n`);
   const auth = needsLogin ? { htpasswd: { realm: "tests", path: users } } : undefined;
   writeFileSync(file, JSON.stringify({ version: "0.1", storage, auth, http: { addr: address } }));
-  const child = spawn(program, ["serve", file], { stdio: "ignore" });
+  // It takes each variable REGISTRY_… for a setting of its own, also that of the builder.
+  const env = { ...process.env, REGISTRY_AUTH_FILE: undefined };
+  const child = spawn(program, ["serve", file], { env, stdio: "ignore" });
   await waitFor("the registry", () => answers(address), 60);
   return { address, command: [program, "serve", file], stop: () => void child.kill() };
 }

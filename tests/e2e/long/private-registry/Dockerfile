@@ -1,0 +1,3 @@
+FROM node:24-slim
+COPY web.js /
+CMD ["node", "/web.js"]
