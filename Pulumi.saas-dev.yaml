@@ -2,6 +2,7 @@
 # A product for other companies: tenants of every tier, each kept apart as far as it pays for (docs/guides/tenants.md).
 config:
   pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
+  omega:defaultsVersion: "0.6.0"
   omega:scope: single
   omega:environment: saas-dev
   omega:namespace: workplace
@@ -46,7 +47,6 @@ config:
       tenants: { acme: on }
       rollout: [{ variant: on, percent: 10 }]
   omega:events:
-    usersWithBrokers: true
     brokers: { size: small, gibibytes: 20 }
     redrive: { image: registry.example.com/workplace/event-operator:1.0.0 }
     topics:

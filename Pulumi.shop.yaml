@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=./stacks/stack-file.schema.json
-# The services of examples/shop on all six components. docs/guides/deploy-the-shop.md deploys it, and make shop runs it on this machine.
-# Pulumi.prod.yaml inherits its services, sagas and entities, and replaces its other sections.
+# The sample shop: the services of examples/shop, with their entities and saga. Pulumi.dev.yaml and Pulumi.prod.yaml inherit them.
+# As a stack of its own it runs without a Cloudflare account: docs/guides/deploy-the-shop.md.
 config:
   pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
+  omega:defaultsVersion: "0.6.0"
   omega:scope: single
   omega:environment: shop
   omega:regions:
@@ -34,7 +35,6 @@ config:
     - { id: acme, tier: enterprise, dataRegion: us-east }
     - { id: globex, tier: pro, dataRegion: us-east }
   omega:events:
-    usersWithBrokers: true
     brokers: { size: small, gibibytes: 20 }
     topics:
       - { name: products, events: [product.*] }
@@ -49,10 +49,8 @@ config:
     gibibytes: 10
     vitess:
       zones: { us-east: [us-easta, us-eastb, us-eastc] }
-      etcdAcrossZones: true
       backups:
         buckets: { us-east: { bucket: backups.shop.example, region: us-east-1 } }
-        deleteExpired: true
     eventTables: true
     keyspaces:
       - { name: shop, shards: 2, tenantIsolation: shared-database }
@@ -60,7 +58,7 @@ config:
   omega:services:
     - name: catalog
       version: 1.0.0
-      image: registry.example.com/shop/catalog
+      image: shop/catalog
       build: { dockerfile: examples/shop/Dockerfile, args: { SERVICE: catalog } }
       capabilities: [product-management, search, recommendations]
       owns: [products, categories, reviews]
@@ -73,7 +71,7 @@ config:
         - { path: /catalog, isPublic: true }
     - name: cart
       version: 1.0.0
-      image: registry.example.com/shop/cart
+      image: shop/cart
       build: { dockerfile: examples/shop/Dockerfile, args: { SERVICE: cart } }
       capabilities: [cart-management, pricing, promotions]
       owns: [carts, promotions]
@@ -88,7 +86,7 @@ config:
         - { path: /carts }
     - name: order
       version: 2.1.0
-      image: registry.example.com/shop/order
+      image: shop/order
       build: { dockerfile: examples/shop/Dockerfile, args: { SERVICE: order } }
       capabilities: [order-processing, fulfillment-coordination]
       owns: [orders, order-items]
@@ -103,7 +101,7 @@ config:
         - { path: /orders }
     - name: payment
       version: 1.0.0
-      image: registry.example.com/shop/payment
+      image: shop/payment
       build: { dockerfile: examples/shop/Dockerfile, args: { SERVICE: payment } }
       capabilities: [payment-processing, refunds, fraud-detection]
       owns: [transactions, payment-methods]
@@ -113,7 +111,7 @@ config:
       database: { keyspace: payments }
     - name: inventory
       version: 1.0.0
-      image: registry.example.com/shop/inventory
+      image: shop/inventory
       build: { dockerfile: examples/shop/Dockerfile, args: { SERVICE: inventory } }
       capabilities: [stock-management, reservations, alerts]
       owns: [inventory, warehouses]
@@ -124,7 +122,7 @@ config:
       database: { keyspace: shop }
     - name: shipping
       version: 1.0.0
-      image: registry.example.com/shop/shipping
+      image: shop/shipping
       build: { dockerfile: examples/shop/Dockerfile, args: { SERVICE: shipping } }
       capabilities: [carrier-integration, tracking, returns]
       owns: [shipments, carriers]
@@ -134,7 +132,7 @@ config:
       database: { keyspace: shop }
     - name: account
       version: 1.0.0
-      image: registry.example.com/shop/account
+      image: shop/account
       build: { dockerfile: examples/shop/Dockerfile, args: { SERVICE: account } }
       capabilities: [registration, profiles]
       owns: [users]

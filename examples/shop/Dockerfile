@@ -1,4 +1,4 @@
-# make build STACK=shop builds it for each service, from the repository's root.
+# omega-platform build builds it for each service, from the repository's root.
 FROM node:22-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json ./

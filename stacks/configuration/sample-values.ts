@@ -2,8 +2,9 @@ import { basename } from "node:path";
 import { type FileLayer, isReplaced } from "../../stack-file/inheritance";
 import { filtered } from "../../stack-file/values";
 
-/** Reserved hosts, ids of zeros, the sample's zones and domain for Workers, and its certificates by a part of their issuer in Base64. */
-const sample = /\.example\b|\bexample\.com\b|^0{32}$|:0{12}:|^shop\.workers\.dev$|^us-east[abc]$|c2FtcGxlIGF1dGhvcml0/;
+/** Reserved hosts, ids of zeros, the sample's zones, bucket and domain for Workers, and its certificates by a part of their issuer in Base64. */
+const sample =
+  /\.example\b|\bexample\.com\b|^0{32}$|:0{12}:|^shop\.workers\.dev$|^us-east[abc]$|^dev-database-backups$|c2FtcGxlIGF1dGhvcml0/;
 
 /**
  * Warns about values that a real cluster can't work with, because they are still the sample's.

@@ -1,5 +1,4 @@
-import { readStackFile } from "../../cli/plan/stack-file";
-import { projectRoot } from "../../cli/shared/paths";
+import { fullStack } from "../stacks/full-stack";
 
 /** Of what there is more from run to run. */
 export type Dimension = "services" | "tenants";
@@ -34,7 +33,7 @@ const tenant = (index: number): Section => ({
 
 /** The configuration of a platform like dev with so many of one thing. */
 export function platformOf(dimension: Dimension, count: number): Section {
-  const { config } = readStackFile(projectRoot, "dev");
+  const { config } = fullStack();
   if (dimension === "tenants") {
     return { ...config, "omega:tenants": Array.from({ length: count }, (_, index) => tenant(index)) };
   }

@@ -23,6 +23,7 @@ import { projectRoot } from "../../cli/shared/paths";
 import { installPlugins } from "../../cli/rehearsal/providers/install";
 import { provideTools } from "../harness/tools";
 import { standaloneConfig } from "../stacks/sample";
+import { fullStackPath } from "../stacks/full-stack";
 
 export { type Outcome, run };
 
@@ -66,11 +67,11 @@ export class ProjectCopy {
    * Inside a section the keys may have another order than in the sample: `name` isn't always first.
    *
    * @param kept further sections, e.g. `events`, and operators, e.g. `certManager`
-   * @param stack whose file it is
+   * @param stack whose file it is. `dev` begins as full-stack.yaml, whose images need no build
    */
   reduce(kept: string[] = [], stack = "dev"): this {
     const path = join(this.root, `Pulumi.${stack}.yaml`);
-    const config = standaloneConfig(stack);
+    const config = stack === "dev" ? standaloneConfig(stack, fullStackPath) : standaloneConfig(stack);
     const always = ["scope", "environment", "regions"];
     const isKept = (key: string) =>
       !key.startsWith("omega:") || [...always, ...kept].includes(key.slice("omega:".length));

@@ -36,7 +36,7 @@ describe("the dev stack", () => {
   const objects = async () => (await project.json<List<Named>>("-n", "shop", "get", ours)).items;
 
   test("a wrong configuration is refused with every error, before anything exists", async () => {
-    const undo = project.edit("Pulumi.dev.yaml", replicas, "replicas: { min: 0, max: 12 }\n      port: 0");
+    const undo = project.edit("Pulumi.shop.yaml", replicas, "replicas: { min: 0, max: 12 }\n      port: 0");
     const { code, output } = await project.omega("up");
     undo();
     expect(output).toContain("services[0].replicas.min: is 0, but only events wake a service");
@@ -49,7 +49,7 @@ describe("the dev stack", () => {
   let printed = "";
 
   test("it comes up, over three zones, and says what is simulated", async () => {
-    project.edit("Pulumi.dev.yaml", "  omega:regions:", `${registry}  omega:regions:`);
+    project.edit("Pulumi.dev.yaml", "  omega:scope:", `${registry}  omega:scope:`);
     printed = await succeeded(project.omega("up"));
     watch.end();
     expect(printed).toContain("Simulated:");

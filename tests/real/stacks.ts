@@ -55,16 +55,21 @@ const without = (record: Sections, keys: readonly string[]): Sections =>
   Object.fromEntries(Object.entries(record).filter(([key]) => !keys.includes(key)));
 
 /** What of dev needs an account: the edge, with tenants and flags. Or a bucket: Vitess, with entities. */
-const elsewhere = ["edge", "cloudflareAccountId", "tenancy", "tenants", "flags", "database", "entities", "chaos"];
+const elsewhere = ["edge", "cloudflareAccountId", "tenants", "flags", "database", "entities", "chaos"];
 
 function dev(): Sections {
-  const { operators, gateway, services, ...kept } = without(sectionsOf("dev"), elsewhere) as Record<string, Sections>;
+  const inherited = { ...sectionsOf("shop"), ...sectionsOf("dev") };
+  const { operators, gateway, services, ...kept } = without(inherited, [
+    "inherits",
+    "servicePatches",
+    ...elsewhere,
+  ]) as Record<string, Sections>;
   return {
     ...kept,
     operators: { ...operators, ...onKind },
-    gateway: { ...gateway, sources: fromDocker },
+    gateway: { ...without(recordOf(gateway), ["acme"]), sources: fromDocker },
     services: Object.values(services ?? {}).map((service) => ({
-      ...without(service as Sections, ["database"]),
+      ...without(service as Sections, ["database", "build"]),
       image,
     })),
   };

@@ -3,9 +3,9 @@ import { AgenticService } from "../../components";
 import { assertSidecars } from "../../components/mesh/mesh-namespace";
 import { planProgram } from "../../cli/plan/plan";
 import { projectRoot } from "../../cli/shared/paths";
-import { readStackFile } from "../../cli/plan/stack-file";
 import { platform } from "../../stacks";
 import { quietly } from "./planned";
+import { fullStack } from "./full-stack";
 
 /** Namespaces that stay when they leave the stack, and those with an object that does. */
 async function kept(config: Record<string, unknown>) {
@@ -33,7 +33,7 @@ const volumes = [{ path: "/data", gibibytes: 1 }];
 const db = { name: "db", image, replicas: 1, volumes };
 
 test("exactly the namespaces with protected data stay, because it would go with them", async () => {
-  const { config } = readStackFile(projectRoot, "dev");
+  const { config } = fullStack();
   const { namespaces, withData } = await kept({
     ...config,
     "omega:allowDataDeletion": false,

@@ -6,7 +6,8 @@ import { configurationLines, readStackFile, stackIn, stackNames } from "../../cl
 import { projectRoot } from "../../cli/shared/paths";
 import { platform } from "../../stacks";
 import { compare } from "./engine-swaps";
-import { planned, quietly } from "./planned";
+import { planned, quietly, plannedFullStack } from "./planned";
+import { fullStackPath } from "./full-stack";
 
 jest.setTimeout(300_000);
 
@@ -20,6 +21,7 @@ class StackFiles {
   constructor() {
     folders.push(this.folder);
     for (const stack of stackNames(projectRoot)) this.write(stack, this.read(stack, projectRoot));
+    this.write("dev", readFileSync(fullStackPath, "utf8"));
     // For the module of the shop's edge.
     symlinkSync(join(projectRoot, "examples"), join(this.folder, "examples"));
   }
@@ -91,7 +93,7 @@ test.each<[kind: string, below: string, lines: string[], made: number, updated: 
   ["entity", "  omega:entities:", entity, 5, 13],
 ])("a %s is a few lines", async (_, below, lines, made, updated) => {
   const files = new StackFiles().add("dev", below, ...lines);
-  const { added, removed, changed } = compare(await planned("dev", {}, false), await files.plan("dev"));
+  const { added, removed, changed } = compare(await plannedFullStack({}, false), await files.plan("dev"));
   expect({ removed, made: added.filter(isMade).length, updated: changed.length }).toEqual({
     removed: [],
     made,

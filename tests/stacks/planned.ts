@@ -5,6 +5,7 @@ import { type Plan, planProgram } from "../../cli/plan/plan";
 import { readStackFile, type StackFile } from "../../cli/plan/stack-file";
 import { projectRoot } from "../../cli/shared/paths";
 import { platform } from "../../stacks";
+import { fullStack } from "./full-stack";
 
 // A whole stack takes seconds, and more beside other tests.
 jest.setTimeout(60_000);
@@ -13,8 +14,19 @@ jest.setTimeout(60_000);
  * A sample stack as its file and a change of it say, under mocks. It is planned once in a run of tests/run.js, whose workers share
  * a folder. Each caller gets a copy of its own.
  */
-export async function planned(stack: string, change: Record<string, unknown> = {}, isPreview = true): Promise<Plan> {
-  const { config, secrets } = readStackFile(projectRoot, stack);
+export const planned = (stack: string, change: object = {}, isPreview = true): Promise<Plan> =>
+  sharedPlan(stack, readStackFile(projectRoot, stack), change, isPreview);
+
+/** The same for full-stack.yaml. */
+export const plannedFullStack = (change: object = {}, isPreview = true): Promise<Plan> =>
+  sharedPlan("dev", fullStack(), change, isPreview);
+
+async function sharedPlan(
+  stack: string,
+  { config, secrets }: StackFile,
+  change: object,
+  isPreview: boolean,
+): Promise<Plan> {
   const file = { config: { ...config, ...change }, secrets };
   const text = await once(JSON.stringify([stack, file, isPreview]), async () => {
     const plan = await plannedFile(stack, file, isPreview);

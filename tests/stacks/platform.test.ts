@@ -1,6 +1,5 @@
-import { readStackFile } from "../../cli/plan/stack-file";
-import { projectRoot } from "../../cli/shared/paths";
-import { planned } from "./planned";
+import { planned, plannedFullStack } from "./planned";
+import { fullStack } from "./full-stack";
 
 /** Other stacks read them: one that changes its meaning needs another `outputsVersion`. */
 test.each(["dev", "prod", "prod-us-east", "saas-dev"])("the outputs of %s", async (stack) => {
@@ -16,13 +15,13 @@ function whatever(value: unknown): unknown {
 }
 
 test("an update asks for what its preview said", async () => {
-  const [preview, update] = [await planned("dev"), await planned("dev", {}, false)];
+  const [preview, update] = [await plannedFullStack(), await plannedFullStack({}, false)];
   const byUrn = ({ resources }: typeof preview) => new Map(resources.map((resource) => [resource.urn, resource]));
   expect(byUrn(update)).toEqual(new Map([...byUrn(preview)].map(([urn, resource]) => [urn, whatever(resource)])));
 });
 
 test("a service is a few lines of configuration", async () => {
-  const services = readStackFile(projectRoot, "dev").config["omega:services"] as object[];
+  const services = fullStack().config["omega:services"] as object[];
   const wishes = {
     ...services[0],
     name: "wishes",
@@ -34,8 +33,8 @@ test("a service is a few lines of configuration", async () => {
     replicas: { min: 2, max: 4 },
     database: { keyspace: "shop", connectionsPerReplica: 3 },
   };
-  const { resources: before } = await planned("dev");
-  const { resources: after } = await planned("dev", { "omega:services": [...services, wishes] });
+  const { resources: before } = await plannedFullStack();
+  const { resources: after } = await plannedFullStack({ "omega:services": [...services, wishes] });
   const added = after.filter(({ urn }) => !before.some((resource) => resource.urn === urn));
   expect(added.map(({ type }) => type.split(":").at(-1)).sort()).toEqual([
     "AgenticService",
@@ -81,7 +80,7 @@ test("a service is a few lines of configuration", async () => {
 });
 
 test("a wrong configuration throws every error at once", async () => {
-  const wrong = planned("dev", {
+  const wrong = plannedFullStack({
     "omega:scope": "galaxy",
     "omega:unknown": 1,
     "omega:services": [{ name: "catalog" }],
@@ -96,14 +95,14 @@ test("inherited sections come from the other stack's file", async () => {
 });
 
 test("without EKS a region needs no cloud", async () => {
-  const { resources } = await planned("dev");
+  const { resources } = await plannedFullStack();
   expect(resources.filter(({ type }) => type.startsWith("aws:"))).toEqual([]);
 });
 
 test("the kill switch takes away all that experiments need", async () => {
-  const chaos = readStackFile(projectRoot, "dev").config["omega:chaos"] as object;
+  const chaos = fullStack().config["omega:chaos"] as object;
   const found = async (change: Record<string, unknown>) => {
-    const { resources } = await planned("dev", change);
+    const { resources } = await plannedFullStack(change);
     const containing = (kind: string, text: string) =>
       resources
         .filter(({ props }) => props.kind === kind && JSON.stringify(props).includes(text))

@@ -80,8 +80,7 @@ async function start(folder: string, stack: string): Promise<string> {
   });
   console.log("\nNodes, and images of the services");
   console.log("Warnings about the sample's values, Cloudflare and Vitess concern only a deployment to a real cluster.");
-  // dev is the default of every command, and lacks most of the shop's entities.
-  writeProject(folder, stack === "dev" ? shopStack : stack);
+  writeProject(folder, stack);
   const { resources } = await planProgram(loadProgram(folder), shopStack, readStackFile(folder, shopStack));
   const paths = rehearsalPaths(placesOf(folder).root);
   const cluster = join(paths.controlPlanes, realCluster);

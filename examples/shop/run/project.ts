@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join, relative } from "node:path";
 import { parse, stringify } from "yaml";
-import { readStackFile } from "../../../cli/plan/stack-file";
+import { stackIn } from "../../../cli/plan/stack-file";
 import { buildPage } from "./page-build";
 import { newSigningKey, TokenIssuer } from "./tokens";
 import { writePrivateFile } from "../../../cli/shared/files";
@@ -10,7 +10,8 @@ import { ownRegistry } from "../../../cli/rehearsal/cluster/nodes/registries";
 import { packageRoot, projectRoot } from "../../../cli/shared/paths";
 import { entryPointOf } from "../../../cli/plan/entry-point";
 import { isRecord } from "../../../cli/shared/records";
-import { recordOf } from "../../../stack-file/values";
+import { recordOf, filtered, type Settings } from "../../../stack-file/values";
+import { refusal } from "../../../stack-file/stack";
 
 /** Where the services are, and what they need of the stack. */
 export const shopFolder = join(packageRoot, "examples/shop");
@@ -51,10 +52,7 @@ export function writeProject(folder: string, stack: string = shopStack): void {
   const keyFile = join(folder, signingKeyFile);
   if (!existsSync(keyFile)) writePrivateFile(keyFile, newSigningKey());
   const { jwks } = new TokenIssuer("", readFileSync(keyFile, "utf8"));
-  // It explains what is wrong with the file.
-  readStackFile(projectRoot, stack);
-  const files = [join(projectRoot, `Pulumi.${stack}.yaml`), join(shopFolder, "small.yaml")];
-  const config = files.map(configurationOf).reduce(merge) as Record<string, unknown>;
+  const config = merge(configurationOfStack(stack), configurationOf(join(shopFolder, "small.yaml"))) as Settings;
   // The Worker calls from a node. A merge would add to the list.
   config["omega:gateway"] = { ...recordOf(config["omega:gateway"]), sources: ["10.0.0.0/8"] };
   const services = (config["omega:services"] as Service[]).map((service) =>
@@ -91,6 +89,17 @@ export function writeRelease(folder: string): string {
 }
 
 const imageOf = ({ name, version }: Service): string => `${ownRegistry}/shop/${name}:${version}`;
+
+/** As one file would have it: with what the stack inherits and patches. */
+function configurationOfStack(name: string): Settings {
+  const stack = stackIn(projectRoot, name);
+  if (stack.errors.length > 0) throw refusal(stack, stack.errors);
+  const ofPulumi = filtered(recordOf(configurationOf(stack.layers[0].file)), (key) => !key.startsWith("omega:"));
+  const sections = Object.entries(stack.sections)
+    .filter(([key]) => key !== "inherits")
+    .map(([key, value]) => [`omega:${key}`, value] as const);
+  return { ...ofPulumi, ...Object.fromEntries(sections) };
+}
 
 const configurationOf = (file: string): unknown =>
   (parse(readFileSync(file, "utf8"), { merge: true }) as { config: unknown }).config;

@@ -11,17 +11,17 @@ import { unifiedDiff } from "../../../cli/assess/improve/diff";
 import { Prometheus } from "../../../cli/assess/improve/prometheus";
 import { settingsOf } from "../../../cli/assess/improve/settings";
 import { designOfPlan } from "../../../cli/assess/stack";
-import { readStackFile } from "../../../cli/plan/stack-file";
 import { valueAtPath } from "../../../cli/shared/property-path";
 import { projectRoot } from "../../../cli/shared/paths";
-import { planned } from "../../stacks/planned";
+import { plannedFullStack } from "../../stacks/planned";
+import { fullStack, fullStackPath } from "../../stacks/full-stack";
 
 const folder = mkdtempSync(join(tmpdir(), "omega-improve-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 async function settingsOfDev() {
-  const services = readStackFile(projectRoot, "dev").config["omega:services"] as unknown[];
-  return settingsOf(designOfPlan("dev", await planned("dev")), services);
+  const services = fullStack().config["omega:services"] as unknown[];
+  return settingsOf(designOfPlan("dev", await plannedFullStack()), services);
 }
 
 describe("settings", () => {
@@ -45,20 +45,20 @@ describe("settings", () => {
   });
 
   test("of replicas that memory holds up say nothing about the load", async () => {
-    const services = readStackFile(projectRoot, "dev").config["omega:services"] as { name: string }[];
+    const services = fullStack().config["omega:services"] as { name: string }[];
     const named = ["catalog", "order"];
     const change = services.map((service) =>
       named.includes(service.name) ? { ...service, autoscaling: { cpuPercent: 70, memoryPercent: 80 } } : service,
     );
     const before = (await settingsOfDev()).replicas.map(({ of }) => of);
-    const plan = await planned("dev", { "omega:services": change });
+    const plan = await plannedFullStack({ "omega:services": change });
     const { replicas } = settingsOf(designOfPlan("dev", plan), change);
     expect(before).toEqual(expect.arrayContaining(named));
     expect(replicas.map(({ of }) => of)).toEqual(before.filter((of) => !named.includes(of)));
   });
 
   test("change in the file alone, each in one line, and comments stay", async () => {
-    const text = readFileSync(join(projectRoot, "Pulumi.dev.yaml"), "utf8");
+    const text = readFileSync(fullStackPath, "utf8");
     const { calls, replicas, pools } = await settingsOfDev();
     const paths = [
       ...calls.flatMap(({ path }) => [`${path}.timeoutMilliseconds`, `${path}.retries`]),

@@ -92,7 +92,7 @@ async function follow(environment: Record<string, string>): Promise<Course> {
 
     await project.kubectl("-n", "shop", "patch", "hpa", "catalog", "--type=merge", "-p", '{"spec":{"maxReplicas":50}}');
     await run("a refresh after somebody's change", "refresh");
-    project.edit("Pulumi.dev.yaml", /version: 1\.0\.0/, "version: 1.0.1");
+    project.edit("Pulumi.shop.yaml", /version: 1\.0\.0/, "version: 1.0.1");
     project.edit(
       "components/service/objects.ts",
       '"app.kubernetes.io/name": serviceName }',
@@ -105,7 +105,7 @@ async function follow(environment: Record<string, string>): Promise<Course> {
 
     const undo = project.edit("components/service/size.ts", 'cpu: "4"', 'cpu: "64"');
     project.edit(
-      "Pulumi.dev.yaml",
+      "Pulumi.shop.yaml",
       "- name: catalog\n",
       "- name: catalog\n      size: large\n      rolloutSeconds: 5\n",
     );

@@ -84,7 +84,7 @@ interface Deployment {
 
 /** Groups of consumers with their topics, as the services are told. */
 async function subscriptions(): Promise<string[]> {
-  const listed = JSON.parse(await shop.kubectl("-n", "shop", "get", "deployments", "-o", "json")) as {
+  const listed = JSON.parse(await shop.kubectl("get", "deployments", "--all-namespaces", "-o", "json")) as {
     items: Deployment[];
   };
   return listed.items

@@ -1,5 +1,14 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { parse, stringify } from "yaml";
@@ -84,6 +93,9 @@ describe.each(starts)("%s as %s made it", (stack, release) => {
     const text = stringify({
       config: { ...(stack === "prod" ? withTwoRegions(config) : config), "omega:allowDataDeletion": false },
     });
+    // Samples inherit the shop's file.
+    const shop = "Pulumi.shop.yaml";
+    if (existsSync(join(former, shop))) copyFileSync(join(former, shop), join(project.root, shop));
     for (const tree of [former, project.root]) {
       writeFileSync(join(tree, file), text);
       for (const region of ["ap-south", "ap-north"]) {
@@ -117,4 +129,15 @@ describe.each(starts)("%s as %s made it", (stack, release) => {
     const output = await succeeded(project.update({ stack }));
     expect(output.match(/nothing changes/g)).toHaveLength(stacks.length);
   });
+
+  if (stack === "dev" && release === releases.at(-1)) {
+    test("takes today's sample files, and all that holds data stays", async () => {
+      for (const file of ["Pulumi.dev.yaml", "Pulumi.shop.yaml"]) {
+        copyFileSync(join(projectRoot, file), join(project.root, file));
+      }
+      appendFileSync(join(project.root, "Pulumi.dev.yaml"), "  omega:allowDataDeletion: false\n");
+      await succeeded(project.update({ stack }));
+      expect(data()).toEqual(expect.arrayContaining(before));
+    });
+  }
 });

@@ -46,10 +46,9 @@ export class RunningShop {
   /** Names of a service's pods. */
   async podsOf(service: string): Promise<string[]> {
     const listed = await this.kubectl(
-      "-n",
-      "shop",
       "get",
       "pods",
+      "--all-namespaces",
       "-l",
       `app.kubernetes.io/name=${service}`,
       "-o",

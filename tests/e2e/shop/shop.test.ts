@@ -6,7 +6,7 @@ import { type Browser, launch } from "puppeteer-core";
 import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { provideTools } from "../../harness/tools";
-import { Customer } from "./customer";
+import { Customer, type OrderAnswer } from "./customer";
 import { meshTests } from "./mesh";
 import { testStaticFiles } from "./releases";
 import { RunningShop } from "./running-shop";
@@ -109,6 +109,16 @@ function inPods(): void {
     const answers = await Promise.all([1, 2, 3].map(() => customer.submit(cart, id)));
     expect([...answers, await customer.submit(cart, id)].filter(({ status }) => status === 201)).toHaveLength(1);
     await customer.until(id, "dispatched");
+  });
+
+  test("one tenant's payment doesn't pay another tenant's order with the same id", async () => {
+    const { id } = await customer.order({ cup: 1 });
+    await customer.until(id, "dispatched");
+    const other = await new Customer(shop.address).signIn("globex");
+    await other.submit(await other.fill({ "espresso-machine": 1 }), id);
+    const status = async () => (await other.ask<OrderAnswer>(`/orders/${id}`)).answer.status;
+    await waitFor("the payment", async () => ["paid", "dispatched", "cancelled"].includes(await status()), 120);
+    expect(await status()).toBe("cancelled");
   });
 
   describe("its mesh", () => meshTests(shop));

@@ -1,14 +1,15 @@
 import { projectRoot } from "../../../cli/shared/paths";
-import { readStackFile } from "../../../cli/plan/stack-file";
+import { readStackFile, type StackFile } from "../../../cli/plan/stack-file";
 import { platformSchema } from "../../../stacks/schema";
 import { formatPath, validate } from "../../../stacks/validation";
 import { registryOnMsk, sampleSections } from "../sample";
+import { fullStack } from "../full-stack";
 
 type Sections = Record<string, unknown>;
 type Path = (string | number)[];
 
-function sectionsOf(stack: string): Sections {
-  const entries = Object.entries(readStackFile(projectRoot, stack).config);
+function sectionsOf({ config }: StackFile): Sections {
+  const entries = Object.entries(config);
   return Object.fromEntries(
     entries.flatMap(([key, value]) => (key.startsWith("omega:") ? [[key.slice(6), value]] : [])),
   );
@@ -19,8 +20,8 @@ const external = {
   ...{ username: "app", password: { name: "database", key: "password" } },
 };
 const samples: Sections[] = [
-  sectionsOf("dev"),
-  sectionsOf("saas-dev"),
+  sectionsOf(fullStack()),
+  sectionsOf(readStackFile(projectRoot, "saas-dev")),
   { ...sampleSections("prod-us-east"), schemaRegistry: registryOnMsk },
   {
     scope: "services",
@@ -59,7 +60,7 @@ test("a wrong word anywhere gets the list of right ones, and a missing one crash
 });
 
 test("an unknown engine is the only error of its section", () => {
-  expect(errorsWith(sectionsOf("dev"), "database.engine", "postgress").map(({ path }) => path)).toEqual([
+  expect(errorsWith(sectionsOf(fullStack()), "database.engine", "postgress").map(({ path }) => path)).toEqual([
     "database.engine",
   ]);
 });

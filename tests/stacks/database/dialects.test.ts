@@ -22,8 +22,7 @@ test("images that run on MySQL here and on PostgreSQL in production are named", 
   const [warning, ...more] = warningsOf("dev");
   expect(more).toEqual([]);
   expect(warning).toBe(
-    // dev's cart has no database.
-    "database.engine: speaks mysql here and postgresql in Pulumi.prod.yaml, so registry.example.com/shop/catalog and 5 more " +
+    "database.engine: speaks mysql here and postgresql in Pulumi.prod.yaml, so shop/catalog and 6 more " +
       "images must support both (docs/components/databases.md, One dialect everywhere)",
   );
 });

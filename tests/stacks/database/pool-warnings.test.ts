@@ -1,10 +1,9 @@
-import { readStackFile } from "../../../cli/plan/stack-file";
-import { projectRoot } from "../../../cli/shared/paths";
 import { validate } from "../../../stacks/validation";
 import { poolWarnings } from "../../../stacks/database/database";
+import { fullStack } from "../full-stack";
 
 const sections = Object.fromEntries(
-  Object.entries(readStackFile(projectRoot, "dev").config).flatMap(([key, value]) =>
+  Object.entries(fullStack().config).flatMap(([key, value]) =>
     key.startsWith("omega:") ? [[key.slice("omega:".length), value]] : [],
   ),
 );

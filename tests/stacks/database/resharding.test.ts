@@ -1,5 +1,3 @@
-import { projectRoot } from "../../../cli/shared/paths";
-import { readStackFile } from "../../../cli/plan/stack-file";
 import { emptyLayout } from "../../../stacks/configuration/previous";
 import { vitessWarnings } from "../../../stacks/database/vitess";
 import { Scope } from "../../../stacks/schema";
@@ -7,8 +5,9 @@ import { databaseSchema } from "../../../stacks/schema/database";
 import { operatorsSchema } from "../../../stacks/schema/operators";
 import { evaluate } from "../../policies/evaluate";
 import { plannedFile } from "../planned";
+import { fullStack } from "../full-stack";
 
-const { config, secrets } = readStackFile(projectRoot, "dev");
+const { config, secrets } = fullStack();
 const { vitess } = config["omega:database"] as { vitess: object };
 const column = (name: string) => ({ name, type: "identifier" });
 const orders = { name: "orders", columns: [column("id")], primaryKey: ["id"] };

@@ -4,8 +4,9 @@ import { projectRoot } from "../../../cli/shared/paths";
 import { behaviourOf, edgeWarnings } from "../../../stacks/edge/plan";
 import type { SecretKey } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";
+import { fullStack } from "../full-stack";
 
-const { config } = readStackFile(projectRoot, "dev");
+const { config } = fullStack();
 const dev = Object.fromEntries(
   Object.entries(config)
     .filter(([key]) => key.startsWith("omega:"))

@@ -5,13 +5,13 @@ import { parse } from "yaml";
 import type { EdgeSettings } from "../../../components";
 import type { Plan } from "../../../cli/plan/plan";
 import { projectRoot } from "../../../cli/shared/paths";
-import { readStackFile } from "../../../cli/plan/stack-file";
 import { moduleFileErrors } from "../../../stacks/edge/modules";
 import { evaluate } from "../../policies/evaluate";
-import { planned, plannedFile } from "../planned";
+import { planned, plannedFile, plannedFullStack } from "../planned";
 import { planTown, serviceAt, shared } from "./site";
+import { fullStack } from "../full-stack";
 
-const { config } = readStackFile(projectRoot, "dev");
+const { config } = fullStack();
 const file = "tests/e2e/edge/modules/caller.ts";
 
 test("all mistakes of modules come at once, each with its path and fix", async () => {
@@ -32,7 +32,7 @@ test("all mistakes of modules come at once, each with its path and fix", async (
     modules,
     database: { ...database, regionHosts: { mars: "a.example" } },
   };
-  const refusal = await planned("dev", { "omega:edge": edge, "omega:gateway": gateway }).then(() => "", String);
+  const refusal = await plannedFullStack({ "omega:edge": edge, "omega:gateway": gateway }).then(() => "", String);
   const lines = refusal.split("\n").map((line) => line.trim());
   expect(lines.filter((line) => /^edge\.(modules|routes|database\.)/.test(line)).sort()).toEqual([
     'edge.database.regionHosts.mars: "mars" must be one of us-east',

@@ -5,16 +5,13 @@ import { Calls } from "../../../components/builder/calls";
 import { servicesModel } from "../../../stacks/model";
 import { firstConfig } from "../first-config";
 import { validate } from "../../../stacks/validation";
-import { parse } from "yaml";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { fullStack } from "../full-stack";
 
 type Sections = Record<string, unknown>;
 
-/** The dev stack's own file, which is right, as validation gets it. */
+/** A valid stack file, as validation gets it. */
 function devSections(): Sections {
-  const file: { config: Sections } = parse(readFileSync(join(__dirname, "../../../Pulumi.dev.yaml"), "utf8"));
-  const entries = Object.entries(file.config).filter(([key]) => key.startsWith("omega:"));
+  const entries = Object.entries(fullStack().config).filter(([key]) => key.startsWith("omega:"));
   return Object.fromEntries(entries.map(([key, value]) => [key.slice("omega:".length), value]));
 }
 

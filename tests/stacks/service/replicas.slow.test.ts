@@ -1,11 +1,12 @@
-import { readStackFile } from "../../../cli/plan/stack-file";
-import { projectRoot } from "../../../cli/shared/paths";
 import { evaluate } from "../../policies/evaluate";
-import { planned } from "../planned";
+import { plannedFullStack } from "../planned";
+import { fullStack } from "../full-stack";
 
 test("services with callers, routes and stores can be stopped too", async () => {
-  const services = readStackFile(projectRoot, "dev").config["omega:services"] as { name: string }[];
-  const { resources } = await planned("dev", { "omega:services": services.map((each) => ({ ...each, replicas: 0 })) });
+  const services = fullStack().config["omega:services"] as { name: string }[];
+  const { resources } = await plannedFullStack({
+    "omega:services": services.map((each) => ({ ...each, replicas: 0 })),
+  });
   const names = resources.map(({ name }) => name);
   for (const { name } of services) expect(names).not.toContain(`${name}-deployment`);
   const withoutPrograms = resources.filter(({ name }) => !name.endsWith("-programs"));

@@ -6,11 +6,10 @@ import { workloadRows, workloadTable } from "../../../cli/operate/workload-statu
 import { argumentProblems } from "../../../components/service/argument-problems";
 import type { ScaledObjectSpec } from "../../../components/service/autoscaling";
 import type { Plan } from "../../../cli/plan/plan";
-import { projectRoot } from "../../../cli/shared/paths";
-import { readStackFile } from "../../../cli/plan/stack-file";
 import { validate } from "../../../stacks/validation";
 import { evaluate } from "../../policies/evaluate";
-import { planned, plannedFile } from "../planned";
+import { planned, plannedFile, plannedFullStack } from "../planned";
+import { fullStack } from "../full-stack";
 
 const image = `registry.example.com/shop:1.0.0@sha256:${"0".repeat(64)}`;
 const order = { name: "order", image, publishes: ["order.*"] };
@@ -46,7 +45,7 @@ describe("the stack file", () => {
 
   test("can't scale a saga's coordinator to zero", async () => {
     const change = { "omega:serviceOverrides": { order: { replicas: { min: 0, max: 4 } } } };
-    await expect(planned("dev", change)).rejects.toThrow("replicas.min: is 0, but it coordinates a saga");
+    await expect(plannedFullStack(change)).rejects.toThrow("replicas.min: is 0, but it coordinates a saga");
   });
 });
 
@@ -61,7 +60,7 @@ test("the component refuses a service that nothing would wake", () => {
 describe("a planned stack", () => {
   let plan: Plan;
   beforeAll(async () => {
-    const observability = readStackFile(projectRoot, "dev").config["omega:observability"];
+    const observability = fullStack().config["omega:observability"];
     const all = { ...sections, observability, services: [{ ...order, port: "none" }, mailer, small] };
     const config = Object.fromEntries(Object.entries(all).map(([key, value]) => [`omega:${key}`, value]));
     plan = await plannedFile("dev", { config, secrets: [] });
