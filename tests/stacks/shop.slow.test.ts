@@ -10,12 +10,11 @@ import { quietly } from "./planned";
 
 // The stack file after the steps of docs/guides/deploy-the-shop.md.
 
-const sample: Inputs = readStackFile(projectRoot, "shop").config;
-
-function filledIn(): Inputs {
-  const text = JSON.stringify(sample)
+function filledIn(stack: string): Inputs {
+  const text = JSON.stringify(readStackFile(projectRoot, stack).config)
     .replaceAll("shop.example", "acme.test")
-    .replaceAll("registry.example.com", "registry.acme.test")
+    .replaceAll("example.com", "acme.test")
+    .replaceAll("dev-database-backups", "acme-backups")
     .replaceAll("shop.workers.dev", "acme.workers.dev")
     .replaceAll("0".repeat(32), "a".repeat(32))
     .replaceAll(/us-east([abc])/g, "us-east-1$1");
@@ -26,11 +25,11 @@ function filledIn(): Inputs {
   }) as Inputs;
 }
 
-async function planOf(config: Inputs) {
+async function planOf(stack: string, config: Inputs) {
   const printed: string[] = [];
   const { resources } = await quietly(() => {
     console.warn = (text: string) => printed.push(text);
-    return planProgram(() => platform(projectRoot), "shop", { config, secrets: [] });
+    return planProgram(() => platform(projectRoot), stack, { config, secrets: [] });
   });
   const warnings = printed
     .join("\n")
@@ -40,35 +39,35 @@ async function planOf(config: Inputs) {
   return { resources, warnings, violations: evaluate(resources).map(({ message }) => message) };
 }
 
-test("the sample needs no Cloudflare, and its plan lists all that is missing", async () => {
-  const { resources, warnings, violations } = await planOf(sample);
+test("shop needs no Cloudflare, and its plan lists all that is missing", async () => {
+  const { resources, warnings, violations } = await planOf("shop", readStackFile(projectRoot, "shop").config);
   expect(violations).toEqual([]);
   expect(resources.filter(({ type }) => type.includes("cloudflare"))).toEqual([]);
   expect(warnings).toMatchInlineSnapshot(`
 [
-  "still the sample's values: database.vitess.backups.buckets.us-east.bucket, database.vitess.zones.us-east[0], database.vitess.zones.us-east[1], database.vitess.zones.us-east[2], gateway.acme.email, gateway.authentication.jwksUri, gateway.hosts[0], services[0].image, services[1].image, services[2].image, services[3].image, services[4].image, services[5].image, services[6].image",
-  "database.engine: vitess needs its operator, which the stack doesn't install (docs/components/vitess.md, What a cluster must have for Vitess)",
+  "still the sample's values: database.vitess.backups.buckets.us-east.bucket, database.vitess.zones.us-east[0], database.vitess.zones.us-east[1], database.vitess.zones.us-east[2], gateway.acme.email, gateway.authentication.jwksUri, gateway.hosts[0]",
   "database.vitess.backups.buckets.us-east: has no key, so tablets start only if their pods have a role for it: set accessKeyId and the secret databaseBackupKey",
 ]
 `);
 });
 
-test("filled in and with the edge, it has all six components, and no placeholder", async () => {
-  const config = filledIn();
-  config["omega:edge"].enabled = true;
-  config["omega:gateway"].sources = ["cloudflare"];
-  config["omega:gateway"].acme.cloudflareToken = { secretName: "cloudflare", key: "token" };
-  config["omega:acmeCloudflareToken"] = "made-up";
-  const { resources, warnings, violations } = await planOf(config);
-  expect(violations).toEqual([]);
-  expect(warnings).toMatchInlineSnapshot(`
-[
-  "database.engine: vitess needs its operator, which the stack doesn't install (docs/components/vitess.md, What a cluster must have for Vitess)",
-]
-`);
-  const six = ["EdgeWorker", "Gateway", "ServiceMesh", "EventBus", "ShardedDatabase", "RegionalCache"];
-  expect(resources.map(({ type }) => type.replace("omega:index:", ""))).toEqual(expect.arrayContaining(six));
-  expect(resources.map(({ name }) => name)).toEqual(
-    expect.arrayContaining(["database-bucket-key", "acmeCloudflareToken"]),
-  );
-});
+test.each(["dev", "shop"])(
+  "with an account's values and the edge, %s has all six components, and no warning",
+  async (stack) => {
+    const config = filledIn(stack);
+    if (stack === "shop") {
+      config["omega:edge"].enabled = true;
+      config["omega:gateway"].sources = ["cloudflare"];
+      config["omega:gateway"].acme.cloudflareToken = { secretName: "cloudflare", key: "token" };
+    }
+    config["omega:acmeCloudflareToken"] = "made-up";
+    const { resources, warnings, violations } = await planOf(stack, config);
+    expect(violations).toEqual([]);
+    expect(warnings).toEqual([]);
+    const six = ["EdgeWorker", "Gateway", "ServiceMesh", "EventBus", "ShardedDatabase", "RegionalCache"];
+    expect(resources.map(({ type }) => type.replace("omega:index:", ""))).toEqual(expect.arrayContaining(six));
+    expect(resources.map(({ name }) => name)).toEqual(
+      expect.arrayContaining(["database-bucket-key", "acmeCloudflareToken"]),
+    );
+  },
+);
