@@ -1,7 +1,8 @@
 import { poolOfClasses } from "../database/pools";
+import { coversPath } from "../edge/worker/requests";
 import { unpublishedEvents } from "../entities/entity";
 import { entityTable } from "../entities/expansion";
-import { defaultRouteTimeoutMilliseconds, type GatewayRoute } from "../gateway/routes";
+import { defaultRouteTimeoutMilliseconds, type GatewayRoute, isStream } from "../gateway/routes";
 import { filledBreaker } from "../mesh/breaker";
 import { type Bulkhead, bulkheadLimits, Protocol } from "../mesh/bulkheads";
 import { callPolicy, type CallPolicyArgs } from "../mesh/call-policy";
@@ -44,6 +45,7 @@ export function libraryConnection(service: Workload, calls: Calls): StoreConnect
     metricsPath: metricsPath(contract),
     drainSeconds: terminationDrainSeconds,
     accepts: acceptedBy(service.bulkhead, calls.callersOf(service), calls.routesTo(service)),
+    streamPaths: streamPathsOf(calls.routesTo(service)),
     calls: [...callsOf(contract, calls), ...externalCallsOf(contract)],
     entities: Object.fromEntries(entities.map((entity) => [entity.name, entityTable(entity).name])),
     unpublishedEvents: unpublished.length === 0 ? undefined : unpublished,
@@ -75,6 +77,14 @@ function acceptedBy(bulkhead: Bulkhead, callers: Caller[], routes: readonly Gate
       { ...bulkheadLimits(reaching), timeoutMilliseconds: Math.max(...timesOf(reaching)) },
     ]),
   );
+}
+
+/** The paths of streams are true, and those of other routes below them false. Undefined without streams. */
+function streamPathsOf(routes: readonly GatewayRoute[]): Record<string, boolean> | undefined {
+  const streams = routes.filter(isStream).map(({ path }) => path);
+  if (streams.length === 0) return undefined;
+  const covered = routes.map(({ path }) => path).filter((path) => streams.some((stream) => coversPath(stream, path)));
+  return Object.fromEntries(covered.sort().map((path) => [path, streams.includes(path)]));
 }
 
 const timeOf = (call: CallPolicyArgs): number => callPolicy(call).timeoutMilliseconds;

@@ -12,6 +12,9 @@ interface SqlError {
   errno?: unknown;
   sqlState?: unknown;
   sqlMessage?: unknown;
+  fatal?: unknown;
+  /** Of Node. */
+  syscall?: unknown;
   cause?: unknown;
 }
 
@@ -63,6 +66,18 @@ export function isUnavailable(error: unknown, depth = 0): boolean {
   if (isReadOnly(error) || isConflict(error) || unavailableCodes.includes(code)) return true;
   if (error instanceof SilenceError || unavailableShard.test(reasonOf(error))) return true;
   return cause !== undefined && depth < 5 && isUnavailable(cause, depth + 1);
+}
+
+/** `pg` gives these errors no code. */
+const lostClient = /^(Connection terminated|Client .* is not queryable)/;
+
+/** The connection is gone. Only for a driver's errors, because those of other sockets look the same. */
+export function isDisconnection(error: unknown): boolean {
+  const { code, fatal, syscall, severity, message } = fieldsOf(error);
+  if (fatal === true || syscall !== undefined || severity === "FATAL") return true;
+  // PostgreSQL's classes for a failed connection and a shutdown.
+  if (typeof code === "string" && /^(08|57P)/.test(code)) return true;
+  return typeof message === "string" && lostClient.test(message);
 }
 
 /** The server has answered with an error, and the connection goes on. */

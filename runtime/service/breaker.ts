@@ -1,7 +1,9 @@
 import { circuitBreaker, type CircuitBreakerPolicy, ConsecutiveBreaker, handleWhen } from "cockatiel";
 import { metricText } from "../events/metrics";
 import { AdaptiveBreaker, type Thresholds } from "./adaptive-breaker";
-import { CallerGoneError } from "./errors";
+
+/** The caller left, or had spent most of the time before it sent the call. That says nothing about the dependency. */
+export class CutShortError extends Error {}
 
 export interface Breaker {
   policy: CircuitBreakerPolicy;
@@ -12,7 +14,7 @@ export interface Breaker {
 export function breakerOf(configured: Thresholds, isAdaptive: boolean): Breaker {
   const adaptive = isAdaptive ? new AdaptiveBreaker(configured) : undefined;
   const policy = circuitBreaker(
-    handleWhen((error) => !(error instanceof CallerGoneError)),
+    handleWhen((error) => !(error instanceof CutShortError)),
     {
       halfOpenAfter: adaptive ?? 1_000 * configured.ejectionSeconds,
       breaker: adaptive ?? new ConsecutiveBreaker(configured.consecutiveFailures),

@@ -1,11 +1,11 @@
-import { AsyncResource } from "node:async_hooks";
 import { SpanKind } from "@opentelemetry/api";
-import { bulkhead, CircuitState, wrap } from "cockatiel";
+import { CircuitState } from "cockatiel";
 import { metricText } from "../events/metrics";
-import { breakerMetrics, breakerOf } from "./breaker";
+import { breakerMetrics } from "./breaker";
+import { CallTarget } from "./call-target";
 import { type Attempt, escalate, unlessAborted } from "./escalation";
 import { ServiceError } from "./errors";
-import { type InnerScope, inSpan, traceparentOf } from "./scope";
+import { type InnerScope, inSpan, noteWrite, traceparentOf } from "./scope";
 import type { CallSettings } from "./settings";
 
 export interface CallOptions extends Omit<RequestInit, "signal"> {
@@ -27,10 +27,12 @@ export const consistencyHeader = "x-omega-consistency";
  */
 export const extraMilliseconds = 100;
 
+const readingMethods = /^(GET|HEAD|OPTIONS)$/i;
+
 /** Calls of other services, within the limits that the stack declares. */
 export class ServiceCalls {
   /** By class and address. */
-  private readonly targets = new Map<string, ReturnType<typeof targetOf>>();
+  private readonly targets = new Map<string, CallTarget>();
   /** Tries of fallbacks, by their labels. */
   private readonly tries = new Map<string, { succeeded: number; failed: number }>();
 
@@ -40,7 +42,7 @@ export class ServiceCalls {
     areAdaptive = false,
   ) {
     for (const call of calls) {
-      for (const url of call.urls) this.targets.set(`${call.bulkhead} ${url}`, targetOf(call, url, areAdaptive));
+      for (const url of call.urls) this.targets.set(`${call.bulkhead} ${url}`, new CallTarget(call, url, areAdaptive));
       // Prometheus doesn't count the first value of a series.
       for (const url of [...call.urls.slice(1), undefined])
         this.tries.set(fallbackLabels(call, url), { succeeded: 0, failed: 0 });
@@ -55,7 +57,9 @@ export class ServiceCalls {
       const headers = new Headers(init.headers);
       for (const [header, value] of Object.entries(passedOn(inner, call))) headers.set(header, value);
       const attempts = [
-        ...call.urls.map((url) => (signal: AbortSignal) => this.fetch(call, url, path, { ...init, headers, signal })),
+        ...call.urls.map(
+          (url) => (signal: AbortSignal) => this.fetch(scope, call, url, path, { ...init, headers, signal }),
+        ),
         ...fallbacks,
       ].map((attempt, index) => (index === 0 ? attempt : this.counted(call, call.urls[index], attempt, scope.signal)));
       return escalate(attempts, { ...call, extraMilliseconds, name, signal: scope.signal });
@@ -113,31 +117,34 @@ export class ServiceCalls {
     };
   }
 
-  private async fetch(call: CallSettings, url: string, path: string, init: RequestInit): Promise<Response> {
+  private async fetch(
+    { request }: InnerScope,
+    call: CallSettings,
+    url: string,
+    path: string,
+    init: RequestInit & { signal: AbortSignal },
+  ): Promise<Response> {
+    const { method = "GET", signal } = init;
     const target = this.targets.get(`${call.bulkhead} ${url}`);
-    // Without this a queued call would run in the scope of the call before it.
-    const send = AsyncResource.bind(async () => {
-      const response = await fetch(new URL(path, url), init);
+    const address = new URL(path, url);
+    const send = async (): Promise<Response> => {
+      if (!readingMethods.test(method)) noteWrite({ request });
+      const response = await fetch(address, init);
       if (response.status >= 500) throw new ServiceError(502, `${new URL(url).host} answered ${response.status}`);
       // The time limit includes the whole body.
       const body = await response.arrayBuffer();
       const { status, statusText, headers } = response;
       return new Response(body.byteLength === 0 ? null : body, { status, statusText, headers });
-    });
+    };
     if (target === undefined) return send();
-    return target.policy.execute(send, init.signal ?? undefined);
+    const timeoutMilliseconds = Math.min(call.timeoutMilliseconds, request?.timeoutMilliseconds ?? Infinity);
+    return target.execute({ path: method + address.pathname, signal, timeoutMilliseconds, send });
   }
 }
 
 /** @param url undefined for the fallbacks in the service's code */
 const fallbackLabels = ({ service, bulkhead: name }: CallSettings, url: string | undefined): string =>
   `dependency="${service}",bulkhead="${name}",fallback="${url === undefined ? "code" : new URL(url).host}"`;
-
-function targetOf(call: CallSettings, url: string, isAdaptive: boolean) {
-  const breaker = breakerOf(call.breaker, isAdaptive);
-  const labels = `dependency="${call.service}",bulkhead="${call.bulkhead}",host="${new URL(url).host}"`;
-  return { breaker, labels, policy: wrap(bulkhead(call.inFlight, call.queued), breaker.policy) };
-}
 
 /** Headers by which the called service and its mesh proxy know the tenant and the request. */
 function passedOn(

@@ -2,6 +2,7 @@ import type { Socket } from "node:net";
 import type { SqlPool } from "../events";
 import { outliveConnections, socketOf, takeFrom } from "../events/drivers";
 import { orTimeout } from "../events/pause";
+import { asOutage } from "./outages";
 
 export type Closable = SqlPool & { end(): Promise<unknown> };
 
@@ -91,7 +92,9 @@ export class Connections {
   private async take(opening: Promise<Closable>): Promise<Lent> {
     const pool = await opening;
     outliveConnections(pool);
-    const connection = await takeFrom(pool);
+    const connection = await takeFrom(pool).catch((error: unknown) => {
+      throw asOutage(error);
+    });
     const socket = socketOf(connection);
     if (socket !== undefined && !this.sockets.has(socket)) {
       this.sockets.add(socket);

@@ -5,7 +5,7 @@ import { bulkhead, type IPolicy } from "cockatiel";
 import type { EventDatabase, SqlConnection, SqlPool } from "../events";
 import { Database, idleLimitOf, type Row, type Selection } from "../events/database";
 import { borrowing } from "../events/open-transaction";
-import { isReadOnly } from "../events/database-errors";
+import { isDisconnection, isReadOnly } from "../events/database-errors";
 import { CallerTimeouts, send, timeouts } from "../events/watchdog";
 import { awsPassword } from "./aws-password";
 import { type Closable, Connections } from "./connections";
@@ -13,7 +13,8 @@ import { ServiceError } from "./errors";
 import { unlessAborted } from "./escalation";
 import { missing } from "./missing";
 import { lendLimited } from "./mysql-sessions";
-import { currentScope, type InnerScope, withScope } from "./scope";
+import { asOutage, isObject, isOutage } from "./outages";
+import { currentScope, type InnerScope, noteWrite, withScope } from "./scope";
 import type { DatabaseSettings } from "./settings";
 
 /** Time for a handler's transaction to begin and to commit. */
@@ -78,6 +79,7 @@ export class ServiceDatabase {
       const attempt = async (): Promise<boolean> => {
         try {
           ended = { result: await unlessAborted(scope.signal, borrowing(lent, inScope, scope.signal)) };
+          noteWrite(scope);
           return true;
         } catch (error) {
           // The connection is closed: work may still be running on it, or it leads to a server that isn't the writer any more.
@@ -90,7 +92,7 @@ export class ServiceDatabase {
       return ended;
     };
     const outcome = await this.inClass(scope, () => this.database.connected(transact, limits));
-    if (outcome === undefined || "error" in outcome) throw outcome?.error;
+    if (outcome === undefined || "error" in outcome) throw withStatus(outcome?.error, scope);
     for (const after of committed) await after();
     return outcome.result;
   }
@@ -194,12 +196,13 @@ export class ServiceDatabase {
    *
    * @throws ServiceError with status 503 if the work needs the writer, and that is in another region
    */
-  private async inClass<Result>({ bulkhead: name }: InnerScope, work: () => Promise<Result>): Promise<Result> {
-    const share = this.classes.get(name);
+  private async inClass<Result>(scope: InnerScope, work: () => Promise<Result>): Promise<Result> {
+    const share = this.classes.get(scope.bulkhead);
     try {
       return await (share === undefined ? work() : share.execute(AsyncResource.bind(work)));
     } catch (error) {
-      if (this.failover === undefined || !isReadOnly(error)) throw error;
+      if (isDisconnection(error)) throw withStatus(asOutage(error), scope);
+      if (this.failover === undefined || !isReadOnly(error)) throw withStatus(error, scope);
       throw new ServiceError(
         503,
         `The region ${this.failover.region} only reads, and this needs the database's writer.`,
@@ -230,6 +233,13 @@ export class ServiceDatabase {
       ssl,
     });
   }
+}
+
+/** Frameworks such as Express answer errors themselves, with their `status`. */
+function withStatus(error: unknown, { request }: InnerScope): unknown {
+  const isRepeatable = isOutage(error) && request?.mayHaveWritten !== true;
+  if (isRepeatable && isObject(error) && !("status" in error)) Reflect.set(error, "status", 503);
+  return error;
 }
 
 /** Statements that find a row if the server accepts no writes. In Aurora's reading regions it does, because it forwards them. */

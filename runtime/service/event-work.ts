@@ -27,7 +27,7 @@ import { type ServiceDatabase, scopeOf } from "./database";
 import { newestVersion } from "./entities";
 import { ServiceError } from "./errors";
 import { within } from "./escalation";
-import { inSpan, type InnerScope, neverAborted, traceparentOf, withScope } from "./scope";
+import { inSpan, type InnerScope, neverAborted, traceparentOf, withScope, noteWrite } from "./scope";
 import type { ServiceSettings } from "./settings";
 import { WriterWork } from "./writer-work";
 
@@ -116,7 +116,7 @@ export class EventWork {
 
   async publish<Data extends object>(event: ServiceEvent<Data>): Promise<EventEnvelope<Data>> {
     const { database, schemas } = this.options;
-    const { tenant, user, cause, correlationId, span } = scopeOf("An event");
+    const { tenant, user, cause, correlationId, span, request } = scopeOf("An event");
     const traceparent = traceparentOf(span);
     const complete = {
       version: newestVersion(schemas, event.type),
@@ -133,6 +133,7 @@ export class EventWork {
     if (outbox !== undefined && database !== undefined) {
       return database.transaction((connection) => outbox.add(connection, complete));
     }
+    noteWrite({ request });
     const published = this.publisher.publish(complete);
     const own = cause && this.publishing.get(cause);
     own?.add(published);

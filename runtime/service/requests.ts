@@ -7,25 +7,28 @@ import type { Log } from "../events";
 import { Slots } from "../events/slots";
 import { bulkheadHeader, consistencyHeader } from "./calls";
 import { CallerGoneError, ServiceError } from "./errors";
-import { failSpan, areSpansSeen, type InnerScope, startSpan, withScopeOf, withSpan } from "./scope";
+import { isOutage } from "./outages";
+import { failSpan, areSpansSeen, type InnerScope, type RequestState, startSpan, withScopeOf, withSpan } from "./scope";
 import type { ServiceSettings } from "./settings";
 
 /** A request listener of Node, or the application of a framework. */
 export type Listener = (request: IncomingMessage, response: ServerResponse) => unknown;
 
 export interface RequestOptions {
-  settings: Pick<ServiceSettings, "name" | "bulkhead" | "accepts">;
+  settings: Pick<ServiceSettings, "name" | "bulkhead" | "accepts" | "streamPaths">;
   /** Finds the user of a request, if the service knows it. */
   userOf: ((request: IncomingMessage) => string | undefined) | undefined;
   log: Log;
 }
 
 const tooManyRequests = "Too many requests of this class.";
+/** How often the library looks whether a listener only waits for the request's body. */
+const uploadCheckMilliseconds = 250;
 const correlation = /^[\w.-]{1,128}$/;
 
 /**
  * Gives each request a scope, a place among those of its class, and a time limit. After that it gets 504, whether or not the
- * listener ever returns.
+ * listener ever returns. A request on a stream's route gets only the scope: the proxies limit those.
  */
 export function boundedListener(listener: Listener, options: RequestOptions): RequestListener {
   const classes = new Map(
@@ -34,11 +37,28 @@ export function boundedListener(listener: Listener, options: RequestOptions): Re
       { ...limits, slots: new Slots(limits.inFlight) },
     ]),
   );
+  const isStream = streamMatcher(options.settings.streamPaths);
   return (request, response) => {
     const exchange = new Exchange(request, response, options);
-    exchange.admit(listener, classes.get(exchange.caller.bulkhead) ?? unknownClass);
+    const limits = isStream(request) ? streamClass : classes.get(exchange.caller.bulkhead);
+    exchange.admit(listener, limits ?? unknownClass);
   };
 }
+
+/** Like the gateway, it takes the longest path that matches in whole segments. */
+function streamMatcher(streamPaths: ServiceSettings["streamPaths"]): (request: IncomingMessage) => boolean {
+  if (streamPaths === undefined) return () => false;
+  const routes = Object.entries(streamPaths)
+    .map(([path, isStream]) => ({ prefix: path.endsWith("/") ? path : `${path}/`, isStream }))
+    .sort((one, other) => other.prefix.length - one.prefix.length);
+  return ({ url = "" }) => {
+    const path = `${url.split("?", 1)[0]}/`;
+    return routes.find(({ prefix }) => path.startsWith(prefix))?.isStream === true;
+  };
+}
+
+const hasBody = ({ headers }: IncomingMessage): boolean =>
+  headers["transfer-encoding"] !== undefined || Number(headers["content-length"]) > 0;
 
 type RequestClass = ServiceSettings["accepts"][string] & { slots: Slots };
 
@@ -49,18 +69,23 @@ const unknownClass: RequestClass = {
   slots: new Slots(Infinity),
 };
 
+const streamClass: RequestClass = { ...unknownClass, timeoutMilliseconds: Infinity };
+
 /**
  * One request until its answer begins. The rest, such as a stream, takes no place and may last for hours. It uses callbacks, and
  * makes its scope and signal only on demand: promises, random ids and an AbortController would cost more than a small request itself.
  */
 class Exchange {
   readonly caller: Caller;
+  readonly state: RequestState = { timeoutMilliseconds: Infinity, mayHaveWritten: false };
   private madeScope: InnerScope | undefined;
   private isServed = false;
   private controller: AbortController | undefined;
   private abortion: Error | undefined;
   private timer: NodeJS.Timeout | undefined;
-  /** Gives up the timer and the place. Undefined once that is done. */
+  private uploadTimer: NodeJS.Timeout | undefined;
+  private hasLeftPlace = false;
+  /** Gives up the timers and the place. Undefined once that is done. */
   private leave: (() => void) | undefined;
 
   constructor(
@@ -93,6 +118,7 @@ class Exchange {
 
   admit(listener: Listener, { slots, queued, timeoutMilliseconds }: RequestClass): void {
     const { response, options } = this;
+    this.state.timeoutMilliseconds = timeoutMilliseconds;
     const hasSlot = slots.take();
     if (!hasSlot && slots.waiting >= queued) {
       return refuse(response, new ServiceError(503, tooManyRequests), this.scope, options.log);
@@ -101,6 +127,8 @@ class Exchange {
     const later = hasSlot ? undefined : AsyncResource.bind(() => this.serve(listener));
     this.leave = () => {
       clearTimeout(this.timer);
+      clearInterval(this.uploadTimer);
+      if (this.hasLeftPlace) return;
       if (later === undefined || !slots.cancel(later)) slots.release();
     };
     if (later === undefined) this.serve(listener);
@@ -109,12 +137,25 @@ class Exchange {
     response.on("close", () => {
       if (!response.writableFinished) this.abort(new CallerGoneError());
     });
-    if (response.headersSent) return;
+    if (response.headersSent || timeoutMilliseconds === Infinity) return;
     // The time limit includes the time in the queue.
     this.timer = setTimeout(
       () => this.abort(new ServiceError(504, `${options.settings.name} took longer than ${timeoutMilliseconds} ms.`)),
       timeoutMilliseconds,
     );
+    if (!hasBody(this.request)) return;
+    const interval = Math.min(uploadCheckMilliseconds, timeoutMilliseconds / 4);
+    this.uploadTimer = setInterval(() => this.checkUpload(slots), interval);
+  }
+
+  /** A listener that waits for a slow visitor uses neither its time nor a place. The server's `requestTimeout` ends that wait. */
+  private checkUpload(slots: Slots): void {
+    const { complete, readableLength } = this.request;
+    if (complete) return clearInterval(this.uploadTimer);
+    if (!this.isServed || readableLength > 0) return;
+    this.timer?.refresh();
+    if (!this.hasLeftPlace) slots.release();
+    this.hasLeftPlace = true;
   }
 
   private serve(listener: Listener): void {
@@ -191,7 +232,7 @@ function callerOf(request: IncomingMessage, { settings, userOf }: RequestOptions
   };
 }
 
-function scopeOf(caller: Caller, exchange: Pick<InnerScope, "signal">): InnerScope {
+function scopeOf(caller: Caller, exchange: Exchange): InnerScope {
   const { tenant, tier, chaos, consistency, user, bulkhead, correlationId = "", traceparent } = caller;
   const scope = {
     tenant,
@@ -202,6 +243,7 @@ function scopeOf(caller: Caller, exchange: Pick<InnerScope, "signal">): InnerSco
     bulkhead,
     correlationId: correlation.test(correlationId) ? correlationId : (traceparent?.split("-")[1] ?? randomUUID()),
     span: undefined,
+    request: exchange.state,
     [source]: () => exchange.signal,
   };
   return Object.defineProperty(scope, "signal", signalOnDemand) as typeof scope & Pick<InnerScope, "signal">;
@@ -211,9 +253,9 @@ function scopeOf(caller: Caller, exchange: Pick<InnerScope, "signal">): InnerSco
 const textOf = (header: string | string[] | undefined): string | undefined =>
   Array.isArray(header) ? header.join(", ") : header === "" ? undefined : header;
 
-function refuse(response: ServerResponse, error: unknown, { correlationId }: InnerScope, log: Log): void {
+function refuse(response: ServerResponse, error: unknown, { correlationId, request }: InnerScope, log: Log): void {
   if (error instanceof CallerGoneError) return;
-  const known = errorToSend(error);
+  const known = errorToSend(error, request?.mayHaveWritten === true);
   if (known.status >= 500) {
     const reason = error instanceof Error && !(error instanceof ServiceError) ? error.stack : known.message;
     log({ level: "error", message: "request failed", status: known.status, correlationId, error: reason });
@@ -236,9 +278,11 @@ function refuse(response: ServerResponse, error: unknown, { correlationId }: Inn
 }
 
 /** Only errors for the caller are sent. Others could reveal something about the service. */
-function errorToSend(error: unknown): { status: number; message: string } {
+function errorToSend(error: unknown, mayHaveWritten: boolean): { status: number; message: string } {
   if (error instanceof ServiceError) return error;
   if (error instanceof BulkheadRejectedError) return { status: 503, message: tooManyRequests };
   if (error instanceof TaskCancelledError) return { status: 504, message: "The request waited too long." };
+  // After 503 the edge and clients send the request again.
+  if (isOutage(error) && !mayHaveWritten) return { status: 503, message: "Something that the service needs is down." };
   return { status: 500, message: "The service has failed." };
 }

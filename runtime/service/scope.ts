@@ -30,9 +30,18 @@ export interface Scope {
   signal: AbortSignal;
 }
 
+/** What all scopes of one request share. */
+export interface RequestState {
+  /** Infinity for a stream. */
+  timeoutMilliseconds: number;
+  /** Whether it has sent a commit, an event or a call that writes. Sending the request again could then do that twice. */
+  mayHaveWritten: boolean;
+}
+
 /** A scope with data that only the library uses. */
 export interface InnerScope extends Scope {
   span?: Span;
+  request?: RequestState | undefined;
   /** Name of an experiment, by which the mesh recognises its requests. */
   chaos?: string;
   /** `strong` if reads must see all writes, also in the services that it calls. */
@@ -60,6 +69,11 @@ interface ScopeOwner {
 const owners = new AsyncLocalStorage<ScopeOwner>();
 
 export const currentScope = (): InnerScope | undefined => owners.getStore()?.scope;
+
+/** Call it before something is sent that can't be taken back. */
+export function noteWrite({ request }: Pick<InnerScope, "request">): void {
+  if (request !== undefined) request.mayHaveWritten = true;
+}
 
 export const withScopeOf = <Result>(owner: ScopeOwner, work: () => Result): Result => owners.run(owner, work);
 

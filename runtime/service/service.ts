@@ -14,11 +14,17 @@ import { EventWork, type ServiceEvent } from "./event-work";
 import { connectFlags, type FlagValue, type ServiceFlags } from "./flags";
 import { type Dependency, HealthMonitor, type ServiceHealth } from "./health";
 import { boundedListener, type Listener } from "./requests";
-import { type InnerScope, neverAborted, type Scope, withScope } from "./scope";
+import { currentScope, type InnerScope, neverAborted, type Scope, withScope } from "./scope";
 import { type ServiceSettings, serviceSettings, tenantsReader } from "./settings";
 import { TenantStorage } from "./storage";
 import { readStorageSettings } from "./storage-settings";
 import { startTelemetry } from "./telemetry";
+
+/** As much as the service's proxy accepts. Node's own 16 KiB would refuse requests that the gateway has passed. */
+const mostHeaderBytes = 128 * 1024;
+
+/** As long as the gateway lets a stream last. Node's own limit would end an upload after five minutes. */
+const streamUploadMilliseconds = 24 * 3_600_000;
 
 export interface ServiceOptions {
   /** Schemas of events and entities, or the folder that has them (docs/components/events.md). Required for both. */
@@ -184,7 +190,7 @@ export class Service {
     work: () => Promise<Result>,
   ): Promise<Result> {
     const own = { bulkhead: this.settings.bulkhead, correlationId: randomUUID(), signal: neverAborted };
-    return withScope({ ...own, ...scope }, work);
+    return withScope({ ...own, ...scope, request: currentScope()?.request }, work);
   }
 
   /**
@@ -351,7 +357,8 @@ export class Service {
   }
 
   private async listen(port: number, listener: RequestListener): Promise<void> {
-    const server = createServer(listener);
+    const server = createServer({ maxHeaderSize: mostHeaderBytes }, listener);
+    if (this.settings.streamPaths !== undefined) server.requestTimeout = streamUploadMilliseconds;
     this.servers.push(server);
     await new Promise<void>((resolve, reject) => {
       // Later errors, such as too many open files, fail one connection. Without a listener they would end the process.

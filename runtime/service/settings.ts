@@ -35,6 +35,8 @@ const service = z.object({
   /** Class of requests that name none. */
   bulkhead: z.string(),
   accepts: z.record(z.string(), limits),
+  /** Whether the route of each path is a stream. The longest matching path counts. Missing without streams. */
+  streamPaths: z.record(z.string(), z.boolean()).optional(),
   calls: z.array(call),
   /** Tables by entity. */
   entities: z.record(z.string(), z.string()),

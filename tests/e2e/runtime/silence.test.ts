@@ -12,9 +12,10 @@ import {
 import { Database } from "../../../runtime/events/database";
 import { envelopeOf } from "../../../runtime/events/envelope";
 import { ServiceDatabase } from "../../../runtime/service/database";
+import { boundedListener } from "../../../runtime/service/requests";
 import { withScope } from "../../../runtime/service/scope";
 import { type Loss, SilentProxy } from "../../harness/silent-proxy";
-import { scopeOf } from "../../runtime/service/fixture";
+import { patientLimits, scopeOf, Servers } from "../../runtime/service/fixture";
 import { documentedTables, type Server, serviceTables, startMySql, startPostgreSql } from "../kafka/databases";
 import { orderCreated } from "../kafka/services";
 import { poolOf } from "../kafka/store";
@@ -122,6 +123,59 @@ describe.each([
     await expect(write()).rejects.toThrow(OutageError);
     expect(await write()).toMatchObject({ changed: 1 });
     await database.stop();
+  });
+
+  /** A service whose requests run the given work. */
+  async function served() {
+    const { proxy, store } = await proxied();
+    const database = new ServiceDatabase(databaseSettings(store), () => ["acme"], 0);
+    const servers = new Servers();
+    endings.push(() => Promise.all([servers.stop(), database.stop()]));
+    const settings = { name: "order", bulkhead: "standard", accepts: { standard: patientLimits } };
+    const options = { settings, userOf: undefined, log: () => undefined };
+    const statusOf = async (work: () => Promise<unknown>): Promise<number> => {
+      const url = await servers.start(
+        boundedListener((_request, response) => work().then(() => response.end()), options),
+      );
+      return (await fetch(url, { headers: { "x-omega-tenant": "acme" } })).status;
+    };
+    const insert = (connection: SqlConnection) =>
+      database.run(connection, "INSERT INTO aggregates VALUES (?, 1)", [crypto.randomUUID()]);
+    return { proxy, database, statusOf, write: () => database.transaction(insert) };
+  }
+
+  test.concurrent("a request gets 503 if the database is lost before a commit, or is down", async () => {
+    const { proxy, database, statusOf, write } = await served();
+    void proxy.silence((request) => request.includes("INSERT"), "answer").then(() => proxy.stop());
+    expect(await statusOf(write)).toBe(503);
+    expect(await statusOf(write)).toBe(503);
+    expect(await statusOf(() => database.read("SELECT 1", []))).toBe(503);
+    // Frameworks answer errors themselves, by this field.
+    await expect(withScope(scopeOf(), write)).rejects.toMatchObject({ status: 503, code: "ECONNREFUSED" });
+  });
+
+  test.concurrent("a request gets 503 if the database is lost during a read", async () => {
+    const { proxy, database, statusOf } = await served();
+    void proxy.silence((request) => request.includes("SELECT 42"), "answer").then(() => proxy.stop());
+    expect(await statusOf(() => database.read("SELECT 42", []))).toBe(503);
+  });
+
+  test.concurrent("a request gets 500 if its commit has no answer, so that nobody repeats it", async () => {
+    const { proxy, statusOf, write } = await served();
+    void proxy.silence((request) => request.includes("COMMIT"), "answer").then(() => proxy.stop());
+    expect(await statusOf(write)).toBe(500);
+  });
+
+  test.concurrent("a request gets 500 for its own mistakes, and for an outage after its first commit", async () => {
+    const { proxy, database, statusOf, write } = await served();
+    const wrong = () => database.read("SELECT nothing FROM nowhere", []);
+    expect([await statusOf(wrong), await statusOf(() => database.transaction(wrong))]).toEqual([500, 500]);
+    const twice = async (): Promise<void> => {
+      await write();
+      proxy.stop();
+      await write();
+    };
+    expect(await statusOf(twice)).toBe(500);
   });
 
   test.each([

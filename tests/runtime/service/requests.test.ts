@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { inspect } from "node:util";
+import { OutageError } from "../../../runtime/events/outage";
 import { ServiceError } from "../../../runtime/service/errors";
 import { boundedListener, type Listener } from "../../../runtime/service/requests";
 import { currentScope, traceparentOf } from "../../../runtime/service/scope";
@@ -76,6 +77,11 @@ test.each<[string, Listener, unknown[]]>([
       throw new Error("password is wrong");
     },
     [500, "The service has failed."],
+  ],
+  [
+    "of a store that is down, also as a cause",
+    () => Promise.reject(new Error("no order", { cause: new OutageError("db.internal is down") })),
+    [503, "Something that the service needs is down."],
   ],
 ])("an error %s", async (_, listener, answer) => {
   expect(await answerOf(await start(listener))).toEqual(answer);
