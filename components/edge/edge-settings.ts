@@ -57,7 +57,7 @@ export interface EdgeBehaviour extends ModuleSources {
   regionMilliseconds?: number;
   /** Milliseconds that all regions together have for an answer. At least regionMilliseconds. From 50 to 60,000. @default 10,000 */
   deadlineMilliseconds?: number;
-  /** Failures in a row after which a region gets no more requests for this route. From 1 to 100. @default 5 */
+  /** Failures in a row after which a region is tried last for this route. From 1 to 100. @default 5 */
   consecutiveFailures?: number;
   /** Seconds until one request tries the region again. From 1 to 600. @default 30 */
   openSeconds?: number;

@@ -144,7 +144,7 @@ export interface ModuleSettings {
 }
 
 export interface BreakerSettings {
-  /** Failures in a row after which a region gets no more requests. */
+  /** Failures in a row after which a region is tried last. */
   consecutiveFailures: number;
   /** Seconds until one request tries it again. */
   openSeconds: number;

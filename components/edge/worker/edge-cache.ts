@@ -13,13 +13,9 @@ export interface CentreCache {
 /** Larger ones are only in the data centre's cache. */
 const mostBytesInMemory = 65_536;
 
-/** The default time for all regions together. */
-const mostFlightMilliseconds = 10_000;
-
 /** The edge's caches: an isolate's memory, and behind it the data centre's cache. */
 export class EdgeCache {
   private readonly memory: Memory<KeptAnswer>;
-  private readonly flights = new Map<string, { over: Promise<void>; until: number }>();
 
   constructor(
     private readonly settings: EdgeCacheSettings,
@@ -34,7 +30,7 @@ export class EdgeCache {
   }
 
   async find(key: string): Promise<KeptAnswer | undefined> {
-    const entry = await this.centre.match(key);
+    const entry = await this.centre.match(key).catch(() => undefined);
     const kept = entry && answerOf(entry);
     if (kept === undefined) {
       await entry?.body?.cancel();
@@ -45,29 +41,6 @@ export class EdgeCache {
     const whole = { ...kept, body: await entry.arrayBuffer() };
     this.remember(key, whole);
     return whole;
-  }
-
-  /**
-   * The running fetch of an answer, for other requests to wait for. It ends when the answer is cached, or can't be. The runtime
-   * may end a request silently, so nobody waits longer than a region may take.
-   */
-  flightOf(key: string): Promise<void> | undefined {
-    const flight = this.flights.get(key);
-    return flight === undefined || flight.until <= Date.now() ? undefined : flight.over;
-  }
-
-  /** Starts a fetch. Others wait until the returned function is called. */
-  begin(key: string): () => void {
-    let end = () => {};
-    const flight = {
-      over: new Promise<void>((resolve) => (end = resolve)),
-      until: Date.now() + mostFlightMilliseconds,
-    };
-    this.flights.set(key, flight);
-    return () => {
-      if (this.flights.get(key) === flight) this.flights.delete(key);
-      end();
-    };
   }
 
   /**

@@ -7,6 +7,7 @@ import type { Bindings, EdgeRoute, EdgeSettings, Invocation, LiveSettings, Modul
 import { Breaker } from "./breaker";
 import { CachedBucket } from "./cached-bucket";
 import { type CentreCache, EdgeCache } from "./edge-cache";
+import { Flights, Landing } from "./flights";
 import { lifetimeOf, namesIn } from "./freshness";
 import { LimitKeeper } from "./limiter";
 import { LiveSettingsReader } from "./live-settings";
@@ -40,6 +41,7 @@ export class Edge {
   private readonly tenants: Tenants;
   private readonly cache: EdgeCache;
   private readonly breaker: Breaker;
+  private readonly flights = new Flights();
   private readonly limits = new LimitKeeper();
   private readonly flags = new Lookup<FlagSet>(10, 1);
   private readonly generations = new Lookup<number>(5, 1);
@@ -203,14 +205,16 @@ export class Edge {
     const now = Date.now();
     if (found !== undefined && now < found.times.staleUntil) {
       telemetry.cache = now < found.times.freshUntil ? (remembered === undefined ? "centre" : "memory") : "stale";
-      if (telemetry.cache === "stale" && this.cache.flightOf(key) === undefined) {
+      if (telemetry.cache === "stale" && !this.flights.has(key)) {
         invocation.waitUntil(this.fetchShared(exchange, key, found).then((fetched) => fetched?.body?.cancel()));
       }
       return answerFrom(found, request, now);
     }
-    const flight = this.cache.flightOf(key);
+    const flight = this.flights.join(key);
+    let sharesFailure = false;
     if (flight !== undefined) {
-      await Promise.race([flight, passed(this.settings.timeouts.regionMilliseconds)]);
+      // After a quick failure there is time for another try.
+      sharesFailure = (await flight) === Landing.Failed && Date.now() - now > this.settings.timeouts.regionMilliseconds;
       found = underRelease(this.cache.remembered(key, Date.now()) ?? (await this.cache.find(key)), running);
       if (found !== undefined && Date.now() < found.times.freshUntil) {
         telemetry.cache = "memory";
@@ -218,7 +222,11 @@ export class Edge {
       }
     }
     telemetry.cache = "miss";
-    const fetched = await this.fetchShared(exchange, key, found);
+    exchange.hasFallback = found !== undefined && Date.now() < found.times.errorUntil;
+    const fetching = sharesFailure ? undefined : this.fetchShared(exchange, key, found);
+    // Others wait for it, also if this visitor leaves.
+    if (fetching !== undefined) invocation.waitUntil(fetching.catch(() => undefined));
+    const fetched = await fetching;
     // RFC 5861, 4: an expired answer stands in for 500 too. No other region is asked, because it runs the same code.
     const hasFailed = fetched === undefined || [500, 502, 503, 504].includes(fetched.status);
     if (!hasFailed || found === undefined || Date.now() >= found.times.errorUntil) return fetched ?? exhausted();
@@ -248,9 +256,12 @@ export class Edge {
     key: string,
     older: KeptAnswer | undefined,
   ): Promise<Response | undefined> {
-    const { request, route, invocation } = exchange;
+    const { request, route, module, invocation } = exchange;
+    const { regionMilliseconds } = this.settings.timeouts;
+    const deadline = module?.timeoutMilliseconds ?? timeoutsOf(this.settings, route).deadlineMilliseconds;
     // A HEAD request has no body to cache, so nobody waits for it.
-    const end = request.method === "HEAD" ? undefined : this.cache.begin(key);
+    const end = request.method === "HEAD" ? undefined : this.flights.begin(key, deadline + regionMilliseconds);
+    let landing = Landing.Failed;
     let stored: Promise<void> | undefined;
     try {
       const response = await this.ask(exchange, null, true);
@@ -259,11 +270,15 @@ export class Edge {
       const now = Date.now();
       const lifetime = lifetimeOf(response, this.settings.cache, route, now);
       const times = lifetime && withRelease(timesOf(lifetime, now), exchange.running, now);
+      const isFresh = times !== undefined && now < times.freshUntil;
+      landing = isFresh || isTemporary(status) ? Landing.Answered : Landing.Uncacheable;
       const headers = readerHeaders(response.headers);
       if (times !== undefined) setLifetime(headers, times, now);
       if (times !== undefined && end !== undefined) {
-        const kept = this.cache.keep(key, response, times, exchange.module && request.signal);
-        ({ stored } = kept);
+        const kept = this.cache.keep(key, response, times, module && request.signal);
+        invocation.waitUntil(kept.stored);
+        // A module's answer is stored at this visitor's pace, which must not hold up the others.
+        stored = module === undefined ? kept.stored : Promise.race([kept.stored, passed(regionMilliseconds)]);
         return answerTo(request, status, headers, kept.body);
       }
       // RFC 9111, 4.3.3: the service has withdrawn the older answer, so it must not come back in an outage.
@@ -271,8 +286,8 @@ export class Edge {
       if (isWithdrawn && !isTemporary(status)) await this.cache.drop(key);
       return answerTo(request, status, headers, response.body);
     } finally {
-      if (stored === undefined) end?.();
-      else invocation.waitUntil(stored.finally(end));
+      if (stored === undefined) end?.(landing);
+      else invocation.waitUntil(stored.finally(() => end?.(landing)));
     }
   }
 
@@ -286,8 +301,11 @@ export class Edge {
     }
     const length = Number(request.headers.get("content-length") ?? Infinity);
     // Small bodies are read whole, as they may be sent to a second region; the others stream to one region only.
-    const isSmall = request.body !== null && mayRepeat(exchange) && length <= mostQueuedBytes;
-    const body = isSmall ? await request.arrayBuffer() : request.body;
+    const isSmall = request.body !== null && length <= mostQueuedBytes;
+    const body = isSmall ? await request.arrayBuffer().catch(() => undefined) : request.body;
+    if (body === undefined) return problem(400, "incomplete-body", "The request's body broke off.");
+    const canQueue = isWrite && route?.queuesWrites === true && request.headers.has("idempotency-key");
+    exchange.hasFallback = canQueue && !(body instanceof ReadableStream);
     const response = await this.ask(exchange, body, false);
     if (response !== undefined) {
       if (isWrite && response.status < 400 && route?.cached === true) await this.invalidate(exchange);
@@ -297,7 +315,6 @@ export class Edge {
       if (isWrite) await this.ownWrites?.remember(request, read.host, answer);
       return answer;
     }
-    const canQueue = isWrite && route?.queuesWrites === true && request.headers.has("idempotency-key");
     if (!canQueue || body instanceof ReadableStream) return exhausted();
     const headers = this.headersFor(exchange, false);
     const live = await this.live.read(exchange.invocation);
@@ -329,6 +346,7 @@ export class Edge {
       body,
       circuit: route?.path ?? "",
       isWrite,
+      hasFallback: exchange.hasFallback,
       writer,
     };
     const timeouts = timeoutsOf(this.settings, route);
@@ -442,6 +460,7 @@ interface Exchange {
   copies?: string;
   /** With `purgeOnDeploy`, for a shared answer. */
   running?: Running;
+  hasFallback?: RegionalRequest["hasFallback"];
 }
 
 /**

@@ -1,5 +1,6 @@
 import { versionHeader } from "../../gateway/headers";
 import type { MessageQueue } from "./bindings";
+import { problem } from "./problems";
 
 /** A write that no region accepted. Messages are JSON, so its body is in base64. */
 export interface QueuedWrite {
@@ -54,7 +55,12 @@ export async function queueWrite(
     body: encodeBase64(write.body),
     receivedAt: Date.now(),
   };
-  await queue.send(message, { delaySeconds: retryDelaySeconds(1) });
+  try {
+    await queue.send(message, { delaySeconds: retryDelaySeconds(1) });
+  } catch (error) {
+    console.error(JSON.stringify({ error: String(error) }));
+    return problem(503, "queue-unavailable", "Neither a region nor the queue took the write.", { "Retry-After": "10" });
+  }
   const status = { status: "queued", idempotencyKey: headers.get("idempotency-key") };
   return Response.json(status, { status: 202, headers: { "Cache-Control": "no-store" } });
 }

@@ -111,21 +111,21 @@ describe("an isolate", () => {
 
 test("a breaker opens after failures in a row, lets one try, and closes when that succeeds", () => {
   const breaker = new Breaker({ consecutiveFailures: 3, openSeconds: 30 });
-  const fail = (now: number) => breaker.failed("eu-west", now);
+  const fail = (now: number) => breaker.failed("eu-west", { path: "/", isSilent: false }, now);
   fail(0);
   fail(1);
   breaker.succeeded("eu-west");
   [2, 3].forEach(fail);
-  expect(breaker.admits("eu-west", 4)).toBe(true);
+  expect(breaker.admits("eu-west", "/", 4)).toBe(true);
   fail(4);
-  expect(breaker.admits("eu-west", 30_003)).toBe(false);
-  expect(breaker.admits("us-east", 5)).toBe(true);
-  expect([30_004, 30_005].map((now) => breaker.admits("eu-west", now))).toEqual([true, false]);
+  expect(breaker.admits("eu-west", "/", 30_003)).toBe(false);
+  expect(breaker.admits("us-east", "/", 5)).toBe(true);
+  expect([30_004, 30_005].map((now) => breaker.admits("eu-west", "/", now))).toEqual([true, false]);
   fail(30_006);
-  expect(breaker.admits("eu-west", 60_005)).toBe(false);
-  expect(breaker.admits("eu-west", 60_006)).toBe(true);
+  expect(breaker.admits("eu-west", "/", 60_005)).toBe(false);
+  expect(breaker.admits("eu-west", "/", 60_006)).toBe(true);
   breaker.succeeded("eu-west");
-  expect([60_007, 60_008].map((now) => breaker.admits("eu-west", now))).toEqual([true, true]);
+  expect([60_007, 60_008].map((now) => breaker.admits("eu-west", "/", now))).toEqual([true, true]);
 });
 
 test("a memory has its bound, and what was used least recently goes first", () => {

@@ -41,7 +41,7 @@ test.each([4500, 9900])(
   async (after) => {
     const breaker = newBreaker();
     expect(await ask([{ after }], breaker)).toMatchObject({ region: "us-east", failed: [] });
-    expect(regions.filter(({ name }) => breaker.isOpen(`${name} /`, Date.now()))).toEqual([]);
+    expect(regions.filter(({ name }) => !breaker.admits(`${name} /`, "/", Date.now()))).toEqual([]);
   },
 );
 
