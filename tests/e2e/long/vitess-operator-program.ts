@@ -6,7 +6,7 @@ import { Database, Mesh, type MeshArgs } from "../../../components";
 // No operator answers, so the update must not wait for the database.
 pulumi.runtime.registerStackTransformation(({ type, props, opts }) => {
   if (!type.endsWith(":VitessCluster")) return undefined;
-  const metadata = pulumi.output(props.metadata).apply((known) => ({ ...known, annotations: {} }));
+  const metadata = pulumi.output(props.metadata).apply((known) => ({ ...known, annotations: undefined }));
   return { props: { ...props, metadata }, opts };
 });
 
