@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, readFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { provideBuilder } from "../../../cli/rehearsal/builder/programs";
@@ -59,6 +59,7 @@ function onNode(): void {
     const folder = join(project.root, "..");
     registry = await startRegistry(folder, { needsLogin: true });
     project.variables.REGISTRY_AUTH_FILE = join(folder, "logins.json");
+    writeFileSync(project.variables.REGISTRY_AUTH_FILE, "{}");
     await project.prepare();
     await project.type(`node "$omega/bin/omega-platform.js" init`);
     await project.install();
