@@ -1,6 +1,6 @@
 import type { Sketch } from "../../components/builder/front-ends";
 import { EditedProject } from "../edits/edited-project";
-import { run, succeeded } from "../support";
+import { succeeded } from "../support";
 
 // Real: Pulumi's CLI and engine, and the API server. Pods and operators are simulated.
 
@@ -26,11 +26,8 @@ afterAll(() => project.remove());
 test("a released stack that raises its version keeps its stores, users, passwords and backups", async () => {
   const before = [await stores(), await etcdAffinity(), await passwords()];
   expect(before).not.toContain("");
-  project.write(released);
-  const script = [await project.exports(), "pulumi config set --stack dev omega:defaultsVersion 0.6.0"].join("\n");
-  await succeeded(run("bash", ["-c", script], { cwd: project.root, env: project.environment() }));
 
-  const output = await succeeded(project.update());
+  const output = await succeeded(project.apply(raised));
 
   expect([await stores(), await etcdAffinity(), await passwords()]).toEqual(before);
   expect(await listed("cronjobs", "metadata.name")).not.toContain("prune-backups");
