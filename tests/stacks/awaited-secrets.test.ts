@@ -1,5 +1,5 @@
 import { awaitedSecrets } from "../../cli/plan/awaited-secrets";
-import { planned, plannedFile } from "./planned";
+import { planned, plannedFile, plannedFullStack } from "./planned";
 import { registryOnMsk } from "./sample";
 
 const resource = (kind: string, name: string, spec = {}) => ({
@@ -36,7 +36,7 @@ test("a production region names the Secrets that somebody must make first", asyn
 });
 
 test("a stack that makes all of its Secrets names none", async () => {
-  expect(awaitedSecrets((await planned("dev", {}, false)).resources)).toEqual([]);
+  expect(awaitedSecrets((await plannedFullStack({}, false)).resources)).toEqual([]);
 });
 
 test.each<[string, Record<string, unknown>, string[]]>([

@@ -3,11 +3,12 @@ import type { PlannedResource } from "../../cli/plan/plan";
 import { planned } from "./planned";
 
 const mirror = "registry.example.com/mirror";
+const cartImage = "registry.example.com/shop/cart:1.0.0";
 
 let resources: PlannedResource[];
 
 beforeAll(async () => {
-  const plan = await planned("dev", { "omega:mirror": mirror });
+  const plan = await planned("dev", { "omega:mirror": mirror, "omega:images": { "shop/cart": cartImage } });
   resources = plan.resources.filter(({ type }) => type.startsWith("kubernetes:"));
 });
 
@@ -39,7 +40,7 @@ test("charts of a repository come from the registry too", () => {
 test("images that the stack file names stay as they are", () => {
   const cart = resources.find(({ type, name }) => type.endsWith(":Deployment") && name === "cart-deployment");
   expect(cart?.props).toMatchObject({
-    spec: { template: { spec: { containers: [{ image: "registry.example.com/shop/cart:1.0.0" }] } } },
+    spec: { template: { spec: { containers: [{ image: cartImage }] } } },
   });
 });
 

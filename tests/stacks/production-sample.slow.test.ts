@@ -22,8 +22,13 @@ test("production takes only services, sagas and entities from the small shop", (
   const shop = sampleSections("shop");
   const production = sampleSections("prod-eu-west");
   const isShared = (key: string): boolean => isDeepStrictEqual(shop[key], production[key]);
-  // Both have the same placeholder for the account.
-  expect(Object.keys(shop).filter(isShared).sort()).toEqual(["cloudflareAccountId", "entities", "sagas"]);
+  // Both have the same placeholder for the account, and the same defaults.
+  expect(Object.keys(shop).filter(isShared).sort()).toEqual([
+    "cloudflareAccountId",
+    "defaultsVersion",
+    "entities",
+    "sagas",
+  ]);
 });
 
 test("a region has production's patches: canaries, near reads and a dedicated payment", () => {

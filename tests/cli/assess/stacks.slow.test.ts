@@ -28,6 +28,7 @@ test("what dev's services need, what sees their loss and what is tried on them i
   expect(nodes.find(({ id }) => id === "service cart")?.needs).toEqual([
     "service catalog",
     "store cache",
+    "store database",
     "store omega",
   ]);
   expect(loss("service catalog")).toMatchObject({ share: 0.75, isExperiment: true, isHeard: false });

@@ -7,7 +7,7 @@ import type { Plan } from "../../../cli/plan/plan";
 import { projectRoot } from "../../../cli/shared/paths";
 import { moduleFileErrors } from "../../../stacks/edge/modules";
 import { evaluate } from "../../policies/evaluate";
-import { planned, plannedFile, plannedFullStack } from "../planned";
+import { plannedFile, plannedFullStack } from "../planned";
 import { planTown, serviceAt, shared } from "./site";
 import { fullStack } from "../full-stack";
 

@@ -36,6 +36,8 @@ export function townWith(edge: object, services: object[], teamRoute: object = {
   const { config } = readStackFile(join(projectRoot, "examples/teams"), "town");
   return {
     ...config,
+    // It is planned beside the sample dev, which has the same environment.
+    "omega:strictNames": false,
     "omega:cloudflareAccountId": "0".repeat(32),
     "omega:regions": [{ name: "east", location: { latitude: 39, longitude: -77 } }],
     "omega:cache": {},

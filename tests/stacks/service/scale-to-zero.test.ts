@@ -8,7 +8,7 @@ import type { ScaledObjectSpec } from "../../../components/service/autoscaling";
 import type { Plan } from "../../../cli/plan/plan";
 import { validate } from "../../../stacks/validation";
 import { evaluate } from "../../policies/evaluate";
-import { planned, plannedFile, plannedFullStack } from "../planned";
+import { plannedFile, plannedFullStack } from "../planned";
 import { fullStack } from "../full-stack";
 
 const image = `registry.example.com/shop:1.0.0@sha256:${"0".repeat(64)}`;
