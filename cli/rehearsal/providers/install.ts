@@ -88,7 +88,8 @@ export function compileStandIns(): Metafile {
   };
   const noCompiler = join(sources, "no-compiler.ts");
   const alias = { typescript: noCompiler, "@npmcli/arborist": noCompiler };
-  const format = { bundle: true, minifyWhitespace: true, platform: "node", target: "node20" } as const;
+  // Node prints the line of a crash before its error, which a very long line would crowd out.
+  const format = { bundle: true, minifyWhitespace: true, lineLimit: 200, platform: "node", target: "node20" } as const;
   const options = { ...format, alias, outdir: dirname(sourceFile), write: false, metafile: true } as const;
   const { outputFiles, metafile } = buildSync({ ...options, entryPoints });
   // Another run may be starting the old ones right now.
