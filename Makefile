@@ -17,6 +17,10 @@ endif
 ifeq ($(origin CHARTS),command line)
 export OMEGA_CHARTS := $(CHARTS)
 endif
+# Where build pushes the images whose names have no registry, e.g. ghcr.io/acme.
+ifeq ($(origin REGISTRY),command line)
+export OMEGA_REGISTRY := $(REGISTRY)
+endif
 OMEGA := node bin/omega-platform.js
 
 .PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-slow test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-runtime bench-teams bench-failures

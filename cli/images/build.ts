@@ -22,6 +22,7 @@ import { recordOf } from "../../stack-file/values";
 import { changedBuilds } from "./changes";
 import { nodeNeeds } from "./node-needs";
 import { release } from "./release";
+import { option } from "../shared/command-line";
 
 interface Flags {
   /** true: the images stay in the builder's store. */
@@ -108,7 +109,9 @@ function repositoriesOf(builds: readonly Build[], given: string | undefined): st
     if (hasRegistry(name)) return name;
     if (registry !== undefined) return `${registry}/${name}`;
     if (hasRegistry(reference) && !reference.startsWith(`${ownRegistry}/`)) return repositoryOf(reference);
-    errors.push(`${name}: has no registry: add --registry ghcr.io/acme, or set its image to ghcr.io/acme/${name}`);
+    errors.push(
+      `${name}: has no registry: add ${option("registry", "ghcr.io/acme")}, or set its image to ghcr.io/acme/${name}`,
+    );
     return "";
   });
   if (errors.length > 0) throw new UserError(["These images can't be pushed:", ...errors].join("\n  "));
