@@ -10,7 +10,7 @@ config:
   omega:inherits: shop
 
   # 1. CDN edge: a Worker that checks tokens, caches, and queues orders while the cluster is down.
-  # Yours: the account, the zone, and the hosts in that zone.
+  # Yours: the account's ID, the zone, a host in that zone for assets, and the account's workers.dev subdomain.
   omega:cloudflareAccountId: "00000000000000000000000000000000"
   omega:edge:
     zone: { name: shop.example, id: "00000000000000000000000000000000" }
@@ -27,6 +27,7 @@ config:
     hosts: [api.shop.example]
     acme:
       email: admin@shop.example
+      # The stack creates this Secret from the secret omega:acmeCloudflareToken.
       cloudflareToken: { secretName: cloudflare, key: token }
     authentication:
       issuer: shop
@@ -43,6 +44,7 @@ config:
     backend: { host: telemetry.example.com }
     traceSamplingPercent: 100
     accessLogs: all
+  # Injects faults into catalog from Tuesday to Thursday, at 10:00 UTC. It needs omega:observability.
   omega:chaos:
     limits: { errorRatePercent: 5, p99Milliseconds: 1000 }
     window: { cron: 0 10 * * 2-4, minutes: 60 }
@@ -69,7 +71,8 @@ config:
       - { name: shop, shards: 2, tenantIsolation: shared-database }
       - { name: payments }
     vitess:
-      # Yours: the three zones of the cluster's nodes, and the bucket for backups.
+      # Yours: the three zones of the cluster's nodes, such as us-east-1a, and the bucket for backups.
+      # Keep the key us-east, which is the stack's own name for its region.
       zones: { us-east: [us-easta, us-eastb, us-eastc] }
       backups:
         buckets: { us-east: { bucket: dev-database-backups, region: us-east-1 } }

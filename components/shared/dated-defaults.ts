@@ -47,7 +47,7 @@ export const datedDefaults = {
     before: false,
     value: true,
     key: "strictNames",
-    effect: "A stack file is refused if another one has its host, namespace, zone or cloud environment.",
+    effect: "A stack file is refused if it shares a host, namespace, zone or cloud environment with another.",
   }),
   strictPreviews: row<boolean>({
     since: "0.6.0",

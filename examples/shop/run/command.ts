@@ -79,7 +79,9 @@ async function start(folder: string, stack: string): Promise<string> {
     during: screen.during,
   });
   console.log("\nNodes, and images of the services");
-  console.log("Warnings about the sample's values, Cloudflare and Vitess concern only a deployment to a real cluster.");
+  console.log(
+    "Warnings about the sample's values, Cloudflare and backups concern only a deployment to a real cluster.",
+  );
   writeProject(folder, stack);
   const { resources } = await planProgram(loadProgram(folder), shopStack, readStackFile(folder, shopStack));
   const paths = rehearsalPaths(placesOf(folder).root);
