@@ -62,17 +62,7 @@ describe("before any package is built", () => {
 describe("the three uses", () => {
   beforeAll(() => user.typeAndKeep(blocksOf("Three uses")));
 
-  test("provision an environment", async () => {
-    await user.type("mkdir ~/notes");
-    // The standard input answers the question for a token.
-    await user.type(`exec <<< a-token\n${blocksOf("Provision an environment")}`, notes);
-    const deployments = await user.type("kubectl get deployments --namespace notes-dev --output wide");
-    expect(deployments).toMatch(/^web +(\d)\/\1 .* ghcr\.io\/acme\/notes/m);
-
-    await user.type(`cat > Pulumi.short.yaml <<'END'\n${blocksOf("Provision an environment", "yaml")}END`, notes);
-    expect(await user.type("npx omega-platform plan --stack short", notes)).toMatch(/podinfo[^]*, 0 policy violations/);
-  });
-
+  // This preview comes first, because cert-manager has an owner once the environment is provisioned.
   describe("in a Pulumi project", () => {
     beforeAll(async () => {
       await user.type('mkdir ~/books && cp "$omega/templates/service/tsconfig.json" ~/books');
@@ -99,6 +89,17 @@ describe("the three uses", () => {
       );
       expect(await user.type("npx --no omega-platform plan", books)).toMatch(/gateway[^]*, 0 policy violations/);
     });
+  });
+
+  test("provision an environment", async () => {
+    await user.type("mkdir ~/notes");
+    // The standard input answers the question for a token.
+    await user.type(`exec <<< a-token\n${blocksOf("Provision an environment")}`, notes);
+    const deployments = await user.type("kubectl get deployments --namespace notes-dev --output wide");
+    expect(deployments).toMatch(/^web +(\d)\/\1 .* ghcr\.io\/acme\/notes/m);
+
+    await user.type(`cat > Pulumi.short.yaml <<'END'\n${blocksOf("Provision an environment", "yaml")}END`, notes);
+    expect(await user.type("npx omega-platform plan --stack short", notes)).toMatch(/podinfo[^]*, 0 policy violations/);
   });
 
   test("check any stack", async () => {
