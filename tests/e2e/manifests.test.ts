@@ -89,12 +89,11 @@ async function applyTwice(source: string, stack: string, write: (project: string
   for (const file of readdirSync(join(projectRoot, source)).filter((each) => /^Pulumi\..*yaml$/.test(each))) {
     // As if it were built. Production needs the digest.
     const version = `1.0.0@sha256:${"1".repeat(64)}`;
-    const text = readFileSync(join(projectRoot, source, file), "utf8").replace(
-      /image: \S+\/shop\/\w+$/gm,
-      `$&:${version}`,
-    );
+    const text = readFileSync(join(projectRoot, source, file), "utf8").replace(/image: shop\/\w+$/gm, `$&:${version}`);
     writeFileSync(join(project, file), text.replace("build: ./app", "image: registry.example.com/web:1.0.0"));
   }
+  // For the module of the shop's edge.
+  if (source === ".") symlinkSync(join(projectRoot, "examples"), join(project, "examples"));
   await write(project, deploy);
   apply(deploy, `${name}-first`);
   releaseIn(project);
