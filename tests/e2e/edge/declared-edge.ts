@@ -4,6 +4,7 @@ import { type PlannedResource, planStack } from "../../../cli/plan/plan";
 import { type DeclaredBinding, startWorker } from "../../../examples/shop/run/worker";
 import { projectRoot } from "../../../cli/shared/paths";
 import { Region } from "./fixture";
+import type { StackFile } from "../../../cli/plan/stack-file";
 
 /**
  * The bundle, the bindings and the stores' contents as a stack declares them, in the Workers runtime. What differs: each
@@ -15,8 +16,8 @@ export class DeclaredEdge {
   private runtime!: Miniflare;
   private places: readonly EdgeRegion[] = [];
 
-  async start(stack: string): Promise<this> {
-    ({ resources: this.declared } = await planStack(projectRoot, stack));
+  async start(stack: string, file?: StackFile): Promise<this> {
+    ({ resources: this.declared } = await planStack(projectRoot, stack, true, file));
     this.runtime = await startWorker(this.declared, async (settings) => {
       this.places = settings.regions;
       this.regions = settings.regions.map(({ name }) => new Region(name));

@@ -1,14 +1,15 @@
 import { DeclaredEdge } from "./declared-edge";
 import { until } from "./fixture";
+import { fullStack } from "../../stacks/full-stack";
 
 jest.setTimeout(120_000);
 
 const get = async (edge: DeclaredEdge, url: string, near?: string) => edge.fetch(url, {}, near);
 const seenBy = (edge: DeclaredEdge) => edge.regions.flatMap(({ name, seen }) => seen.map(() => name));
 
-describe("what the dev stack declares", () => {
+describe("what a stack with tenants' hosts declares", () => {
   const edge = new DeclaredEdge();
-  beforeAll(() => edge.start("dev"));
+  beforeAll(() => edge.start("dev", fullStack()));
   afterAll(() => edge.stop());
   const region = () => edge.region("us-east");
 
