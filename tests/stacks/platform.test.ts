@@ -15,7 +15,8 @@ function whatever(value: unknown): unknown {
 }
 
 test("an update asks for what its preview said", async () => {
-  const [preview, update] = [await plannedFullStack(), await plannedFullStack({}, false)];
+  const preview = await plannedFullStack();
+  const update = await plannedFullStack({}, false);
   const byUrn = ({ resources }: typeof preview) => new Map(resources.map((resource) => [resource.urn, resource]));
   expect(byUrn(update)).toEqual(new Map([...byUrn(preview)].map(([urn, resource]) => [urn, whatever(resource)])));
 });

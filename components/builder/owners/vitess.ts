@@ -11,7 +11,7 @@ import { installations, isStored, storedRelease } from "./installations";
 /**
  * Switches Vitess' operator off if the region's databases have another installation. The state tells that, so it needs no cluster.
  *
- * @throws the reporter's refusal if a database would shut out the operator that the region is told to install
+ * @throws if `operators.vitess` is true, but a database expects the operator in another namespace
  */
 export function withoutOthersVitess(
   model: RegionModel,
