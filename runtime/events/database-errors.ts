@@ -51,14 +51,38 @@ export function isRolledBack(error: unknown): boolean {
 /** PostgreSQL's disk is full. MySQL shuts down, or somebody else has kept a lock for too long. */
 const unavailableCodes: unknown[] = ["53100", "ER_SERVER_SHUTDOWN", "ER_LOCK_WAIT_TIMEOUT"];
 
+/** A tablet's refusals, which the gateway passes on. */
+const refusedByTablet = [
+  "code = Unavailable",
+  "FailedPrecondition desc = disallowed due to rule",
+  "operation not allowed in state",
+  "(wrong|invalid) tablet type",
+  "tx engine can",
+  "pool connection limit exceeded",
+];
+
+/** The gateway has lost a tablet. Which of these it says depends on how far its health check has come. */
+const lostTablet = [
+  "VT15001",
+  "VT1400[1-3]",
+  "vttablet: Connection Closed",
+  "the client connection is closing",
+  "no healthy tablet",
+  "found no available tablet",
+  // The tablet's name has quotes, so `reasonOf` ends before "is either down or nonexistent".
+  "tablet: cell:",
+];
+
+/** The gateway knows of a failover or a resharding, and can't hold the statement back until its end. */
+const changingShard = [
+  "primary is not serving",
+  "is being resharded",
+  "failed to automatically buffer",
+  "upstream shards are not available",
+];
+
 /** Vitess' gateway answers also while a shard has no primary, and most of its errors have the same number. */
-const unavailableShard = new RegExp(
-  [
-    ...["VT15001", "VT1400[1-3]", "code = Unavailable", "no healthy tablet", "primary is not serving"],
-    ...["is being resharded", "FailedPrecondition desc = disallowed due to rule", "operation not allowed in state"],
-    ...["wrong tablet type", "tx engine can", "pool connection limit exceeded"],
-  ].join("|"),
-);
+const unavailableShard = new RegExp([...refusedByTablet, ...lostTablet, ...changingShard].join("|"));
 
 /** The server can't do the work now, whichever event it is for. */
 export function isUnavailable(error: unknown, depth = 0): boolean {
