@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { isIP } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Redis } from "ioredis";
 import { dropOldest } from "./bounded";
@@ -281,10 +282,12 @@ if redis.call("get", KEYS[3]) == ARGV[1] then redis.call("del", KEYS[3]) end`;
 export async function connectStore(settings: CacheSettings): Promise<Redis> {
   const { Redis, Cluster } = await import("ioredis").catch(missing("ioredis"));
   const { CACHE_HOST: host, CACHE_PORT: port, CACHE_CA_FILE: authority } = settings;
+  // The mesh routes by the server's name (SNI), which ioredis doesn't send by itself. TLS forbids an IP address there.
+  const servername = isIP(host) === 0 ? host : undefined;
   const options = {
     username: settings.CACHE_USERNAME,
     password: settings.CACHE_PASSWORD,
-    tls: settings.CACHE_TLS ? { ca: authority && readFileSync(authority, "utf8") } : undefined,
+    tls: settings.CACHE_TLS ? { ca: authority && readFileSync(authority, "utf8"), servername } : undefined,
     commandTimeout: storeMilliseconds,
     socketTimeout: silentMilliseconds,
     // After a change of roles an old connection still leads to the server that was the primary.
