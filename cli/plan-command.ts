@@ -12,6 +12,7 @@ import { projectRoot } from "./shared/paths";
 import { loadPureRules, readPolicyConfig } from "./plan/policy-pack";
 import { buildsOf } from "../stack-file/builds";
 import { lineOf } from "../stack-file/errors";
+import { hasRegistry } from "../stack-file/image-names";
 import { madeUpImages } from "../stack-file/images";
 import type { Stack } from "../stack-file/stack";
 import { ignoredSections } from "./plan/classes";
@@ -46,7 +47,8 @@ export async function plan(stack: string, folder: string | undefined): Promise<v
   console.log(planReport(stack, planned, configurationLines(written), judgement, hint));
   const unbuilt = Object.keys(madeUpImages(written.images));
   if (unbuilt.length > 0) {
-    const build = commandLine("build", { stack: stackWithImages(written) });
+    const registry = unbuilt.every(hasRegistry) ? {} : { registry: "<your registry>" };
+    const build = commandLine("build", { stack: stackWithImages(written), ...registry });
     console.log(`\nNot built yet: ${unbuilt.join(", ")}. Before pulumi up: ${build}`);
   }
   if (verdicts.some(isMandatory)) process.exitCode = 1;
