@@ -1,5 +1,6 @@
 import { gatewayCaller } from "../gateway/gateway";
 import { allBackends, type GatewayRoute } from "../gateway/routes";
+import { Protocol } from "../mesh/bulkheads";
 import type { Caller } from "../mesh/routing";
 import { calledServices, callersOf } from "../service/contract-graph";
 import { noPort } from "../service/ports";
@@ -7,11 +8,12 @@ import { append } from "../shared/grouping";
 import type { StoreConnection } from "../shared/store-connection";
 import type { Callee, RegionModel, Workload } from "./model";
 
-type Callable = Pick<RegionModel, "namespace" | "workloads" | "foreign" | "routes" | "gatewayNamespace">;
+type Callable = Pick<RegionModel, "namespace" | "workloads" | "foreign" | "routes" | "gatewayNamespace" | "defaults">;
 
 /** Both ends of a region's calls and routes. */
 export class Calls {
   private readonly callees: Map<string, Callee>;
+  private readonly concurrencies: Map<string, number | undefined>;
   private readonly routesByBackend = new Map<string, GatewayRoute[]>();
   /** Services that get requests from a route, also as the pool of a tier. */
   private readonly routed: Set<string>;
@@ -19,6 +21,15 @@ export class Calls {
   constructor(private readonly model: Callable) {
     const { workloads, foreign, routes } = model;
     this.callees = new Map([...(foreign?.callees ?? []), ...workloads].map((callee) => [callee.name, callee]));
+    const served = workloads.filter(
+      ({ job, port, protocol }) => job === undefined && port !== noPort && protocol !== Protocol.Tcp,
+    );
+    this.concurrencies = new Map(
+      served.map(({ name, containerConcurrency }) => [
+        name,
+        containerConcurrency ?? model.defaults.containerConcurrency,
+      ]),
+    );
     for (const route of routes) {
       for (const { service } of route.backends) append(this.routesByBackend, service, route);
     }
@@ -29,11 +40,17 @@ export class Calls {
     return this.callees.get(name);
   }
 
+  /** Requests that one replica works on at once. Undefined if its classes decide, or if it gets no requests. */
+  concurrencyOf({ name }: Pick<Workload, "name">): number | undefined {
+    return this.concurrencies.get(name);
+  }
+
   /** The services and jobs that call it, with their settings. */
   callersOf({ name, namespace, foreignCallers = [] }: Workload): Caller[] {
     const own = callersOf(name, this.model.workloads).map((caller) => {
       const home = this.namespaceOf(caller.service);
-      return home === namespace ? caller : { ...caller, namespace: home };
+      const sized = { ...caller, containerConcurrency: this.concurrencies.get(caller.service) };
+      return home === namespace ? sized : { ...sized, namespace: home };
     });
     return [...own, ...foreignCallers];
   }

@@ -4,10 +4,10 @@ import { unpublishedEvents } from "../entities/entity";
 import { entityTable } from "../entities/expansion";
 import { defaultRouteTimeoutMilliseconds, type GatewayRoute, isStream } from "../gateway/routes";
 import { filledBreaker } from "../mesh/breaker";
-import { type Bulkhead, bulkheadLimits, Protocol } from "../mesh/bulkheads";
+import { acceptedLimits, type Bulkhead, callLimits, Protocol } from "../mesh/bulkheads";
 import { callPolicy, type CallPolicyArgs } from "../mesh/call-policy";
 import { ExternalProtocol } from "../mesh/external-host";
-import { type Caller, reachingBulkheads } from "../mesh/routing";
+import { reachingBulkheads } from "../mesh/routing";
 import { dependencyDeadline, healthPaths, metricsPath } from "../service/contract";
 import { terminationDrainSeconds } from "../service/pod";
 import { noPort } from "../service/ports";
@@ -44,9 +44,9 @@ export function libraryConnection(service: Workload, calls: Calls): StoreConnect
     health: healthPaths(contract),
     metricsPath: metricsPath(contract),
     drainSeconds: terminationDrainSeconds,
-    accepts: acceptedBy(service.bulkhead, calls.callersOf(service), calls.routesTo(service)),
+    accepts: acceptedBy(service, calls),
     streamPaths: streamPathsOf(calls.routesTo(service)),
-    calls: [...callsOf(contract, calls), ...externalCallsOf(contract)],
+    calls: [...callsOf(contract, calls), ...externalCallsOf(contract, calls)],
     entities: Object.fromEntries(entities.map((entity) => [entity.name, entityTable(entity).name])),
     unpublishedEvents: unpublished.length === 0 ? undefined : unpublished,
     ...platformSettings,
@@ -65,16 +65,20 @@ export function libraryConnection(service: Workload, calls: Calls): StoreConnect
 }
 
 /** For each class of requests: its concurrency limit, and the longest timeout of its callers. */
-function acceptedBy(bulkhead: Bulkhead, callers: Caller[], routes: readonly GatewayRoute[]): Record<string, object> {
+function acceptedBy(service: Workload, calls: Calls): Record<string, object> {
+  const { bulkhead } = service;
+  const callers = calls.callersOf(service);
+  const routes = calls.routesTo(service);
+  const concurrency = calls.concurrencyOf(service);
   const routed = routes.map(({ timeoutMilliseconds = defaultRouteTimeoutMilliseconds }) => timeoutMilliseconds);
   const timesOf = (reaching: Bulkhead): number[] => [
-    ...callers.flatMap(({ calls = [] }) => calls.filter((call) => call.bulkhead === reaching).map(timeOf)),
+    ...callers.flatMap(({ calls: made = [] }) => made.filter((call) => call.bulkhead === reaching).map(timeOf)),
     ...(reaching === bulkhead ? [timeOf({ bulkhead }), ...routed] : []),
   ];
   return Object.fromEntries(
     reachingBulkheads(callers, bulkhead).map((reaching) => [
       reaching,
-      { ...bulkheadLimits(reaching), timeoutMilliseconds: Math.max(...timesOf(reaching)) },
+      { ...acceptedLimits(reaching, bulkhead, concurrency), timeoutMilliseconds: Math.max(...timesOf(reaching)) },
     ]),
   );
 }
@@ -102,7 +106,7 @@ function callsOf(contract: WorkloadContract, calls: Calls): object[] {
     return {
       service,
       bulkhead,
-      ...bulkheadLimits(bulkhead),
+      ...callLimits(dependency, calls.concurrencyOf(contract)),
       timeoutMilliseconds: timeOf(dependency),
       deadlineMilliseconds: dependencyDeadline(dependency),
       urls: [service, ...fallbacks].map(urlOf),
@@ -111,13 +115,13 @@ function callsOf(contract: WorkloadContract, calls: Calls): object[] {
   });
 }
 
-const externalCallsOf = ({ externalHosts = [] }: WorkloadContract): object[] =>
+const externalCallsOf = ({ name, externalHosts = [] }: WorkloadContract, calls: Calls): object[] =>
   externalHosts
     .filter(({ protocol = ExternalProtocol.Http }) => protocol === ExternalProtocol.Http)
     .map((external) => ({
       service: external.host,
       bulkhead: external.bulkhead,
-      ...bulkheadLimits(external.bulkhead),
+      ...callLimits(external, calls.concurrencyOf({ name })),
       timeoutMilliseconds: timeOf(external),
       deadlineMilliseconds: timeOf(external),
       urls: [text`http://${external.host}`],

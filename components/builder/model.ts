@@ -152,6 +152,8 @@ export interface Workload extends StoreClient, Callee, ServiceNode {
   contract: WorkloadContract;
   /** Arguments that its component gets as they are. `dependsOn` may name its stores, and services. */
   settings: Omit<AgenticServiceArgs, Derived>;
+  /** As it was given. `concurrencyOf` adds the default. */
+  containerConcurrency?: number;
   /** Whether it has a namespace of its own, and on AWS nodes of its own. */
   isDedicated?: boolean;
   /** Whether its pods mount a volume with data, their own or a shared one. */

@@ -121,6 +121,7 @@ function buildService(service: Workload, site: WorkloadSite, dependsOn: pulumi.R
       ...args,
       contract,
       revision: site.jobOrder.revisionOf(service),
+      containerConcurrency: calls.concurrencyOf(service),
       callers: calls.admittedBy(service),
       stores: [...connections, libraryConnection(service, calls), ...(library?.connections ?? [])],
       isAutoscaled: isAutoscaled(service),
@@ -191,11 +192,13 @@ function commonParts(
 }
 
 /** They say who calls whom, which is known only with a mesh. */
-function buildContracts({ model, placement, namespaces }: Site, dependsOn: pulumi.Resource[]): void {
+function buildContracts({ model, placement, namespaces, calls }: WorkloadSite, dependsOn: pulumi.Resource[]): void {
   if (!model.inMesh) return;
   const place = placement.of("contracts");
   const services = model.workloads.flatMap(({ job, name, bulkhead, dependencies, contract, replicas }) =>
-    job === undefined ? { name, bulkhead, dependencies, contract, replicas } : [],
+    job === undefined
+      ? { name, bulkhead, dependencies, contract, replicas, containerConcurrency: calls.concurrencyOf({ name }) }
+      : [],
   );
   const args = { namespace: namespaces.shared.namespaceName, services, others: model.foreign?.nodes };
   new ContractRegistry(place.name, args, inCluster(placement, place, dependsOn));

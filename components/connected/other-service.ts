@@ -6,7 +6,10 @@ import { unprefixedError } from "./reporter";
 import { type CallSettings, dependencyOn, type Use } from "./uses";
 
 /** What a caller decides of its calls to another stack. The callee's `callers` has the retries. */
-export type OtherCall = Pick<CallSettings, "bulkhead" | "timeoutMilliseconds" | "deadlineMilliseconds">;
+export type OtherCall = Pick<
+  CallSettings,
+  "bulkhead" | "maxConcurrentCalls" | "timeoutMilliseconds" | "deadlineMilliseconds"
+>;
 
 /** A service of another stack, for `uses`. That service must have the caller in its `callers`. */
 export interface OtherService {

@@ -99,8 +99,13 @@ export interface ServiceArgs
   targetPort?: number;
   /** Protocol of the port. tcp is for all that isn't HTTP. @default http1 */
   protocol?: Protocol;
-  /** Class of the service: its concurrency limit, and whose pods are evicted last. @default standard */
+  /** Class of the service: that of requests which name none, and whose pods are evicted last. @default standard */
   bulkhead?: Bulkhead;
+  /**
+   * Requests that one replica works on at once. At least as many more may wait, and the rest get 503. From 1 to 10,000.
+   * @default 80 since the mesh's `defaultsVersion` 0.6.0. Before, the sum over the classes that call it
+   */
+  containerConcurrency?: number;
   /** When callers skip a replica. @default for 30 seconds, after 5 failures in a row */
   breaker?: BreakerArgs;
 }

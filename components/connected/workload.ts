@@ -32,6 +32,7 @@ interface WorkloadDeclaration
   replicas?: number | Partial<Replicas>;
   protocol?: Protocol;
   bulkhead?: Bulkhead;
+  containerConcurrency?: number;
   breaker?: BreakerArgs;
   callers?: ServiceCaller[];
   objective?: Workload["objective"];
@@ -45,6 +46,7 @@ export const plainWorkloadKeys = [
   "protocol",
   "replicas",
   "bulkhead",
+  "containerConcurrency",
   "breaker",
   "health",
   "version",
@@ -97,6 +99,7 @@ export function declareWorkload(name: string, args: WorkloadDeclaration): Omit<D
     port: args.port ?? defaultPort,
     protocol: args.protocol ?? Protocol.Http1,
     bulkhead,
+    containerConcurrency: args.containerConcurrency,
     breaker: filledBreaker(args.breaker ?? {}),
     replicas: replicasOf(name, args, stores),
     cache: uses.find((use) => use.kind === "cache")?.settings,

@@ -14,10 +14,7 @@ export const breakerBounds = { consecutiveFailures: [1, 1000], ejectionSeconds: 
 
 export const filledBreaker = (args: BreakerArgs): Required<BreakerArgs> => applyDefaults(breakerDefaults, args);
 
-/**
- * Allows all endpoints to be ejected. Istio's default is 10 %, which is none of two. `minHealthPercent` stays unset, because it
- * would switch the breaker off again.
- */
+/** May leave no endpoint, which suits only a host that its callers can do without. Istio's default is 10 %, which is none of two. */
 export function outlierDetection(args: BreakerArgs): OutlierDetection {
   const { consecutiveFailures, ejectionSeconds } = filledBreaker(args);
   return {
@@ -26,4 +23,13 @@ export function outlierDetection(args: BreakerArgs): OutlierDetection {
     baseEjectionTime: `${ejectionSeconds}s`,
     maxEjectionPercent: 100,
   };
+}
+
+/**
+ * Always leaves at least half of the endpoints. If more than half fail, the cause is an overload, a broken path or a lost store,
+ * and all endpoints get requests again: Envoy's panic mode. `maxEjectionPercent: 50` would halve an overloaded service instead,
+ * because a full replica's refusals and timeouts count as failures.
+ */
+export function minorityOutlierDetection(args: BreakerArgs): OutlierDetection {
+  return { ...outlierDetection(args), minHealthPercent: 50 };
 }

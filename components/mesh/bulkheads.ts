@@ -17,7 +17,7 @@ export enum Protocol {
 }
 
 export interface BulkheadLimits {
-  /** Running requests from one client proxy to one service. */
+  /** Requests that run at once. */
   inFlight: number;
   /** Requests that wait. Further ones are refused with 503. */
   queued: number;
@@ -47,6 +47,27 @@ export function bulkheadLimits(bulkhead: Bulkhead): BulkheadLimits {
   return { inFlight, queued };
 }
 
+/** Of a replica's concurrent requests, and of a caller's concurrent calls. */
+export const concurrencyBounds = [1, 10_000] as const;
+
+/** What decides the size of a caller's pool. */
+export interface CallSize {
+  bulkhead: Bulkhead;
+  maxConcurrentCalls?: number;
+}
+
+/** Envoy counts a request as queued while its connection opens. So a queue that is shorter than the limit would refuse a burst. */
+const resized = (limits: BulkheadLimits, inFlight: number = limits.inFlight): BulkheadLimits => ({
+  inFlight,
+  queued: Math.max(limits.queued, inFlight),
+});
+
+/** Limits of one replica's calls to one host. The queue has room for a call from each request that the replica works on. */
+export function callLimits({ bulkhead, maxConcurrentCalls }: CallSize, callerConcurrency = 0): BulkheadLimits {
+  const { inFlight, queued } = resized(bulkheadLimits(bulkhead), maxConcurrentCalls);
+  return { inFlight, queued: Math.max(queued, callerConcurrency) };
+}
+
 export const podPriority = (bulkhead: Bulkhead): number => classes[bulkhead].podPriority;
 export const defaultTimeoutMilliseconds = (bulkhead: Bulkhead): number => classes[bulkhead].timeoutMilliseconds;
 /** Name of the PriorityClass of a service's pods. */
@@ -70,8 +91,11 @@ export interface BulkheadExposure {
  * Limits hold for each client proxy, so a service can get more requests when its callers have more replicas. This computes how
  * many. `inboundLimits` limits what one replica accepts from all callers.
  */
-export function bulkheadExposure(bulkhead: Bulkhead, callers: ReplicaRange, callees: ReplicaRange): BulkheadExposure {
-  const perProxy = bulkheadLimits(bulkhead);
+export function bulkheadExposure(
+  perProxy: BulkheadLimits,
+  callers: ReplicaRange,
+  callees: ReplicaRange,
+): BulkheadExposure {
   const times = (replicas: number) => ({ inFlight: perProxy.inFlight * replicas, queued: perProxy.queued * replicas });
   return {
     perProxy,
@@ -80,15 +104,24 @@ export function bulkheadExposure(bulkhead: Bulkhead, callers: ReplicaRange, call
   };
 }
 
-/**
- * Requests that one replica of a service accepts from all its callers: the sum over the classes that call it. So a full
- * background class still leaves room for critical requests.
- */
-export function inboundLimits(reaching: readonly Bulkhead[]): BulkheadLimits {
-  return [...new Set(reaching)].map(bulkheadLimits).reduce((sum, { inFlight, queued }) => ({
+/** Requests that one replica accepts from all its callers. Without `containerConcurrency` it is the sum over the classes that call it. */
+export function inboundLimits(reaching: readonly Bulkhead[], containerConcurrency?: number): BulkheadLimits {
+  const ofClasses = [...new Set(reaching)].map(bulkheadLimits).reduce((sum, { inFlight, queued }) => ({
     inFlight: sum.inFlight + inFlight,
     queued: sum.queued + queued,
   }));
+  return resized(ofClasses, containerConcurrency);
+}
+
+/**
+ * Requests of one class that the library accepts. The service's own class and more urgent ones may use the whole replica. A less
+ * urgent class gets a part, in the ratio of the two classes' sizes.
+ */
+export function acceptedLimits(accepted: Bulkhead, own: Bulkhead, containerConcurrency?: number): BulkheadLimits {
+  const limits = bulkheadLimits(accepted);
+  if (containerConcurrency === undefined) return limits;
+  const share = Math.min(1, limits.inFlight / classes[own].inFlight);
+  return { ...resized(limits, containerConcurrency), inFlight: Math.ceil(share * containerConcurrency) };
 }
 
 /**
@@ -105,8 +138,10 @@ export function connectionPool(
 ): ConnectionPool {
   if (protocol === Protocol.Tcp) return tcpConnectionPool(maxProxyConnections);
   const pending = { http1MaxPendingRequests: queued, idleTimeout };
+  const opensSlowly = inFlight >= burstConnections || idleTimeout === idleTimeouts.outside;
+  const connectTimeout = opensSlowly ? slowConnectTimeout : connectionLifetime.connectTimeout;
   return {
-    tcp: { maxConnections: inFlight, ...connectionLifetime },
+    tcp: { maxConnections: inFlight, ...connectionLifetime, connectTimeout },
     http: protocol === Protocol.Http1 ? pending : { ...pending, maxConcurrentStreams: 1 },
   };
 }
@@ -117,7 +152,13 @@ export function connectionPool(
  */
 export const maxProxyConnections = 10_000;
 
-/** The same for a database, a cache or Kafka. There is no queue: further connections are refused. */
+/** Pool of a gateway's replica to one service. It only stops a leak, because each replica of the service has its own limit. */
+export function gatewayConnectionPool(protocol: Protocol): ConnectionPool {
+  const pool = connectionPool(protocol, { inFlight: maxProxyConnections, queued: maxProxyConnections });
+  return protocol === Protocol.Http1 ? pool : { ...pool, http: { ...pool.http, maxConcurrentStreams: 100 } };
+}
+
+/** Pool for a database, a cache or Kafka. There is no queue: further connections are refused. */
 export function tcpConnectionPool(connections: number, seconds?: number): ConnectionPool {
   const { connectTimeout } = connectionLifetime;
   const maxConnectionDuration = seconds === undefined ? undefined : `${seconds}s`;
@@ -140,6 +181,10 @@ const tcpKeepalive = { time: "60s", interval: "10s" };
 
 /** Dead endpoints are noticed soon. Connections are renewed, so that callers also find new endpoints. */
 const connectionLifetime = { connectTimeout: "1s", maxConnectionDuration: "600s" };
+
+/** The timeout includes the TLS handshake. That can take over a second to a distant host, or if this many connections open at once. */
+const burstConnections = 50;
+const slowConnectTimeout = "3s";
 
 /** PriorityClass of pods that serve only one tier. The tier's ResourceQuota counts pods with it. */
 export const tierPriorityClassName = (bulkhead: Bulkhead, tier: string): string =>

@@ -1,11 +1,13 @@
 import { applyDefaults, type ArgumentProblem, boundsProblems } from "../shared/arguments";
-import { type Bulkhead, defaultTimeoutMilliseconds } from "./bulkheads";
+import { type Bulkhead, concurrencyBounds, defaultTimeoutMilliseconds } from "./bulkheads";
 import type { HttpRoute } from "./istio";
 
 /** Time limits and retries for calls of one class to one host. */
 export interface CallPolicyArgs {
   /** Class of these calls. Each class has its own connections, so that a slow one doesn't hold up the others. */
   bulkhead: Bulkhead;
+  /** Calls that one replica of the caller has in flight. Further ones wait. From 1 to 10,000. @default 20 critical, 10 standard, 5 background */
+  maxConcurrentCalls?: number;
   /** Milliseconds for queue, all tries and the answer. @default 2,000 critical, 5,000 standard, 60,000 background */
   timeoutMilliseconds?: number;
   /** Most retries of a failed call. From 0 to 5. @default 2 */
@@ -16,7 +18,7 @@ export interface CallPolicyArgs {
   idempotent?: boolean;
 }
 
-export interface CallPolicy extends Required<Omit<CallPolicyArgs, "perTryMilliseconds">> {
+export interface CallPolicy extends Required<Omit<CallPolicyArgs, "perTryMilliseconds" | "maxConcurrentCalls">> {
   /** Undefined: a slow call isn't repeated, so one try may take the whole timeout. */
   perTryMilliseconds: number | undefined;
 }
@@ -25,6 +27,7 @@ export const callDefaults = { retries: 2, idempotent: false };
 const callMilliseconds = [10, 600_000] as const;
 export const callBounds = {
   timeoutMilliseconds: callMilliseconds,
+  maxConcurrentCalls: concurrencyBounds,
   retries: [0, 5],
   perTryMilliseconds: callMilliseconds,
 } as const;

@@ -42,6 +42,8 @@ export const leastRequestPatches: EnvoyPatch[] = callers.map((context) => ({
   patch: {
     operation: "MERGE",
     value: {
+      // By default a second ejection takes effect up to a second late, and so would the panic mode.
+      common_lb_config: { update_merge_window: "0s" },
       least_request_lb_config: {
         choice_count: 8,
         active_request_bias: { default_value: 2, runtime_key: "omega.active_request_bias" },
@@ -50,11 +52,11 @@ export const leastRequestPatches: EnvoyPatch[] = callers.map((context) => ({
   },
 }));
 
-/** In a sidecar's own answer when it can't connect to its service. */
+/** In a sidecar's own answer when it can't connect to its service, or its queue is full. */
 const unreachedHeader = "x-omega-unreached";
 
 /**
- * A sidecar outlives its service's process, and answers 503 in its place. It marks these answers, so that the caller's proxy repeats
+ * A sidecar answers 503 if its service's process has ended or is full. It marks these answers, so that the caller's proxy repeats
  * writes too. That proxy removes the mark, because a service that passed it on would be called twice.
  */
 export const unreachedPatches: EnvoyPatch[] = [
@@ -62,7 +64,7 @@ export const unreachedPatches: EnvoyPatch[] = [
     local_reply_config: {
       mappers: [
         {
-          filter: { response_flag_filter: { flags: ["UF"] } },
+          filter: { response_flag_filter: { flags: ["UF", "UO"] } },
           headers_to_add: [{ header: { key: unreachedHeader, value: "true" } }],
         },
       ],

@@ -4,11 +4,11 @@ import type { StoreConnection, StoreEndpoint } from "../shared/store-connection"
 import { type DeepInput, derived, isPending, picked, type Plain, unwrapped } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import { disposableByDefault } from "../shared/protection";
-import type { BreakerArgs } from "./breaker";
+import { type BreakerArgs, minorityOutlierDetection } from "./breaker";
 import { Bulkhead, idleTimeouts, maxProxyConnections, Protocol } from "./bulkheads";
 import { ExternalStore } from "./external-store";
 import { DestinationRule, ServiceEntry, VirtualService } from "./istio";
-import { bulkheadSubsets, type Caller, httpRoutes, reachingBulkheads, trafficPolicy } from "./routing";
+import { bulkheadSubsets, type Caller, httpRoutes, trafficPolicy } from "./routing";
 
 /** How services call a host outside the mesh. */
 export enum ExternalProtocol {
@@ -98,10 +98,11 @@ export class ExternalHost extends pulumi.ComponentResource {
           host,
           trafficPolicy: derived({ host, breaker: args.breaker ?? {} }, (known) => ({
             ...trafficPolicy(Protocol.Http1, bulkhead, known.breaker, idleTimeouts.outside),
+            outlierDetection: minorityOutlierDetection(known.breaker),
             tls: { mode: "SIMPLE" as const, sni: known.host, subjectAltNames: [known.host] },
           })),
           subsets: unwrapped(callers, (known) =>
-            bulkheadSubsets(Protocol.Http1, reachingBulkheads(known, bulkhead), idleTimeouts.outside),
+            bulkheadSubsets(Protocol.Http1, known, bulkhead, idleTimeouts.outside),
           ),
           exportTo: ["."],
         },

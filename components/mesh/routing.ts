@@ -1,10 +1,14 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { type BreakerArgs, outlierDetection } from "./breaker";
+import { type BreakerArgs, minorityOutlierDetection, outlierDetection } from "./breaker";
 import {
   Bulkhead,
   bulkheadLimits,
+  type BulkheadLimits,
   bulkheads,
+  callLimits,
+  type CallSize,
   connectionPool,
+  gatewayConnectionPool,
   maxProxyConnections,
   Protocol,
   tcpConnectionPool,
@@ -28,9 +32,11 @@ export interface Caller {
   namespace?: pulumi.Input<string>;
   /** Its calls, one entry for each class. The first one is for requests that name no class. @default one entry with the callee's class */
   calls?: CallPolicyArgs[];
+  /** Its own `containerConcurrency`. At least as many of its calls may wait. @default the queue of each class */
+  containerConcurrency?: number;
 }
 
-type Calls = Pick<Caller, "service" | "calls">;
+type Calls = Pick<Caller, "service" | "calls" | "containerConcurrency">;
 
 /** Request header in which a caller names the class of a call. */
 export const bulkheadHeader = "x-omega-bulkhead";
@@ -63,7 +69,7 @@ export function httpRoutes({ host, callers, bulkhead, faults }: RoutingArgs): Ht
   const route = (name: string, args: CallPolicyArgs, match?: HttpMatch): HttpRoute => ({
     name,
     match: match && [match],
-    route: [{ destination: { host, subset: args.bulkhead } }],
+    route: [{ destination: { host, subset: subsetName(args) } }],
     ...timeBounds(callPolicy(args)),
   });
   const declared = callers.flatMap(({ service, calls = [] }) => {
@@ -103,13 +109,37 @@ export function reachingBulkheads(callers: readonly Calls[], bulkhead: Bulkhead)
   return bulkheads.filter((each) => reaching.has(each));
 }
 
-/** A subset for each class, with the same endpoints. Each has a pool of its own, so classes can't block each other. */
-export function bulkheadSubsets(protocol: Protocol, reaching: readonly Bulkhead[], idleTimeout?: string): Subset[] {
+const subsetName = ({ bulkhead, maxConcurrentCalls }: CallSize): string =>
+  maxConcurrentCalls === undefined ? bulkhead : `${bulkhead}-${maxConcurrentCalls}`;
+
+/**
+ * A subset for each class and size of calls, with the same endpoints. Each has a pool of its own, so classes can't block each
+ * other. Callers that share a subset get the longest of their queues.
+ */
+export function bulkheadSubsets(
+  protocol: Protocol,
+  callers: readonly Calls[],
+  bulkhead: Bulkhead,
+  idleTimeout?: string,
+): Subset[] {
   if (protocol === Protocol.Tcp) return [];
-  return reaching.map((name) => ({
+  const pools = new Map<string, BulkheadLimits>(
+    reachingBulkheads(callers, bulkhead).map((each) => [each, bulkheadLimits(each)]),
+  );
+  for (const { calls = [], containerConcurrency } of callers) {
+    for (const call of calls) {
+      const name = subsetName(call);
+      const limits = callLimits(call, containerConcurrency);
+      if (limits.queued > (pools.get(name)?.queued ?? 0)) pools.set(name, limits);
+    }
+  }
+  return [...pools].map(([name, limits]) => ({
     name,
     labels: {},
-    trafficPolicy: { connectionPool: connectionPool(protocol, bulkheadLimits(name), idleTimeout) },
+    trafficPolicy: {
+      connectionPool: connectionPool(protocol, limits, idleTimeout),
+      retryBudget: retryBudget(limits.inFlight),
+    },
   }));
 }
 
@@ -140,7 +170,27 @@ export function trafficPolicy(
       warmup: { duration: "30s", minimumPercent: 10 },
       localityLbSetting: anyZone,
     },
-    retryBudget: { percent: 20, minRetryConcurrency: limits.inFlight },
+    retryBudget: retryBudget(limits.inFlight),
+  };
+}
+
+const retryBudget = (minRetryConcurrency: number): TrafficPolicy["retryBudget"] => ({
+  percent: 20,
+  minRetryConcurrency,
+});
+
+/** Retries that a gateway may always have in flight: the files of one page, which can all meet a replica that has just ended. */
+const burstRetries = 100;
+
+/** Policy of a service. Only gateways use its pool, because the routes of other callers name a subset. */
+export function serviceTrafficPolicy(protocol: Protocol, bulkhead: Bulkhead, breaker: BreakerArgs): TrafficPolicy {
+  const policy = trafficPolicy(protocol, bulkhead, breaker);
+  if (protocol === Protocol.Tcp) return policy;
+  return {
+    ...policy,
+    connectionPool: gatewayConnectionPool(protocol),
+    outlierDetection: minorityOutlierDetection(breaker),
+    retryBudget: retryBudget(burstRetries),
   };
 }
 

@@ -15,7 +15,7 @@ import {
   reachingBulkheads,
   type RequestFault,
   serviceRoutes,
-  trafficPolicy,
+  serviceTrafficPolicy,
 } from "./routing";
 import { TcpBoundary } from "./tcp-boundary";
 
@@ -31,6 +31,8 @@ export interface ServiceTrafficArgs {
   protocol: pulumi.Input<Protocol>;
   /** Class of the requests that it serves. */
   bulkhead: pulumi.Input<Bulkhead>;
+  /** Requests that one replica works on at once. @default the sum over the classes that call it */
+  containerConcurrency?: pulumi.Input<number>;
   /** Services that may call it. No others can. @default none */
   callers?: Caller[];
   /** Names of the services that it calls. Its proxies know no others. @default none */
@@ -119,11 +121,16 @@ export class ServiceTraffic extends pulumi.ComponentResource {
       this.destinationRule = new DestinationRule(
         `${name}-destination-rule`,
         {
-          metadata: metadata(),
+          // The policy pack compares a team's maxima with that Sidecar's limit, and not with the gateway's pool.
+          metadata: { ...metadata(), annotations: { "omega-policies/limited-by-sidecar": service } },
           spec: {
             host,
-            trafficPolicy: derived([protocol, bulkhead, args.breaker ?? {}], (values) => trafficPolicy(...values)),
-            subsets: derived([protocol, reaching], (values) => bulkheadSubsets(...values)),
+            trafficPolicy: derived([protocol, bulkhead, args.breaker ?? {}], (values) =>
+              serviceTrafficPolicy(...values),
+            ),
+            subsets: derived({ protocol, bulkhead }, (known) =>
+              bulkheadSubsets(known.protocol, callers, known.bulkhead),
+            ),
           },
         },
         // In older stacks it is a child of the service's component. Without the alias an update would remove the breaker for a
@@ -165,8 +172,8 @@ export class ServiceTraffic extends pulumi.ComponentResource {
             },
           ],
           outboundTrafficPolicy: { mode: "REGISTRY_ONLY" },
-          inboundConnectionPool: derived({ protocol, reaching }, (known) =>
-            connectionPool(known.protocol, inboundLimits(known.reaching), idleTimeouts.application),
+          inboundConnectionPool: derived({ protocol, reaching, concurrency: args.containerConcurrency }, (known) =>
+            connectionPool(known.protocol, inboundLimits(known.reaching, known.concurrency), idleTimeouts.application),
           ),
         },
       },

@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { AdaptiveArgs } from "../mesh/adaptive";
 import type { BreakerArgs } from "../mesh/breaker";
-import type { Bulkhead, Protocol } from "../mesh/bulkheads";
+import { type Bulkhead, concurrencyBounds, type Protocol } from "../mesh/bulkheads";
 import type { Caller, RequestFault } from "../mesh/routing";
 import type { TenantTier } from "../shared/tenant-tier";
 import type { DeepInput } from "../shared/inputs";
@@ -47,8 +47,13 @@ export interface AgenticServiceArgs extends WorkloadArgs {
   volumes?: ServiceVolume[];
   /** Whether an update that would delete its volumes is refused. @default true */
   protectData?: boolean;
-  /** Class of the service: its concurrency limit, and whose pods are evicted last. Use critical for what users can't do without. @default standard */
+  /** Class of the service: that of requests which name none, and whose pods are evicted last. Use critical for what users can't do without. @default standard */
   bulkhead?: pulumi.Input<Bulkhead>;
+  /**
+   * Requests that one replica works on at once. At least as many more may wait, and the rest get 503. From 1 to 10,000.
+   * @default the sum over the classes that call it: 20 critical, 10 standard, 5 background
+   */
+  containerConcurrency?: pulumi.Input<number>;
   /** Serves only this tier's tenants: its pods count for the tier's quota, see `TenantTiers`. @default all tenants */
   tier?: pulumi.Input<TenantTier>;
   /** Circuit breaker for each replica. */
@@ -91,7 +96,11 @@ export interface AgenticServiceArgs extends WorkloadArgs {
   faults?: DeepInput<RequestFault[]>;
 }
 
-export const serviceBounds = { rolloutSeconds: [1, 3600], minReadySeconds: [0, 600] } as const;
+export const serviceBounds = {
+  containerConcurrency: concurrencyBounds,
+  rolloutSeconds: [1, 3600],
+  minReadySeconds: [0, 600],
+} as const;
 
 export const hasImmutableConfiguration = (
   args: Pick<AgenticServiceArgs, "immutableConfiguration" | "release">,

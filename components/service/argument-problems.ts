@@ -33,6 +33,17 @@ export function healthPortProblems({
     : [];
 }
 
+/** Only requests can be counted. */
+export function concurrencyProblems({
+  containerConcurrency,
+  port,
+  protocol,
+}: PortArgs & { containerConcurrency?: number }): ArgumentProblem[] {
+  if (containerConcurrency === undefined || (port !== noPort && protocol !== Protocol.Tcp)) return [];
+  const kind = port === noPort ? "a worker" : "a service with protocol tcp";
+  return [{ path: "containerConcurrency", reason: `limits HTTP requests, and ${kind} gets none: remove it` }];
+}
+
 /** Settings that only a service with one replica can have, and those that it can't have. */
 export function singleProblems({
   replicas,
@@ -86,6 +97,7 @@ export function argumentProblems(args: AgenticServiceArgs, component = ""): Argu
   problems.push(
     ...serviceReplicaProblems(args),
     ...singleProblems(args),
+    ...ifKnown(picked(args, "containerConcurrency", "port", "protocol"), concurrencyProblems),
     ...ifKnown(picked(args, "release", "replicas", "port", "protocol"), releaseProblems),
   );
   problems.push(

@@ -2,7 +2,7 @@ import type { ArgumentProblem } from "../shared/arguments";
 import { append } from "../shared/grouping";
 import type { PlainAt } from "../shared/results";
 import { withEnums, type WithLiterals } from "../shared/literals";
-import { Bulkhead } from "../mesh/bulkheads";
+import { Bulkhead, callLimits } from "../mesh/bulkheads";
 import { callPolicy, type CallPolicyArgs, escalation } from "../mesh/call-policy";
 import type { Caller } from "../mesh/routing";
 import type { ServiceDependency } from "./contract";
@@ -54,17 +54,23 @@ function callsTo(name: string, dependency: ServiceDependency): CallPolicyArgs[] 
 }
 
 /**
- * If a host is called both directly and as a fallback in one class, both calls share a route. It has the longer timeout, and
- * repeats only what both may repeat.
+ * If a host is called both directly and as a fallback in one class, both calls share a route. It has the longer timeout and
+ * the larger pool, and repeats only what both may repeat.
  */
 function onePerClass(calls: CallPolicyArgs[]): CallPolicyArgs[] {
   const time = (call: CallPolicyArgs) => callPolicy(call).timeoutMilliseconds;
+  const size = (call: CallPolicyArgs): number => callLimits(call).inFlight;
   const classes = [...new Set(calls.map(({ bulkhead }) => bulkhead))];
   return classes.flatMap((bulkhead) => {
     const [first, ...others] = calls.filter((call) => call.bulkhead === bulkhead);
     if (first === undefined || others.length === 0) return first ?? [];
     const longest = others.reduce((most, call) => (time(call) > time(most) ? call : most), first);
-    return { ...longest, idempotent: [first, ...others].every((call) => callPolicy(call).idempotent) };
+    const { maxConcurrentCalls } = others.reduce((most, call) => (size(call) > size(most) ? call : most), first);
+    return {
+      ...longest,
+      maxConcurrentCalls,
+      idempotent: [first, ...others].every((call) => callPolicy(call).idempotent),
+    };
   });
 }
 

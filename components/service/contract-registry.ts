@@ -1,7 +1,13 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, ifKnown, placed } from "../shared/arguments";
-import { type BulkheadExposure, bulkheadExposure, inboundLimits, type ReplicaRange } from "../mesh/bulkheads";
+import {
+  type BulkheadExposure,
+  bulkheadExposure,
+  callLimits,
+  inboundLimits,
+  type ReplicaRange,
+} from "../mesh/bulkheads";
 import { callPolicy } from "../mesh/call-policy";
 import { externalConnection } from "../mesh/external-host";
 import { reachingBulkheads } from "../mesh/routing";
@@ -14,6 +20,8 @@ import { callersOf, contractGraphProblems, type ServiceNode } from "./contract-g
 export interface RegisteredServiceArgs extends ServiceNode {
   contract: DeepInput<ServiceContract>;
   replicas: ReplicaRange;
+  /** Requests that one replica works on at once. @default the sum over the classes that call it */
+  containerConcurrency?: number;
 }
 
 /** A service whose contract has no Outputs. */
@@ -79,7 +87,10 @@ interface PublishedCaller {
 }
 
 /** A contract with its defaults, and with what follows from other contracts. */
-export function publishedContract({ contract, bulkhead, replicas }: RegisteredService, all: RegisteredServiceArgs[]) {
+export function publishedContract(
+  { contract, bulkhead, replicas, containerConcurrency }: RegisteredService,
+  all: RegisteredServiceArgs[],
+) {
   const callers = callersOf(contract.name, all);
   return {
     ...contract,
@@ -96,14 +107,14 @@ export function publishedContract({ contract, bulkhead, replicas }: RegisteredSe
         ? { ...external, ...callPolicy(external) }
         : { host: external.host, protocol: external.protocol, port: external.port ?? 443 },
     ),
-    acceptedPerReplica: inboundLimits(reachingBulkheads(callers, bulkhead)),
+    acceptedPerReplica: inboundLimits(reachingBulkheads(callers, bulkhead), containerConcurrency),
     callers: callers.flatMap(({ service, calls = [] }) => {
       const caller = all.find(({ name }) => name === service);
       if (caller === undefined) return [];
       return calls.map((call): PublishedCaller => ({
         service,
         bulkhead: call.bulkhead,
-        exposure: bulkheadExposure(call.bulkhead, caller.replicas, replicas),
+        exposure: bulkheadExposure(callLimits(call, caller.containerConcurrency), caller.replicas, replicas),
       }));
     }),
   };

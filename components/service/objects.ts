@@ -345,6 +345,7 @@ export function createTraffic({ name, metadata, ports, child, ...service }: Serv
       service: metadata.name,
       protocol: service.protocol,
       bulkhead: service.bulkhead,
+      containerConcurrency: service.containerConcurrency,
       port: service.port,
       podPorts: derived(ports, (known) => known.map(({ targetPort }) => targetPort)),
       callers: service.callers ?? [],

@@ -56,6 +56,13 @@ export const datedDefaults = {
     key: "strictPreviews",
     effect: "A pull request's stack is refused if an inherited value points outside its namespace.",
   }),
+  containerConcurrency: row<number | undefined>({
+    since: "0.6.0",
+    before: undefined,
+    value: 80,
+    key: "services[].containerConcurrency",
+    effect: "A replica works on 80 requests at once, whichever classes call it.",
+  }),
   usersWithBrokers: row<boolean>({
     since: "0.6.0",
     before: false,

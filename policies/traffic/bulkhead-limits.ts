@@ -11,15 +11,18 @@ import {
   type TrafficSetting,
   trafficSettingsOf,
 } from "../resources/istio";
-import { ofKind } from "../resources/kubernetes";
-import { at, isMissing, isRecord, textOf, unknown, type Value } from "../resources/values";
+import { namespaceOf, objectName, ofKind } from "../resources/kubernetes";
+import { at, equal, isMissing, isRecord, textOf, unknown, type Value } from "../resources/values";
 import { brokenAlone, brokenPromises, promiseDefaults } from "../workload-kinds";
 
-/** The limits of a class. A subset with its name must keep to them, any other connection pool to those of one class. */
-interface TrafficClass {
-  subset: string;
+interface PoolSize {
   inFlight: number;
   queued: number;
+}
+
+/** The limits of a class. A subset with its name must keep to them, any other connection pool to those of one class. */
+interface TrafficClass extends PoolSize {
+  subset: string;
 }
 
 interface BulkheadConfig extends MeshConfig {
@@ -48,20 +51,15 @@ export const bulkheadLimits = definePolicy<BulkheadConfig>({
     },
     classes: {
       type: "array",
-      minItems: 1,
       items: {
         type: "object",
         properties: { subset: { type: "string", minLength: 1 }, inFlight: limitSchema, queued: limitSchema },
         required: ["subset", "inFlight", "queued"],
         additionalProperties: false,
       },
-      default: [
-        { subset: "critical", inFlight: 20, queued: 100 },
-        { subset: "standard", inFlight: 10, queued: 50 },
-        { subset: "background", inFlight: 5, queued: 1000 },
-      ],
+      default: [],
       description:
-        "Most requests in flight and in the queue, for each class. A subset named like a class must keep to that class, any other subset to one of them.",
+        "Most requests in flight and in the queue, for each class. A subset named like a class must keep to that class, any other subset to one of them. Without classes, any limit passes.",
     },
   },
   resource: (resource, { classes, maxInstances }) => [
@@ -75,6 +73,7 @@ export const bulkheadLimits = definePolicy<BulkheadConfig>({
   ],
   stack: (resources, config) => [
     ...checkProtocols(resources, config),
+    ...destinationRules(resources).flatMap((rule) => checkSidecar(rule, resources, config.classes)),
     ...brokenPromises("bulkhead", resources, config),
   ],
 });
@@ -127,8 +126,46 @@ function checkPool(
   if (unbounded.length > 0) {
     return unbounded.map((field) => unlimitedFinding(resource, { path, value }, field));
   }
+  const isLeftToSidecar = path === ownPoolPath && !isMissing(sidecarNameOf(resource));
+  return isLeftToSidecar ? [] : checkSize(resource, path, value, classesFor(subset, classes));
+}
+
+function classesFor(subset: Value, classes: readonly TrafficClass[]): readonly TrafficClass[] {
   const named = classes.filter((trafficClass) => trafficClass.subset === subset);
-  return checkSize(resource, path, value, named.length > 0 ? named : classes);
+  return named.length > 0 ? named : classes;
+}
+
+const ownPoolPath = "spec.trafficPolicy.connectionPool";
+
+const sidecarNameOf = (rule: Resource): Value =>
+  at(rule.props, "metadata", "annotations", "omega-policies/limited-by-sidecar");
+
+/** A rule may leave the limit of its own pool to the Sidecar of its replicas. A replica may then accept as much as all subsets together. */
+function checkSidecar(rule: Resource, resources: readonly Resource[], classes: readonly TrafficClass[]): Finding[] {
+  const name = sidecarNameOf(rule);
+  const own = at(rule.props, "spec", "trafficPolicy", "connectionPool");
+  if (classes.length === 0 || isMissing(name) || isForTcp(own)) return [];
+  const sidecar = ofKind(resources, "networking.istio.io:Sidecar").find(
+    (each) => equal(objectName(each), name) !== false && equal(namespaceOf(each), namespaceOf(rule)) !== false,
+  );
+  const inbound = sidecar && at(sidecar.props, "spec", "inboundConnectionPool");
+  if (sidecar === undefined || [connectionsField, pendingField].some((field) => isUnlimited(at(inbound, ...field)))) {
+    return checkSize(rule, ownPoolPath, own, classes);
+  }
+  if (checkSize(rule, ownPoolPath, own, classes).length === 0) return [];
+  return checkSize(sidecar, "spec.inboundConnectionPool", inbound, [sumOfSubsets(rule, classes), ...classes]);
+}
+
+/** A subset that exceeds its class has a finding of its own, so it counts with its size. */
+function sumOfSubsets(rule: Resource, classes: readonly TrafficClass[]): TrafficClass {
+  const sum = { subset: "its subsets together", inFlight: 0, queued: 0 };
+  for (const { subset, port, value } of trafficSettingsOf(rule, "connectionPool")) {
+    if (subset === undefined || port !== undefined) continue;
+    const sizes = [sizeOf(value), ...classesFor(subset, classes)];
+    sum.inFlight += Math.max(...sizes.map(({ inFlight }) => inFlight));
+    sum.queued += Math.max(...sizes.map(({ queued }) => queued));
+  }
+  return sum;
 }
 
 function checkConnections(resource: Resource, pool: TrafficSetting): Finding[] {
@@ -146,14 +183,19 @@ function unlimitedFinding(
 }
 
 /** Unknown numbers count as 0, because they are checked when they are known. */
-function checkSize(resource: Resource, path: string, pool: Value, classes: readonly TrafficClass[]): Finding[] {
+function sizeOf(pool: Value): PoolSize {
   const connections = at(pool, ...connectionsField);
   const streams = at(pool, ...streamsField);
   const perConnection = typeof streams === "number" && streams > 0 ? streams : 1;
   const inFlight = typeof connections === "number" ? connections * perConnection : 0;
   const pending = at(pool, ...pendingField);
   const queued = typeof pending === "number" ? pending : 0;
-  if (classes.some((allowed) => inFlight <= allowed.inFlight && queued <= allowed.queued)) {
+  return { inFlight, queued };
+}
+
+function checkSize(resource: Resource, path: string, pool: Value, classes: readonly TrafficClass[]): Finding[] {
+  const { inFlight, queued } = sizeOf(pool);
+  if (classes.length === 0 || classes.some((allowed) => inFlight <= allowed.inFlight && queued <= allowed.queued)) {
     return [];
   }
   const allowed = classes.map((each) => `${each.inFlight} in flight and ${each.queued} in the queue (${each.subset})`);

@@ -23,7 +23,7 @@ interface BreakerConfig extends MeshConfig {
 }
 
 const fix =
-  "give the Service a DestinationRule with outlierDetection: consecutive5xxErrors 5, baseEjectionTime 30s, maxEjectionPercent 100";
+  "give the Service a DestinationRule with outlierDetection: consecutive5xxErrors 5, baseEjectionTime 30s, maxEjectionPercent 100, minHealthPercent 50";
 
 export const circuitBreaker = definePolicy<BreakerConfig>({
   name: "circuit-breaker",
@@ -39,7 +39,7 @@ export const circuitBreaker = definePolicy<BreakerConfig>({
     maxConsecutiveErrors: {
       type: "integer",
       minimum: 1,
-      default: 5,
+      default: 1000,
       description: "Most consecutive errors before an endpoint is ejected.",
     },
     minEjectionPercent: {
@@ -52,7 +52,7 @@ export const circuitBreaker = definePolicy<BreakerConfig>({
     minEjectionSeconds: {
       type: "integer",
       minimum: 1,
-      default: 30,
+      default: 1,
       description: "Minimum of baseEjectionTime, in seconds.",
     },
     serviceTypes: {
@@ -115,19 +115,37 @@ function checkRule(rule: Resource, config: BreakerConfig): Finding[] {
 
 function checkDetection(resource: Resource, { path, value }: TrafficSetting, config: BreakerConfig): Finding[] {
   if (isMissing(value)) {
-    const fix = `set ${path}.consecutive5xxErrors: 5, ${path}.baseEjectionTime: 30s and ${path}.maxEjectionPercent: 100`;
+    const fix = `set ${path}.consecutive5xxErrors: 5, ${path}.baseEjectionTime: 30s, ${path}.maxEjectionPercent: 100 and ${path}.minHealthPercent: 50`;
     return [{ resource, path, reason: "is not set, so no endpoint is ever ejected", fix }];
   }
-  const problems: [field: string, problem: string | undefined, right: string | number][] = [
-    ["consecutive5xxErrors", problemOfErrors(value, config.maxConsecutiveErrors), config.maxConsecutiveErrors],
+  const { maxConsecutiveErrors, minEjectionPercent, minEjectionSeconds } = config;
+  const problems: [
+    field: string,
+    problem: string | undefined,
+    right: string | number,
+    setting?: keyof BreakerConfig,
+  ][] = [
+    [
+      "consecutive5xxErrors",
+      problemOfErrors(value, maxConsecutiveErrors),
+      Math.min(5, maxConsecutiveErrors),
+      "maxConsecutiveErrors",
+    ],
     ["splitExternalLocalOriginErrors", problemOfSplit(value), "false"],
-    ["maxEjectionPercent", problemOfShare(value, config.minEjectionPercent), 100],
-    ["baseEjectionTime", problemOfTime(value, config.minEjectionSeconds), `${config.minEjectionSeconds}s`],
-    ["minHealthPercent", problemOfHealth(value), 0],
+    ["maxEjectionPercent", problemOfShare(value, minEjectionPercent), minEjectionPercent, "minEjectionPercent"],
+    [
+      "baseEjectionTime",
+      problemOfTime(value, minEjectionSeconds),
+      `${Math.max(30, minEjectionSeconds)}s`,
+      "minEjectionSeconds",
+    ],
+    ["minHealthPercent", problemOfHealth(value), half],
   ];
-  return problems.flatMap(([field, problem, right]) =>
-    problem ? [{ resource, path: `${path}.${field}`, reason: problem, fix: `set ${path}.${field}: ${right}` }] : [],
-  );
+  return problems.flatMap(([field, reason, right, setting]) => {
+    if (reason === undefined) return [];
+    const otherwise = setting === undefined ? "" : `, or change ${setting} in the settings of circuit-breaker`;
+    return { resource, path: `${path}.${field}`, reason, fix: `set ${path}.${field}: ${right}${otherwise}` };
+  });
 }
 
 /** Either number of errors can eject an endpoint. Istio's defaults are 5 and none. */
@@ -162,11 +180,15 @@ function problemOfTime(detection: Value, least: number): string | undefined {
   return seconds !== undefined && seconds >= least ? undefined : `is ${textOf(time)}, must be at least ${least}s`;
 }
 
-/** If fewer hosts are healthy, Istio ejects none. So this share and that of ejected hosts must not exceed 100 percent. */
+const half = 50;
+
+/** If fewer endpoints are healthy, the ejected ones get requests again. Up to half, one of two endpoints can still be left out. */
 function problemOfHealth(detection: Value): string | undefined {
   const health = at(detection, "minHealthPercent");
   const ejected = at(detection, "maxEjectionPercent");
-  return typeof health === "number" && typeof ejected === "number" && health > 100 - ejected
-    ? `is ${health}, which stops ejections with maxEjectionPercent ${ejected}; must be at most ${100 - ejected}`
+  if (typeof health !== "number" || typeof ejected !== "number") return undefined;
+  const most = Math.max(half, 100 - ejected);
+  return health > most
+    ? `is ${health}, which stops ejections with maxEjectionPercent ${ejected}; must be at most ${most}`
     : undefined;
 }

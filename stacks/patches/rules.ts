@@ -71,7 +71,7 @@ const limited: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   HTTPRoute: { spec: "routes" },
   VirtualService: { spec: "dependencies and callers" },
   DestinationRule: { spec: "bulkhead and breaker" },
-  Sidecar: { inboundConnectionPool: "bulkhead" },
+  Sidecar: { inboundConnectionPool: "containerConcurrency" },
   ServiceEntry: { exportTo: "externalHosts" },
   PrometheusRule: { spec: "objective" },
 };

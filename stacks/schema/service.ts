@@ -46,6 +46,7 @@ const timeouts = Object.values(Bulkhead).map((bulkhead) => `${defaultTimeoutMill
 
 const callSchema = {
   bulkhead: z.enum(Bulkhead).default(Bulkhead.Standard),
+  maxConcurrentCalls: whole(callBounds.maxConcurrentCalls).exactOptional(),
   timeoutMilliseconds: whole(callBounds.timeoutMilliseconds)
     .exactOptional()
     .describe(`Timeout in milliseconds for a call with all retries. Default: ${timeouts.join(", ")}`),
@@ -325,6 +326,11 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
       "Also adds replicas while unread messages wait in the topics that the service consumes. Default: only their use counts, unless replicas.min is 0",
     ),
   bulkhead: z.enum(Bulkhead).default(Bulkhead.Standard),
+  containerConcurrency: whole(serviceBounds.containerConcurrency)
+    .exactOptional()
+    .describe(
+      "Requests that one replica works on at once. At least as many more may wait, and the rest get 503. Default: the sum over the classes that call it",
+    ),
   breaker: argumentsOf("BreakerArgs", {
     consecutiveFailures: whole(breakerBounds.consecutiveFailures).default(breakerDefaults.consecutiveFailures),
     ejectionSeconds: whole(breakerBounds.ejectionSeconds).default(breakerDefaults.ejectionSeconds),

@@ -46,6 +46,7 @@ export function workloadModels(config: PlatformConfig): WorkloadModel[] {
       replicas,
       cache,
       consumerLag,
+      containerConcurrency: workload.containerConcurrency,
       contract: contractOf(workload),
       settings: isJob(workload) ? common : { ...common, ...serviceSettings(workload, config) },
       isDedicated: isDedicated(workload),

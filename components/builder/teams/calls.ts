@@ -1,6 +1,6 @@
 /** Calls between the stacks of a region. Both ends declare them. */
 
-import { Bulkhead, Protocol } from "../../mesh/bulkheads";
+import { Bulkhead, callLimits, Protocol } from "../../mesh/bulkheads";
 import { callPolicy } from "../../mesh/call-policy";
 import type { Caller } from "../../mesh/routing";
 import type { ServiceNode } from "../../service/contract-graph";
@@ -133,6 +133,12 @@ export function callProblems(party: Party, relatedStacks: RelatedTeams): Argumen
       } else if (call.timeoutMilliseconds > sameClass.timeoutMilliseconds && called.protocol !== Protocol.Tcp) {
         const reason = `is ${call.timeoutMilliseconds}, and "${dependency.service}" gives it ${sameClass.timeoutMilliseconds}`;
         report(`${at}.timeoutMilliseconds`, reason);
+      }
+      const { maxConcurrentCalls = 0 } = dependency;
+      const granted = sameClass === undefined ? Infinity : callLimits(sameClass).inFlight;
+      if (maxConcurrentCalls > granted) {
+        const reason = `is ${maxConcurrentCalls}, and "${dependency.service}" gives it ${granted}: raise it in callers there`;
+        report(`${at}.maxConcurrentCalls`, reason);
       }
     });
     service.callers.forEach(({ service: caller, team }, position) => {

@@ -31,5 +31,7 @@ function published(service: PartyService, own: ReadonlySet<string>): PublishedSe
 
 function callOf({ service, team, ...policy }: CallOfOtherStack): PublishedCall {
   const { bulkhead, timeoutMilliseconds } = callPolicy(policy);
-  return { service, ...(team === undefined ? {} : { team }), bulkhead, timeoutMilliseconds };
+  const { maxConcurrentCalls } = policy;
+  const size = maxConcurrentCalls === undefined ? {} : { maxConcurrentCalls };
+  return { service, ...(team === undefined ? {} : { team }), bulkhead, timeoutMilliseconds, ...size };
 }

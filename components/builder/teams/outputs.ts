@@ -14,6 +14,8 @@ export interface PublishedCall {
   service: string;
   team?: string;
   bulkhead: Bulkhead;
+  /** Missing with the size of the class. */
+  maxConcurrentCalls?: number;
   timeoutMilliseconds: number;
 }
 

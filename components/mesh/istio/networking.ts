@@ -24,6 +24,8 @@ export interface OutlierDetection {
   interval: string;
   baseEjectionTime: string;
   maxEjectionPercent: number;
+  /** While a smaller share of the endpoints is left, ejected ones get requests too. */
+  minHealthPercent?: number;
 }
 
 export enum LoadBalancing {

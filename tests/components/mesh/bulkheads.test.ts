@@ -64,7 +64,7 @@ test("a replica meets its share of what all callers may have in flight, and one 
     .map(([min, more]) => ({ min, max: min + more }));
   fc.assert(
     fc.property(fc.constantFrom(...bulkheads), range, range, (bulkhead, callers, callees) => {
-      const { allProxies, perCalleeReplica } = bulkheadExposure(bulkhead, callers, callees);
+      const { allProxies, perCalleeReplica } = bulkheadExposure(bulkheadLimits(bulkhead), callers, callees);
       expect(allProxies.fewest.inFlight).toBe(bulkheadLimits(bulkhead).inFlight * callers.min);
       expect(allProxies.most.queued).toBe(bulkheadLimits(bulkhead).queued * callers.max);
       expect(perCalleeReplica * callees.min).toBeGreaterThanOrEqual(allProxies.most.inFlight);

@@ -21,7 +21,7 @@ const bulkhead = fc.constantFrom(...Object.values(Bulkhead));
 test("every route has a timeout and leads to a pool that exists", () => {
   fc.assert(
     fc.property(callers, bulkhead, (some, own) => {
-      const subsets = bulkheadSubsets(Protocol.Http1, reachingBulkheads(some, own)).map(({ name }) => name);
+      const subsets = bulkheadSubsets(Protocol.Http1, some, own).map(({ name }) => name);
       for (const { timeout, route } of httpRoutes({ host, callers: some, bulkhead: own, faults: [] })) {
         expect(timeout).toMatch(/^[1-9]\d*ms$/);
         expect(subsets).toContain(route[0]?.destination.subset);

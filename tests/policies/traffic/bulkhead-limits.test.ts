@@ -1,5 +1,6 @@
 import { app } from "../cases";
 import { testHooks } from "../chart-objects";
+import { evaluate } from "../evaluate";
 import { mutant } from "../fixture";
 import { testDisconnected, testWeakened } from "../reports";
 
@@ -9,23 +10,20 @@ const pool = "spec.trafficPolicy.connectionPool";
 
 testWeakened([
   ["bulkhead-limits", "DestinationRule/catalog", pool, undefined],
-  ["bulkhead-limits", "DestinationRule/catalog", `${pool}.tcp.maxConnections`, undefined, 0, 21],
-  ["bulkhead-limits", "DestinationRule/catalog", `${pool}.http.http1MaxPendingRequests`, undefined, 0, 101],
+  ["bulkhead-limits", "DestinationRule/catalog", `${pool}.tcp.maxConnections`, undefined, 0],
+  ["bulkhead-limits", "DestinationRule/catalog", `${pool}.http.http1MaxPendingRequests`, undefined, 0],
   ["bulkhead-limits", "DestinationRule/catalog", "spec.trafficPolicy.portLevelSettings[0].connectionPool", undefined],
   [
     "bulkhead-limits",
     "DestinationRule/catalog",
     "spec.subsets[0].trafficPolicy.connectionPool.tcp.maxConnections",
     undefined,
-    6,
-    20,
   ],
   [
     "bulkhead-limits",
     "DestinationRule/catalog",
     "spec.subsets[0].trafficPolicy.connectionPool.http.http1MaxPendingRequests",
     undefined,
-    1001,
   ],
   ["bulkhead-limits", "DestinationRule/orders", `${pool}.http.maxConcurrentStreams`, undefined, 0],
   ["bulkhead-limits", "DestinationRule/ledger", `${pool}.tcp.maxConnections`, undefined, 0],
@@ -64,10 +62,24 @@ testDisconnected([
     mutant("DestinationRule/orders", pool, undefined),
     ["DestinationRule/orders", pool],
   ],
-  [
-    "too many streams",
-    "bulkhead-limits",
-    mutant("DestinationRule/orders", `${pool}.http.maxConcurrentStreams`, 21),
-    ["DestinationRule/orders", `${pool}.tcp.maxConnections`],
-  ],
 ]);
+
+test.each([
+  ["DestinationRule/catalog", `${pool}.tcp.maxConnections`, 21],
+  ["DestinationRule/catalog", `${pool}.http.http1MaxPendingRequests`, 101],
+  ["DestinationRule/catalog", "spec.subsets[0].trafficPolicy.connectionPool.tcp.maxConnections", 6],
+  ["DestinationRule/catalog", "spec.subsets[0].trafficPolicy.connectionPool.http.http1MaxPendingRequests", 1001],
+  ["DestinationRule/orders", `${pool}.http.maxConcurrentStreams`, 21],
+])("only configured classes refuse %s with %s %d", (target, path, value) => {
+  const classes = [
+    { subset: "critical", inFlight: 20, queued: 100 },
+    { subset: "background", inFlight: 5, queued: 1000 },
+  ];
+  const violationsWith = (settings: object) =>
+    evaluate(mutant(target, path, value), {
+      all: "disabled",
+      "bulkhead-limits": { enforcementLevel: "mandatory", ...settings },
+    });
+  expect(violationsWith({})).toEqual([]);
+  expect(violationsWith({ classes })).toMatchObject([{ message: expect.stringContaining("raise classes") }]);
+});

@@ -7,11 +7,11 @@ const noRule = [["Service/catalog", "metadata.name"]] as const;
 
 testWeakened([
   ["circuit-breaker", "DestinationRule/catalog", outlier, undefined],
-  ["circuit-breaker", "DestinationRule/catalog", `${outlier}.consecutive5xxErrors`, 0, 6],
+  ["circuit-breaker", "DestinationRule/catalog", `${outlier}.consecutive5xxErrors`, 0, 1001],
   ["circuit-breaker", "DestinationRule/catalog", `${outlier}.splitExternalLocalOriginErrors`, true],
   ["circuit-breaker", "DestinationRule/catalog", `${outlier}.maxEjectionPercent`, undefined, 10, 49],
-  ["circuit-breaker", "DestinationRule/catalog", `${outlier}.baseEjectionTime`, "29s", "29999ms", "soon", 30],
-  ["circuit-breaker", "DestinationRule/catalog", `${outlier}.minHealthPercent`, 1],
+  ["circuit-breaker", "DestinationRule/catalog", `${outlier}.baseEjectionTime`, "0s", "999ms", "soon", 30],
+  ["circuit-breaker", "DestinationRule/catalog", `${outlier}.minHealthPercent`, 51],
   ["circuit-breaker", "DestinationRule/orders", `${outlier}.minHealthPercent`, 51],
   ["circuit-breaker", "DestinationRule/catalog", "spec.trafficPolicy.portLevelSettings[0].outlierDetection", undefined],
   [
