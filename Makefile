@@ -23,7 +23,7 @@ export OMEGA_REGISTRY := $(REGISTRY)
 endif
 OMEGA := node bin/omega-platform.js
 
-.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-slow test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-runtime bench-teams bench-failures
+.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-slow test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-capacity bench-runtime bench-teams bench-failures
 
 # MANIFESTS=<folder> also writes the Kubernetes objects there.
 plan: node_modules
@@ -106,6 +106,10 @@ bench-bulkhead: node_modules
 # Needs Linux. ONLY=<sections of tests/bench/runtime/main.ts, with commas between them>. Default: all.
 bench-runtime: node_modules
 	@node --require tsx/cjs tests/bench/runtime/main.ts $(ONLY)
+
+# Needs Linux. ONLY=<contenders of tests/bench/capacity/main.ts>. Default: all.
+bench-capacity: node_modules
+	@node --require tsx/cjs tests/bench/capacity/main.ts $(ONLY)
 
 bench-teams: node_modules
 	@node --require tsx/cjs tests/bench/teams.ts

@@ -172,6 +172,11 @@ export const longParts: Record<string, LongPart> = {
     files: ["rate-limit", "pages", "locality", "counters"].map((name) => `data-plane/${name}`),
     tools: [...mesh, "ratelimit", "redis-server", "chromium"],
   },
+  capacity: {
+    covers: "a concurrency limit, a connection pool or the breaker of the mesh",
+    files: ["capacity/"],
+    tools: mesh,
+  },
   controllers: {
     covers: "scale to zero, chaos experiments, canaries or External Secrets",
     files: ["long/keda", "long/chaos", "long/releases", "long/rollbacks", "long/external-secrets"],

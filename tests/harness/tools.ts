@@ -99,6 +99,7 @@ export const catalog = {
     diskMegabytes: 17,
   },
   kubeconform: fromModule("0.8.0", "github.com/yannh/kubeconform", "cmd/kubeconform", 10),
+  vegeta: fromModule("12.12.0", "github.com/tsenart/vegeta/v12", ".", 12),
   promtool: prometheus("promtool", 89),
   prometheus: prometheus("prometheus", 105),
   // It finds its targets in Kubernetes. With the operator's versions of modules, so that both share one build of the client.

@@ -14,5 +14,5 @@ export async function emittedObjects(program: () => void): Promise<MeshObject[]>
   return resources.map(({ props }) => props).filter(isObject);
 }
 
-const isObject = (props: Record<string, unknown>): props is MeshObject =>
+export const isObject = (props: Record<string, unknown>): props is MeshObject =>
   typeof props.apiVersion === "string" && typeof props.kind === "string";

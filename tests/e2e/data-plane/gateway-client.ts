@@ -1,5 +1,6 @@
 import type { ClientRequest } from "node:http";
 import { type Agent, request } from "node:https";
+import { createServer, type Server } from "node:net";
 import { connect, type SecureVersion, type TLSSocket } from "node:tls";
 import { type Answer, answerTo, type Call } from "../../../examples/shop/run/http";
 
@@ -74,6 +75,19 @@ export class GatewayClient {
       socket.on("error", () => undefined);
       socket.on("close", () => resolve(answer));
       socket.write(text);
+    });
+  }
+
+  /** A server that adds TLS and the host's name, because workerd knows neither the test's CA nor that name. */
+  tunnel(host: string): Server {
+    const withHost = (chunk: Buffer): Buffer =>
+      Buffer.from(chunk.toString("latin1").replace(/^Host: 127.*/im, `Host: ${host}`), "latin1");
+    return createServer((socket) => {
+      const secure = this.connect({});
+      for (const event of ["error", "close"]) socket.on(event, () => secure.destroy());
+      secure.on("error", () => socket.destroy());
+      socket.on("data", (chunk: Buffer) => secure.write(withHost(chunk)));
+      secure.setNoDelay().pipe(socket.setNoDelay());
     });
   }
 

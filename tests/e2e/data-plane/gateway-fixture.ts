@@ -18,10 +18,9 @@ import { identitySecrets, SecretServer } from "../../harness/mesh/secrets";
 import type { Upstream } from "../../harness/mesh/upstream";
 
 /** Port of the pods for TLS. */
-const tlsPort = 8443;
+export const tlsPort = 8443;
 /** Of the gateways. */
 export const gatewayNamespace = "gateway";
-const namespace = gatewayNamespace;
 
 /** Of a gateway these proofs vary it; the rest is the component's default. */
 type Definition = Omit<GatewayArgs, "namespace" | "issuer" | "sources" | "routesNamespace" | "gatewayName"> & {
@@ -47,11 +46,19 @@ export class GatewayFixture {
   private readonly secretServers: SecretServer[] = [];
   private authority: CertificateAuthority | undefined;
 
+  /** @param namespace of the gateways */
+  constructor(readonly namespace: string = gatewayNamespace) {}
+
+  /** Starts istiod and the certificate authority, without any service. */
+  async startMesh(servicesNamespace: string): Promise<void> {
+    await this.mesh.start([servicesNamespace, this.namespace]);
+    this.authority = new CertificateAuthority(this.mesh.folder("authority"));
+  }
+
   /** @param proxied service that lets the gateway in alone, by mutual TLS; the others have no proxies. Default none. */
   async start(services: string[], proxied?: string): Promise<void> {
-    const { mesh } = this;
-    await mesh.start(["shop", namespace]);
-    this.authority = new CertificateAuthority(mesh.folder("authority"));
+    const { mesh, namespace } = this;
+    await this.startMesh("shop");
     for (const name of services) this.upstreams[name] = await mesh.upstream(name);
     mesh.apply([
       ...(await emitted(() => ["shop", namespace].forEach((name) => new MeshNamespace(name, { name })))),
@@ -76,7 +83,7 @@ export class GatewayFixture {
         namespace: "shop",
         image: "registry.example/service:1",
         contract: { ...contract, dependencies: [] },
-        callers: [gatewayCaller(namespace)],
+        callers: [gatewayCaller(this.namespace)],
       });
     });
     this.mesh.apply([
@@ -89,19 +96,24 @@ export class GatewayFixture {
 
   /** Emits a gateway and starts its proxy. */
   async gateway(name: string, definition: Definition): Promise<GatewayReplica> {
-    const configuration = await this.emit(name, definition);
-    return this.replica(name, "0", definition, configuration);
+    const configuration = this.apply(await this.emit(name, definition), definition.hosts);
+    return this.replica(name, "0", definition.hosts, configuration);
   }
 
   /** A gateway of two replicas. */
   async pair(name: string, definition: Definition): Promise<GatewayReplica[]> {
-    const configuration = await this.emit(name, definition);
-    return Promise.all(["0", "1"].map((number) => this.replica(name, number, definition, configuration)));
+    return this.pairOf(name, await this.emit(name, definition), definition.hosts);
   }
 
-  /** Applies what a gateway emits; answers its proxies' own settings. */
-  private async emit(name: string, definition: Definition): Promise<unknown> {
-    const objects = await emittedObjects(() => {
+  /** The same from a gateway's planned objects. */
+  pairOf(name: string, objects: MeshObject[], hosts: string[]): Promise<GatewayReplica[]> {
+    const configuration = this.apply(objects, hosts);
+    return Promise.all(["0", "1"].map((number) => this.replica(name, number, hosts, configuration)));
+  }
+
+  private emit(name: string, definition: Definition): Promise<MeshObject[]> {
+    const { namespace } = this;
+    return emittedObjects(() => {
       new Gateway(name, {
         sources: ["203.0.113.0/24"],
         ...definition,
@@ -111,7 +123,12 @@ export class GatewayFixture {
         routesNamespace: "shop",
       });
     });
-    const { certificate, key } = this.issue(definition.hosts.map((host) => `DNS:${host}`).join(","));
+  }
+
+  /** Applies what a gateway emits; answers its proxies' own settings. */
+  private apply(objects: MeshObject[], hosts: string[]): unknown {
+    const { namespace } = this;
+    const { certificate, key } = this.issue(hosts.map((host) => `DNS:${host}`).join(","));
     this.mesh.apply([
       {
         apiVersion: "v1",
@@ -128,10 +145,10 @@ export class GatewayFixture {
   private async replica(
     name: string,
     number: string,
-    { hosts: [host = ""] }: Definition,
+    [host = ""]: string[],
     configuration: unknown,
   ): Promise<GatewayReplica> {
-    const { mesh } = this;
+    const { mesh, namespace } = this;
     const address = mesh.address();
     const labels = { ...gatewayPodLabels(name), replica: number };
     mesh.apply([replicaOnLoopback(`${name}-${number}`, namespace, labels, address, [tlsPort, plainPort])]);
@@ -166,7 +183,7 @@ export class GatewayFixture {
   }
 
   /** What istio-agent has for a workload; answers the port of its server. */
-  private async identity(workloadNamespace: string, account: string): Promise<number> {
+  async identity(workloadNamespace: string, account: string): Promise<number> {
     const server = new SecretServer(identitySecrets(this.startedAuthority, workloadNamespace, account));
     this.secretServers.push(server);
     return server.start();

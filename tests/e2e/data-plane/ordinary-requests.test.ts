@@ -1,10 +1,9 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { type IncomingHttpHeaders, type IncomingMessage, request } from "node:http";
-import { type AddressInfo, createServer, type Server } from "node:net";
+import type { AddressInfo, Server } from "node:net";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { connect } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { gunzipSync } from "node:zlib";
 import fc from "fast-check";
@@ -40,19 +39,6 @@ async function listen(server: Server): Promise<number> {
 
 const edgeHost = "home.origin.example.com";
 
-const withEdgeHost = (chunk: Buffer): Buffer =>
-  Buffer.from(chunk.toString("latin1").replace(/^Host: 127.*/im, `Host: ${edgeHost}`), "latin1");
-
-/** Adds TLS and the region's name, because workerd knows neither the test's CA nor that name. */
-const tunnelTo = (address: string): Server =>
-  createServer((socket) => {
-    const secure = connect({ host: address, port: 8443, servername: host, ca: fixture.authorityCertificate });
-    for (const event of ["error", "close"]) socket.on(event, () => secure.destroy());
-    secure.on("error", () => socket.destroy());
-    socket.on("data", (chunk: Buffer) => secure.write(withEdgeHost(chunk)));
-    secure.setNoDelay().pipe(socket.setNoDelay());
-  });
-
 beforeAll(async () => {
   ports.direct = await listen(echoServer(seen));
   await fixture.start([]);
@@ -63,14 +49,14 @@ beforeAll(async () => {
     { name: "open", path: "/open", isPublic: true, backends },
     { name: "closed", path: "/open/closed", backends },
   ];
-  const { address } = await fixture.gateway("gateway", {
+  const { client } = await fixture.gateway("gateway", {
     hosts: [host, edgeHost],
     edgeHost,
     routes,
     authentication,
     rawPaths,
   });
-  ports.gateway = await listen(tunnelTo(address));
+  ports.gateway = await listen(client.tunnel(edgeHost));
   await edge.start({
     settings: {
       hosts: [host],

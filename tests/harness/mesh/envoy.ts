@@ -75,6 +75,10 @@ export class Envoy {
     );
   }
 
+  get pid(): number | undefined {
+    return this.process?.pid;
+  }
+
   async stop(): Promise<void> {
     await this.process?.stop();
   }

@@ -12,7 +12,7 @@ import { freePort } from "../../../cli/rehearsal/shared/ports";
 export type UpstreamProtocol = "http1" | "http2";
 
 /** How an upstream behaves; it can be changed at any time. */
-type Behaviour =
+export type Behaviour =
   | { kind: "answer"; afterMilliseconds?: number; status?: number }
   | { kind: "reset" }
   /** Until `release`. */

@@ -1,0 +1,140 @@
+import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { DestinationRuleArgs } from "../../../components/mesh/istio";
+import { plannedObjects } from "../../e2e/capacity/plan";
+import { Site } from "../../e2e/capacity/site";
+import type { MeshObject } from "../../harness/mesh/mesh";
+import { type Load, type Result, send } from "./load";
+
+// `make bench-capacity`: what the README's program answers below and above its replicas' limits. Its backends only sleep.
+
+/** The same gateway and mutual TLS, with Istio's own pools, load balancing and retry budget. */
+function withoutLimits(objects: MeshObject[]): MeshObject[] {
+  return objects
+    .filter(
+      ({ kind, metadata }) =>
+        !["DestinationRule", "VirtualService"].includes(kind) && metadata.name !== "load-balancing",
+    )
+    .map((each) =>
+      each.kind === "Sidecar"
+        ? { ...each, spec: { ...(each.spec as object), inboundConnectionPool: undefined } }
+        : each,
+    );
+}
+
+/** The other way to keep half of the replicas. */
+function withCappedEjections(objects: MeshObject[]): MeshObject[] {
+  for (const { spec } of objects.filter(({ kind }) => kind === "DestinationRule")) {
+    const { outlierDetection = {} } = (spec as DestinationRuleArgs["spec"]).trafficPolicy;
+    Object.assign(outlierDetection, { maxEjectionPercent: 50, minHealthPercent: undefined });
+  }
+  return objects;
+}
+
+const contenders: Record<string, () => MeshObject[]> = {
+  platform: () => plannedObjects(),
+  istio: () => withoutLimits(plannedObjects()),
+  "0.5.0": () => plannedObjects("98244575"),
+  capped: () => withCappedEjections(plannedObjects()),
+};
+
+type Figures = Record<string, string | number>;
+
+const answered = (results: Result[]): Result[] => results.filter(({ status }) => status === 200);
+const share = (results: Result[]): string => `${answered(results).length} of ${results.length}`;
+
+/** Queues fill in this time, so rates leave it out. */
+const settlingSeconds = 6;
+
+function answersPerSecond(results: Result[], { seconds }: Load): number {
+  const start = Math.min(...results.map(({ sentAt }) => sentAt));
+  const ends = answered(results).map(({ sentAt, milliseconds }) => (sentAt + milliseconds - start) / 1000);
+  const counted = ends.filter((end) => end >= settlingSeconds && end < seconds);
+  return Math.round(counted.length / (seconds - settlingSeconds));
+}
+
+function percentile(results: Result[], rank: number): string {
+  const times = results.map(({ milliseconds }) => milliseconds).sort((one, other) => one - other);
+  return times[Math.floor(rank * (times.length - 1))]?.toFixed(0) ?? "none";
+}
+
+/** User and system time of gateways and sidecars. Linux counts it in ticks of 10 ms. */
+function cpuMilliseconds({ gateways, replicas }: Site): number {
+  const proxies = [...gateways.map(({ proxy }) => proxy), ...replicas.web.map(({ sidecar }) => sidecar)];
+  const ticks = proxies.flatMap(({ pid }) => readFileSync(`/proc/${pid}/stat`, "utf8").split(" ").slice(13, 15));
+  return 10 * ticks.reduce((sum, each) => sum + Number(each), 0);
+}
+
+/** Two replicas with 80 places each can give 160 answers of one second in a second. */
+const capacity = 160;
+
+async function belowLimit(site: Site): Promise<Figures> {
+  const load = { perSecond: 0.9 * capacity, seconds: 20, milliseconds: 1000 };
+  await send(site, { ...load, seconds: 3 });
+  const before = cpuMilliseconds(site);
+  const results = await send(site, load);
+  const used = cpuMilliseconds(site) - before;
+  return {
+    "below the limit: answered": share(results),
+    "below the limit: CPU ms a request": (used / results.length).toFixed(2),
+  };
+}
+
+/** The burst outlasts an ejection. */
+async function overload(site: Site): Promise<Figures> {
+  const burst = { perSecond: 2.5 * capacity, seconds: 46, milliseconds: 1000 };
+  const steady = { ...burst, perSecond: 0.5 * capacity, seconds: burst.seconds + 10 };
+  const beside = { ...steady, perSecond: 10, milliseconds: 100, path: "/neighbour" };
+  const [ofBurst, ofSteady, ofNeighbour] = await Promise.all([
+    send(site, burst),
+    send(site, steady),
+    send(site, beside),
+  ]);
+  const all = [...ofBurst, ...ofSteady];
+  const refused = all.filter(({ status }) => status !== 200);
+  const end = Math.max(...ofBurst.map(({ sentAt }) => sentAt));
+  const disturbed = ofSteady.filter(
+    ({ status, milliseconds }) => status !== 200 || milliseconds > 1.25 * steady.milliseconds,
+  );
+  const lastDisturbed = Math.max(end, ...disturbed.map(({ sentAt }) => sentAt));
+  return {
+    "overload: answers a second": answersPerSecond(all, burst),
+    "overload: ms to a refusal, p50 and p99": `${percentile(refused, 0.5)}, ${percentile(refused, 0.99)}`,
+    "overload: s until normal, of 10": ((lastDisturbed - end) / 1000).toFixed(1),
+    "overload: neighbour answered": share(ofNeighbour),
+  };
+}
+
+async function growth(site: Site): Promise<Figures> {
+  const load = { perSecond: 480, seconds: 16, milliseconds: 2000 };
+  const withTwo = await send(site, load);
+  await site.scale("web", 10);
+  // New replicas warm up.
+  await sleep(30_000);
+  const withTen = await send(site, load);
+  return {
+    "2 replicas: answers a second": answersPerSecond(withTwo, load),
+    "10 replicas: answers a second": answersPerSecond(withTen, load),
+  };
+}
+
+async function main(chosen: string[]): Promise<void> {
+  const rows: Record<string, Figures> = {};
+  for (const [name, objects] of Object.entries(contenders)) {
+    if (chosen.length > 0 && !chosen.includes(name)) continue;
+    const site = new Site(objects());
+    try {
+      await site.start();
+      for (const measure of [belowLimit, overload, growth]) {
+        const figures = await measure(site);
+        console.log(name, figures);
+        for (const [row, figure] of Object.entries(figures)) rows[row] = { ...rows[row], [name]: figure };
+      }
+    } finally {
+      await site.fixture.stop();
+    }
+  }
+  console.table(rows);
+}
+
+void main(process.argv.slice(2));
