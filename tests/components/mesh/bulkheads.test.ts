@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { outlierDetection } from "../../../components/mesh/breaker";
 import {
   Bulkhead,
+  acceptedLimits,
   bulkheadExposure,
   bulkheadLimits,
   bulkheads,
@@ -100,4 +101,17 @@ test("a proxy closes idle connections before the servers behind it do", () => {
   expect(Number.parseInt(idle(idleTimeouts.outside) ?? "", 10)).toBeLessThan(60);
   // What NAT gateways of AWS forget after 350 s.
   expect(Number.parseInt(tcpConnectionPool(1).tcp?.tcpKeepalive?.time ?? "", 10)).toBeLessThan(350);
+});
+
+test("the library has a place for every request that the sidecar lets in, and never runs more", () => {
+  const anyClass = fc.constantFrom(...Object.values(Bulkhead));
+  fc.assert(
+    fc.property(anyClass, anyClass, fc.integer({ min: 1, max: 10_000 }), (accepted, own, concurrency) => {
+      const { inFlight, queued } = acceptedLimits(accepted, own, concurrency);
+      expect(inboundLimits([accepted, own], concurrency).inFlight).toBe(concurrency);
+      expect(inFlight).toBeGreaterThan(0);
+      expect(inFlight).toBeLessThanOrEqual(concurrency);
+      expect(inFlight + queued).toBeGreaterThanOrEqual(concurrency);
+    }),
+  );
 });

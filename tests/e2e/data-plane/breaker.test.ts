@@ -109,3 +109,16 @@ test("endpoints stay left out until their time is over, whatever they would answ
     expect(new Set(requestsWhileOut)).toEqual(new Set([0]));
   }
 });
+
+test.each(protocols)("a path that fails on both %s endpoints leaves both to other calls", async (protocol) => {
+  for (const replica of Object.values(replicas[protocol])) {
+    replica.behaviour = (headers) => ({ kind: "answer", status: "x-broken" in headers ? 500 : 200 });
+  }
+  while ((await ejected(protocol)) < 2) await cart.call(protocol, { headers: { "x-broken": "true" } });
+  const bodies = new Set<string>();
+  while (bodies.size < 2) {
+    const { status, body } = await cart.call(protocol);
+    expect(status).toBe(200);
+    bodies.add(body);
+  }
+});

@@ -15,6 +15,7 @@ describe.each([
 ] as const)("writes to an %s service", (name, portProtocol, protocol) => {
   const mesh = new Mesh();
   let order: Caller;
+  let callee: Caller;
   let behindSidecar: Upstream;
   let other: Upstream;
   const write = (service: string) => order.call(service, { method: "POST", body: "{}" });
@@ -27,9 +28,15 @@ describe.each([
     const cart = { address: mesh.address(), inbound: { application: behindSidecar.port, protocol: portProtocol } };
     const sidecar = { address: cart.address, port: 8080 };
     // The breaker would hide a replica that fails.
-    const target = { protocol, breaker: { consecutiveFailures: 1000 } };
-    const dependencies = ["cart", "single"].map((service) => ({ service, bulkhead: Bulkhead.Standard, retries: 5 }));
-    ({ order } = await startCallers(
+    const target = { protocol, containerConcurrency: 2, breaker: { consecutiveFailures: 1000 } };
+    const dependencies = ["cart", "single"].map((service) => ({
+      service,
+      bulkhead: Bulkhead.Standard,
+      retries: 5,
+      maxConcurrentCalls: 60,
+      timeoutMilliseconds: 200_000,
+    }));
+    ({ order, cart: callee } = await startCallers(
       mesh,
       [
         { ...target, name: "cart" },
@@ -52,6 +59,21 @@ describe.each([
       expect(behindSidecar.requests).toHaveLength(1);
     },
   );
+
+  test("go to the other replica when one is full", async () => {
+    behindSidecar.behaviour = { kind: "hang" };
+    const inbound = (stat: string) => callee.proxy.stat(`cluster.inbound|8080||;.upstream_rq_${stat}`);
+    const running = order.burst(2, "single");
+    await callee.proxy.until(async () => behindSidecar.inFlight === 2);
+    const waiting = order.burst(50, "single");
+    await callee.proxy.until(async () => (await inbound("pending_active")) === 50);
+    while ((await inbound("pending_overflow")) === 0) {
+      expect(await write("cart")).toMatchObject({ status: 200, body: "other" });
+    }
+    behindSidecar.release();
+    await Promise.all([...running, ...waiting]);
+    other.forget();
+  });
 
   test("get 503 without the sidecar's mark if no process is left", async () => {
     await behindSidecar.stop();
