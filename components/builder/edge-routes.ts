@@ -1,6 +1,6 @@
 import { CacheProfile, cacheTiers } from "../cache/tiers";
 import { ReadPreference } from "../database/capabilities";
-import { cacheKeyHeaderProblems, streamRoute } from "../edge/edge-settings";
+import { behaviourDefaults, cacheKeyHeaderProblems, streamRoute } from "../edge/edge-settings";
 import type { EdgeRoute } from "../edge/worker/bindings";
 import { coversPath } from "../edge/worker/requests";
 import { type GatewayRoute, isStream } from "../gateway/routes";
@@ -16,7 +16,7 @@ export interface RoutedService {
 interface RouteSettings {
   queuedPaths: readonly string[];
   deadlineMilliseconds: number;
-  bodyBytes: number;
+  bodyBytes?: number;
 }
 
 interface CachePaths {
@@ -59,11 +59,15 @@ export function edgeRoutes(services: readonly RoutedService[], edge: RouteSettin
   return merged;
 }
 
+/** Without a limit of its own, the edge passes each body that the gateway accepts. */
+export const edgeBodyBytes = (own: number | undefined, ofGateway = 0): number =>
+  own ?? Math.max(behaviourDefaults.bodyBytes, ofGateway);
+
 type Bounds = Pick<EdgeRoute, "waitMilliseconds" | "bodyBytes">;
 
 /** What a route needs beyond the edge's general limits. Otherwise the edge would stop requests that the gateway allows. */
 function moreThan(
-  { deadlineMilliseconds, bodyBytes }: RouteSettings,
+  { deadlineMilliseconds, bodyBytes = behaviourDefaults.bodyBytes }: RouteSettings,
   route: Pick<GatewayRoute, "kind" | "timeoutMilliseconds" | "maxBodyBytes">,
 ): Bounds {
   if (isStream(route)) return streamRoute;

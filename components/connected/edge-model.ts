@@ -4,7 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { tokensOf } from "../builder/edge";
 import { hostProblems } from "../builder/edge-hosts";
 import { routedByRegion } from "../builder/edge-regions";
-import { cachePathProblems, edgeRoutes, queueProblems, withCachePaths } from "../builder/edge-routes";
+import { cachePathProblems, edgeBodyBytes, edgeRoutes, queueProblems, withCachePaths } from "../builder/edge-routes";
 import type { EdgeModel } from "../builder/model";
 import { defaultTiers } from "../cache/tiers";
 import { TenantIsolation } from "../database/tenancy";
@@ -186,6 +186,7 @@ export function edgeModel(
       logs,
       bypassedHosts,
       isRouted: args.isBypassed !== true,
+      bodyBytes: derived([args.bodyBytes, served.maxBodyBytes], (limits) => edgeBodyBytes(...limits)),
       maxHeaderKibibytes: derived(served.maxHeaderKibibytes, (limit) => limit ?? 0),
       authentication: authentication && derived(authentication, (known) => tokensOf(known, routesOf(args, served))),
     },

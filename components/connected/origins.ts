@@ -34,6 +34,8 @@ export interface EdgeOrigins extends Pick<RateLimiterArgs, "requestsPerMinute"> 
   rawPaths?: string[];
   /** The origins' limit for headers, if it is above 16 KiB. */
   maxHeaderKibibytes?: pulumi.Input<number | undefined>;
+  /** The origins' limit for bodies, if it is above 1 MiB. */
+  maxBodyBytes?: pulumi.Input<number | undefined>;
   /** The TTLs of caches. @default as for a `TieredCache` */
   tiers?: TierSettings;
   /** Keyspaces that have the same rows in all regions. @default none */
@@ -62,6 +64,7 @@ export function servedBy(declared: Declarations): Omit<EdgeOrigins, "regions" | 
     authentication: gateway?.settings.authentication,
     rawPaths: gateway?.settings.rawPaths,
     maxHeaderKibibytes: unwrapped(gateway?.settings.limits, (limits) => limits?.maxHeaderKibibytes),
+    maxBodyBytes: unwrapped(gateway?.settings.limits, (limits) => limits?.maxBodyBytes),
     tiers: cache?.settings.tiers,
     requestsPerMinute: gateway?.rateLimits?.requestsPerMinute,
     sharedKeyspaces: keyspaces.filter(({ spansRegions = true }) => spansRegions).map(({ name }) => name),

@@ -65,7 +65,7 @@ export interface EdgeBehaviour extends ModuleSources {
   tiers?: TierSettings;
   /** Seconds for which a public answer without a lifetime is kept. From 0 to `tiers.edgeSeconds`. @default 3600 */
   apiSeconds?: number;
-  /** Largest request body in bytes. From 0 to 104,857,600. @default 1,048,576 */
+  /** Largest request body in bytes. From 0 to 104,857,600. @default 1,048,576, or the gateway's limit if that is higher */
   bodyBytes?: number;
   /** Methods besides GET, HEAD, OPTIONS, POST, PUT, PATCH and DELETE, e.g. PROPFIND for WebDAV. @default none */
   extraMethods?: readonly string[];

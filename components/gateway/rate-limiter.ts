@@ -52,7 +52,7 @@ export interface RateLimiterArgs {
   requestsPerMinute?: DeepInput<Record<string, number>>;
   /**
    * Requests per second that one replica of the gateway accepts from everybody together. From 1 to 10,000,000.
-   * @default the full rate of ten tenants of the highest tier
+   * @default 10,000
    */
   backstopRequestsPerSecond?: pulumi.Input<number>;
   /** Image of envoyproxy/ratelimit. */
@@ -218,7 +218,7 @@ export class RateLimiter extends pulumi.ComponentResource {
           configPatches: derived({ limits, backstop: args.backstopRequestsPerSecond }, (known) =>
             rateLimitPatches({
               limits: known.limits,
-              backstopRequestsPerSecond: known.backstop ?? defaultBackstop(known.limits),
+              backstopRequestsPerSecond: known.backstop ?? defaultBackstop,
               host,
               cluster: pulumi.interpolate`outbound|${limiterPorts.grpc}||${host}`,
             }),

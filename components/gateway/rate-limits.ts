@@ -84,12 +84,5 @@ export function instanceBucket(requestsPerSecond: number): TokenBucket {
   return { max_tokens: requestsPerSecond, tokens_per_fill: requestsPerSecond, fill_interval: "1s" };
 }
 
-/**
- * Number of highest-tier tenants that one instance can serve at their full rate. In practice far fewer reach it at the same time.
- */
-const tenantsAtFullRate = 10;
-
-/** 1,000 with the default tiers, which one core can easily forward. */
-export function defaultBackstop(limits: readonly TierLimit[]): number {
-  return Math.min(rateBounds[1], Math.ceil((tenantsAtFullRate * Math.max(...ratesOf(limits))) / 60));
-}
+/** So high that a replica's one thread is busy first. The autoscaler watches CPU, and would add no replica for refused requests. */
+export const defaultBackstop = 10_000;

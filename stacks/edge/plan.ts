@@ -3,6 +3,7 @@ import { tokensOf } from "../../components/builder/edge";
 import { hostProblems } from "../../components/builder/edge-hosts";
 import {
   cachePathProblems,
+  edgeBodyBytes,
   edgeRoutes,
   nearestOf,
   queueProblems,
@@ -113,7 +114,7 @@ export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBeha
     regionMilliseconds,
     deadlineMilliseconds,
     apiSeconds,
-    bodyBytes,
+    bodyBytes: edgeBodyBytes(bodyBytes, limits?.maxBodyBytes),
     regions: located(sections),
     drained,
     writerRegion: soleWriterRegion(sections),

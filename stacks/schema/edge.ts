@@ -138,7 +138,9 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
   apiSeconds: behaviour("apiSeconds").describe(
     "Seconds that the edge keeps a public response without a TTL of its own. At most cache.tiers.edgeSeconds",
   ),
-  bodyBytes: behaviour("bodyBytes"),
+  bodyBytes: whole(behaviourBounds.bodyBytes)
+    .exactOptional()
+    .describe("Largest request body in bytes. Default: gateway.limits.maxBodyBytes, and at least 1,048,576"),
   requestsPerTenSeconds: whole(zoneBounds.requestsPerTenSeconds).default(zoneDefaults.requestsPerTenSeconds),
   robots: z.enum(RobotAction).default(zoneDefaults.robots),
   machinePaths: z.array(path).default([]),

@@ -212,7 +212,21 @@ export interface MessageQueue {
 }
 
 export interface Limiter {
-  lease(tokens: number, requestsPerMinute: number): Promise<{ granted: number; retrySeconds: number }>;
+  lease(tokens: number, requestsPerMinute: number, unused?: UnusedTokens): Promise<Grant>;
+}
+
+export interface Grant {
+  granted: number;
+  /** 0 if there were tokens. */
+  retrySeconds: number;
+  /** Milliseconds since 1970. During a canary the counter may be of a version that doesn't say it. */
+  grantedAt?: number;
+}
+
+/** What is left of an expired lease. */
+export interface UnusedTokens {
+  tokens: number;
+  grantedAt: number;
 }
 
 export interface LimiterNamespace {

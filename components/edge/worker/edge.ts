@@ -25,7 +25,6 @@ import {
   isRead,
   isRepeatable,
   mayWrite,
-  networkOf,
   normalQuery,
   readRequest,
   routeFor,
@@ -105,7 +104,7 @@ export class Edge {
         telemetry.cache = "assets";
         return file;
       }
-      const refusal = await this.limited(request, caller, invocation);
+      const refusal = await this.limited(caller, invocation);
       if (refusal !== undefined) return refusal;
       const module = route && this.settings.modules?.find(({ path }) => path === (route.module ?? route.path));
       const denial = module && moduleRefusal(module, caller, this.settings.authentication !== undefined);
@@ -157,20 +156,14 @@ export class Edge {
     return routeFor(this.settings.routes, requested);
   }
 
-  private async limited(
-    request: Request,
-    { tenant, isOwn }: Caller,
-    { limiters }: Invocation,
-  ): Promise<Response | undefined> {
-    if (tenant === undefined) return undefined;
+  /** Only the zone's rule limits visitors without a token. If they counted as the tenant, anybody could use up its rate. */
+  private async limited({ tenant, isOwn }: Caller, { limiters }: Invocation): Promise<Response | undefined> {
+    if (tenant === undefined || !isOwn) return undefined;
     const { id, requestsPerMinute, dataRegion } = tenant;
     const hint = this.settings.regions.find(({ name }) => name === dataRegion)?.locationHint;
-    const { isAdmitted, retrySeconds } = isOwn
-      ? await this.limits.admit(limiters, id, requestsPerMinute, hint)
-      : this.limits.admitVisitor(networkOf(request), id, requestsPerMinute);
+    const { isAdmitted, retrySeconds } = await this.limits.admit(limiters, id, requestsPerMinute, hint);
     if (isAdmitted) return undefined;
-    const who = isOwn ? `Tenant ${id}` : "An address without a token";
-    return problem(429, "rate-limited", `${who} has ${requestsPerMinute} requests a minute.`, {
+    return problem(429, "rate-limited", `Tenant ${id} has ${requestsPerMinute} requests a minute.`, {
       "Retry-After": String(Math.max(1, retrySeconds)),
     });
   }

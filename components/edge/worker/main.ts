@@ -1,5 +1,5 @@
 import { DurableObject } from "cloudflare:workers";
-import type { Bindings, LimiterNamespace, SweptStores } from "./bindings";
+import type { Bindings, Grant, LimiterNamespace, SweptStores, UnusedTokens } from "./bindings";
 import type { CentreCache } from "./edge-cache";
 import { Edge } from "./edge";
 import { sweepFiles } from "./file-sweep";
@@ -49,9 +49,7 @@ interface ExecutionContext {
 export class TenantLimiter extends DurableObject {
   private readonly window = new SlidingWindow();
 
-  lease(tokens: number, requestsPerMinute: number): { granted: number; retrySeconds: number } {
-    const now = Date.now();
-    const granted = this.window.take(tokens, requestsPerMinute, now);
-    return { granted, retrySeconds: granted > 0 ? 0 : this.window.retrySeconds(requestsPerMinute, now) };
+  lease(tokens: number, requestsPerMinute: number, unused?: UnusedTokens): Grant {
+    return this.window.lease(tokens, requestsPerMinute, Date.now(), unused);
   }
 }

@@ -150,15 +150,6 @@ export function isRepeatable({ method, headers }: Pick<Request, "method" | "head
   return idempotentMethods.includes(method) || headers.has("idempotency-key");
 }
 
-/** Address of the visitor. With IPv6 it is the /64 network, because one visitor has all of it. */
-export function networkOf({ headers }: Pick<Request, "headers">): string {
-  const address = headers.get("cf-connecting-ip") ?? "";
-  if (!address.includes(":")) return address;
-  const [before = [], after = []] = address.split("::").map((part) => part.split(":").filter((group) => group !== ""));
-  const zeros = Array<string>(Math.max(0, 8 - before.length - after.length)).fill("0");
-  return [...before, ...zeros, ...after].slice(0, 4).join(":");
-}
-
 /** Removed from all requests: they name another address than the region's, or only the platform may set them. */
 const neverForwarded = ["host", ...proxyHeaders, tenantHeader, tierHeader, ...edgeHeaders];
 

@@ -1,15 +1,24 @@
+import type { Grant, UnusedTokens } from "./bindings";
+
 /** Seconds after which a lease is invalid. */
 export const leaseSeconds = 2;
 
 /**
  * Seconds over which leases are counted: a minute and the lifetime of a lease. So no more than the limit is ever used within a
- * minute. A tenant that sends without pause gets 60/62 of it, minus unused leases.
+ * minute. A tenant that sends without pause gets 60/62 of it.
  */
 const windowSeconds = 60 + leaseSeconds;
 
 /** Counts the tokens of the last 62 seconds, by second. */
 export class SlidingWindow {
   private readonly counts = new Map<number, number>();
+
+  lease(tokens: number, perMinute: number, nowMilliseconds: number, unused?: UnusedTokens): Grant {
+    if (unused !== undefined) this.giveBack(unused);
+    const granted = this.take(tokens, perMinute, nowMilliseconds);
+    const retrySeconds = granted > 0 ? 0 : this.retrySeconds(perMinute, nowMilliseconds);
+    return { granted, retrySeconds, grantedAt: nowMilliseconds };
+  }
 
   /** @returns how many tokens were available */
   take(tokens: number, perMinute: number, nowMilliseconds: number): number {
@@ -29,6 +38,12 @@ export class SlidingWindow {
       if (taken < perMinute) return second + windowSeconds + 1 - now;
     }
     return windowSeconds;
+  }
+
+  private giveBack({ tokens, grantedAt }: UnusedTokens): void {
+    const second = Math.floor(grantedAt / 1000);
+    const count = this.counts.get(second);
+    if (count !== undefined) this.counts.set(second, Math.max(0, count - tokens));
   }
 
   private taken(now: number): number {

@@ -41,7 +41,7 @@ test("each tenant has the limit of its tier; where the limiter is lost, the gate
   });
   expect(filter("local_ratelimit")).toMatchObject({
     descriptors: [bucket("free", 60), bucket("pro", 600), bucket("enterprise", 6000)],
-    token_bucket: { fill_interval: "1s", tokens_per_fill: 1000 },
+    token_bucket: { fill_interval: "1s", tokens_per_fill: 10_000 },
   });
   const { data } = props["ConfigMap/limiter-configuration"] as { data: Record<string, string> };
   const limit = (perMinute: number) => ({

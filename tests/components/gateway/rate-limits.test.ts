@@ -1,8 +1,6 @@
 import fc from "fast-check";
 import { parse } from "yaml";
 import {
-  defaultBackstop,
-  instanceBucket,
   limiterConfiguration,
   rateLimitProblems,
   tenantBucket,
@@ -93,23 +91,6 @@ test("an instance's own bucket never refuses a tenant what the limiter allows", 
         tokens -= allowed;
         expect(tokens).toBeGreaterThan(-1e-6);
       }
-    }),
-  );
-});
-
-test("an instance has room for ten tenants of the highest tier at their full rate", () => {
-  expect(defaultBackstop(tierLimits())).toBe(1000);
-  fc.assert(
-    fc.property(given, (overrides) => {
-      const limits = tierLimits(overrides);
-      const backstop = defaultBackstop(limits);
-      expect(rateLimitProblems(overrides, backstop)).toEqual([]);
-      for (const { requestsPerMinute } of limits) expect(backstop * 60).toBeGreaterThanOrEqual(10 * requestsPerMinute);
-      expect(instanceBucket(backstop)).toEqual({
-        max_tokens: backstop,
-        tokens_per_fill: backstop,
-        fill_interval: "1s",
-      });
     }),
   );
 });

@@ -210,15 +210,11 @@ test("who has a token of no tenant becomes none by choosing its host", async () 
   expect(edge.seen).toEqual([]);
 });
 
-test("who shows no token uses up nothing but an address's own share", async () => {
-  const visit = async (address: string) => {
-    const headers = { "cf-connecting-ip": address };
-    return (await edge.fetch("https://small.tenants.test/reports", { headers })).status;
-  };
-  const statuses: number[] = [];
-  for (let times = 0; times < 61; times++) statuses.push(await visit("192.0.2.1"));
-  expect(statuses).toEqual([...Array<number>(60).fill(200), 429]);
-  expect(await visit("192.0.2.2")).toBe(200);
+test("a visitor without a token gets 100 of 100 files from a free tenant's host, and uses up nothing of its rate", async () => {
+  const headers = { "cf-connecting-ip": "192.0.2.1" };
+  for (let times = 0; times < 100; times++) {
+    expect((await edge.fetch("https://small.tenants.test/reports", { headers })).status).toBe(200);
+  }
   expect((await ask(await token({ tenant: "small" }), "small.tenants.test")).status).toBe(200);
 });
 

@@ -1,6 +1,7 @@
-import { array, assert, integer, property, tuple } from "fast-check";
+import { array, assert, asyncProperty, integer, property, tuple } from "fast-check";
+import type { LimiterNamespace } from "../../../../components/edge/worker/bindings";
 import { Breaker } from "../../../../components/edge/worker/breaker";
-import { leaseSize, LimitKeeper } from "../../../../components/edge/worker/limiter";
+import { LimitKeeper } from "../../../../components/edge/worker/limiter";
 import { Memory } from "../../../../components/edge/worker/memory";
 import { leaseSeconds, SlidingWindow } from "../../../../components/edge/worker/sliding-window";
 
@@ -36,54 +37,59 @@ test("who is refused is told when there is a token again", () => {
   );
 });
 
-test("a lease is a second's worth", () => expect([60, 600, 6000, 61].map(leaseSize)).toEqual([1, 10, 100, 2]));
-
 describe("an isolate", () => {
-  // No lease and no refusal runs out during a test.
   beforeAll(() => jest.useFakeTimers());
   afterAll(() => jest.useRealTimers());
 
-  const window = new SlidingWindow();
-  let asked = 0;
-  const limiters = {
-    idFromName: (name: string) => name,
-    get: () => ({
-      lease: (tokens: number, perMinute: number) => {
-        asked++;
-        return Promise.resolve({ granted: window.take(tokens, perMinute, Date.now()), retrySeconds: 7 });
-      },
-    }),
-  };
-
-  test("uses its lease before it asks for another, and is refused at the limit", async () => {
-    const keeper = new LimitKeeper();
-    const admissions = [];
-    for (let index = 0; index < 605; index++) admissions.push(await keeper.admit(limiters, "acme", 600));
-    expect(admissions.filter(({ isAdmitted }) => isAdmitted)).toHaveLength(600);
-    expect(admissions.at(-1)).toEqual({ isAdmitted: false, retrySeconds: 1 });
-    expect(admissions[600]).toEqual({ isAdmitted: false, retrySeconds: 7 });
-    expect(asked).toBe(61);
-  });
-
-  test("waits for few leases under a small limit, and asks near the tenant's data", async () => {
-    const leased: unknown[] = [];
-    const free = new SlidingWindow();
-    const near = {
-      idFromName: (name: string) => name,
-      get: (_: unknown, { locationHint }: { locationHint?: string }) => ({
-        lease: (tokens: number, perMinute: number) => {
-          leased.push([locationHint, tokens]);
-          return Promise.resolve({ granted: free.take(tokens, perMinute, Date.now()), retrySeconds: 7 });
+  /** A tenant's counter, which remembers the calls to it. */
+  function counter(): LimiterNamespace & { asked: { tokens: number; locationHint?: string }[] } {
+    const window = new SlidingWindow();
+    const asked: { tokens: number; locationHint?: string }[] = [];
+    return {
+      asked,
+      idFromName: (name) => name,
+      get: (_, { locationHint }) => ({
+        lease: (tokens, perMinute, unused) => {
+          asked.push({ tokens, locationHint });
+          return Promise.resolve(window.lease(tokens, perMinute, Date.now(), unused));
         },
       }),
     };
-    const keeper = new LimitKeeper();
-    for (let index = 0; index < 11; index++) await keeper.admit(near, "acme", 60, "weur");
-    expect(leased).toEqual([
-      ["weur", 1],
-      ["weur", 5],
-      ["weur", 5],
-    ]);
+  }
+
+  test("doubles its leases up to a second's worth, near the tenant's data, and is refused at the limit", async () => {
+    const [keeper, limiters] = [new LimitKeeper(), counter()];
+    const admissions = [];
+    for (let index = 0; index < 605; index++) admissions.push(await keeper.admit(limiters, "acme", 600, "weur"));
+    expect(admissions.filter(({ isAdmitted }) => isAdmitted)).toHaveLength(600);
+    expect(admissions[600]).toEqual({ isAdmitted: false, retrySeconds: 63 });
+    expect(admissions.at(-1)).toEqual({ isAdmitted: false, retrySeconds: 1 });
+    expect(limiters.asked.slice(0, 6)).toEqual(
+      [1, 2, 4, 8, 10, 10].map((tokens) => ({ tokens, locationHint: "weur" })),
+    );
+    expect(limiters.asked).toHaveLength(64);
+  });
+
+  test("admits exactly the limit, whatever the bursts and the pauses between them", async () => {
+    const burst = tuple(integer({ min: 0, max: 3000 }), integer({ min: 1, max: 100 }));
+    await assert(
+      asyncProperty(integer({ min: 1, max: 600 }), array(burst, { maxLength: 19 }), async (limit, bursts) => {
+        const [keeper, limiters] = [new LimitKeeper(), counter()];
+        const admissions = [];
+        for (const [pause, length] of bursts) {
+          jest.advanceTimersByTime(pause);
+          const atOnce = Array.from({ length }, () => keeper.admit(limiters, "acme", limit));
+          admissions.push(...(await Promise.all(atOnce)));
+        }
+        expect(admissions.filter(({ isAdmitted }) => isAdmitted)).toHaveLength(Math.min(limit, admissions.length));
+      }),
+    );
+  });
+
+  test("with a single request takes a single token from the others", async () => {
+    const limiters = counter();
+    const inEach = Array.from({ length: 600 }, () => new LimitKeeper().admit(limiters, "acme", 600));
+    expect((await Promise.all(inEach)).filter(({ isAdmitted }) => isAdmitted)).toHaveLength(600);
   });
 
   test("counts for itself while the one that counts is away", async () => {
@@ -96,16 +102,6 @@ describe("an isolate", () => {
     for (let index = 0; index < 61; index++) admissions.push(await keeper.admit(away, "acme", 60));
     expect(admissions.filter(({ isAdmitted }) => isAdmitted)).toHaveLength(60);
     expect(admissions[60]?.retrySeconds).toBeGreaterThan(0);
-  });
-
-  test("counts each visitor by itself, and asks nobody about them", () => {
-    const keeper = new LimitKeeper();
-    const before = asked;
-    const admissions = Array.from({ length: 61 }, () => keeper.admitVisitor("192.0.2.1", "acme", 60));
-    expect(admissions.map(({ isAdmitted }) => isAdmitted)).toEqual([...Array<boolean>(60).fill(true), false]);
-    expect(keeper.admitVisitor("192.0.2.2", "acme", 60).isAdmitted).toBe(true);
-    expect(keeper.admitVisitor("192.0.2.1", "globex", 60).isAdmitted).toBe(true);
-    expect(asked).toBe(before);
   });
 });
 

@@ -2,7 +2,6 @@ import { array, assert, constantFrom, property, string, stringMatching, tuple, w
 import {
   forwardedHeaders,
   isRepeatable,
-  networkOf,
   normalQuery,
   readRequest,
   withTracking,
@@ -178,16 +177,6 @@ test("what may be sent twice", () => {
   expect(["GET", "HEAD", "OPTIONS", "PUT", "DELETE"].every((method) => repeatable(method))).toBe(true);
   expect(["POST", "PATCH", "LOCK"].some((method) => repeatable(method))).toBe(false);
   expect(repeatable("POST", { "idempotency-key": "1" })).toBe(true);
-});
-
-test.each([
-  ["192.0.2.1", "192.0.2.1"],
-  ["2001:db8:1:2:3:4:5:6", "2001:db8:1:2"],
-  ["2001:db8::1", "2001:db8:0:0"],
-  ["2001:db8::3:4:5:6:7", "2001:db8:0:3"],
-  ["::1", "0:0:0:0"],
-])("a visitor at %s has all of %s", (address, network) => {
-  expect(networkOf(new Request(at("/"), { headers: { "cf-connecting-ip": address } }))).toBe(network);
 });
 
 test.each([
