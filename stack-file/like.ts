@@ -4,7 +4,17 @@ import type { Problem } from "./errors";
 import { isRecord, recordOf, type Settings } from "./values";
 
 /** What only one service can have: its requests, its events, its data and its contract. */
-const neverTaken = ["routes", "callers", "tierPools", "consumes", "consumerLag", "owns", "volumes", "capabilities"];
+const neverTaken = [
+  "routes",
+  "callers",
+  "tierPools",
+  "consumes",
+  "consumerLag",
+  "targetConcurrency",
+  "owns",
+  "volumes",
+  "capabilities",
+];
 
 /** Keys that only make sense with the other service's value of a key that this one sets itself. */
 const replacedBy = (own: Settings): string[] => [

@@ -50,7 +50,7 @@ const ownOnly = [
 ];
 
 /** Settings of a service for production's load, or for other stacks. */
-const ofParent = ["autoscaling", "consumerLag", "release", "tierPools", "isolation", "callers"];
+const ofParent = ["autoscaling", "consumerLag", "targetConcurrency", "release", "tierPools", "isolation", "callers"];
 
 /** A service with more gets the default of a stack without autoscalers. */
 const mostReplicas = 2;

@@ -98,6 +98,7 @@ function gatewayArgs(
     certificateSecretName: certificateSecret,
     previews: previews && { domain: previews.domain, certificateSecretName: previews.certificateSecret },
     trustedProxies,
+    drainSeconds: section.drainSeconds,
     clientAuthority,
     authentication,
     loadBalancer,

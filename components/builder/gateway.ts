@@ -14,6 +14,7 @@ import { textDigest } from "../service/configuration-digest";
 import type { ArgumentProblem } from "../shared/arguments";
 import { ClusterSecret } from "../shared/cluster-secret";
 import type { LimiterPlace, RegionCache } from "./cache";
+import { gatewayDrainSeconds } from "./draining";
 import type { GatewayModel, RegionModel } from "./model";
 import type { UpdateOrder } from "./order/update-order";
 import { inCluster } from "./placement";
@@ -62,6 +63,7 @@ export function buildGateway(
     namespace: namespace.namespaceName,
     issuer: issuer?.reference,
     routes: model.routes,
+    drainSeconds: gatewayDrainSeconds(model),
     guests: guestsOf(model),
     routesNamespace: namespaces.shared.namespaceName,
   };

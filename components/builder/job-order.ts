@@ -9,7 +9,7 @@ import { textDigest } from "../service/configuration-digest";
 import { reachable, type ServiceNode } from "../service/contract-graph";
 import { Bulkhead } from "../mesh/bulkheads";
 import { rolloutSecondsOf } from "../service/objects";
-import { gracePeriodSeconds } from "../service/pod";
+import { gracePeriodFor } from "../service/pod";
 import { releaseDefaults, requestWaitMinutes } from "../service/release";
 import { jobBounds } from "../service/service-job";
 import { derived, picked, unwrapped } from "../shared/inputs";
@@ -166,6 +166,6 @@ function longestReleaseSeconds({ contract, settings }: Workload): pulumi.Input<n
     const { steps, minutes } = { ...releaseDefaults, ...release };
     const canary = release === undefined ? 0 : steps.length * (60 * minutes + rollout);
     const requestWait = release?.requests === undefined ? 0 : 60 * requestWaitMinutes;
-    return rollout + canary + requestWait + Number(known.graceSeconds ?? gracePeriodSeconds);
+    return rollout + canary + requestWait + Number(known.graceSeconds ?? gracePeriodFor(settings.drainSeconds));
   });
 }

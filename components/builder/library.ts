@@ -9,7 +9,6 @@ import { callPolicy, type CallPolicyArgs } from "../mesh/call-policy";
 import { ExternalProtocol } from "../mesh/external-host";
 import { reachingBulkheads } from "../mesh/routing";
 import { dependencyDeadline, healthPaths, metricsPath } from "../service/contract";
-import { terminationDrainSeconds } from "../service/pod";
 import { noPort } from "../service/ports";
 import type { StoreConnection } from "../shared/store-connection";
 import type { Calls } from "./calls";
@@ -31,7 +30,7 @@ export function withAcceptedPool(store: StoreConnection, service: Workload, call
  * Settings that `omega-platform/runtime` reads in a service's container: limits, called services, entities, and a file with the
  * tenants. They are in the Deployment itself, like a store's connection, so no service needs a ConfigMap for them.
  */
-export function libraryConnection(service: Workload, calls: Calls): StoreConnection {
+export function libraryConnection(service: Workload, calls: Calls, drainSeconds: number): StoreConnection {
   const { contract, port, entities } = service;
   const { tenantsConfigMap, platformSettings } = service.library ?? {};
   const unpublished = entities.flatMap(unpublishedEvents);
@@ -43,7 +42,7 @@ export function libraryConnection(service: Workload, calls: Calls): StoreConnect
     healthPort: contract.health?.port,
     health: healthPaths(contract),
     metricsPath: metricsPath(contract),
-    drainSeconds: terminationDrainSeconds,
+    drainSeconds,
     accepts: acceptedBy(service, calls),
     streamPaths: streamPathsOf(calls.routesTo(service)),
     calls: [...callsOf(contract, calls), ...externalCallsOf(contract, calls)],

@@ -8,6 +8,7 @@ import type { RegionModel } from "./model";
 interface Scaling {
   replicas: Replicas;
   consumerLag?: object;
+  targetConcurrency?: number;
 }
 
 /** What decides on the operators. A stack file's sections have this shape too, and reasons name their keys. */
@@ -23,6 +24,9 @@ export interface Demands {
 export const isAutoscaled = ({ replicas, consumerLag }: Scaling): boolean =>
   consumerLag !== undefined || replicas.min < replicas.max;
 
+export const scalesByRequests = ({ targetConcurrency }: Pick<Scaling, "targetConcurrency">): boolean =>
+  targetConcurrency !== undefined;
+
 /** Why an operator is needed, as the end of a sentence with "because". Undefined if it isn't. */
 export function operatorReason(operator: Operator, demands: Demands, isOnAws: boolean): string | undefined {
   const { services, events, database, cache } = demands;
@@ -36,19 +40,21 @@ export function operatorReason(operator: Operator, demands: Demands, isOnAws: bo
     const index = services.findIndex(matches);
     return index < 0 ? undefined : `services[${index}] ${does}`;
   };
+  const forRequests = service(scalesByRequests, "has a targetConcurrency");
   switch (operator) {
     case "gatewayApi":
       return section("gateway");
     case "certManager":
       return section("gateway", "events", "database", "cache");
     case "prometheus":
+      return forEngine ?? forRequests;
     case "cloudNativePg":
     case "vitess":
       return forEngine;
     case "metricsServer":
       return section("gateway") ?? service(isAutoscaled, "has an autoscaler");
     case "keda":
-      return service(({ consumerLag }) => consumerLag !== undefined, "scales by consumerLag");
+      return service(({ consumerLag }) => consumerLag !== undefined, "scales by consumerLag") ?? forRequests;
     case "argoRollouts":
       return service(({ release }) => release !== undefined, "has a release");
     case "strimzi":
@@ -71,6 +77,7 @@ export function needs(operator: Operator, model: RegionModel, isOnAws: boolean):
     replicas,
     consumerLag,
     release: settings.release,
+    targetConcurrency: settings.targetConcurrency,
   }));
   const withoutDatabase: Demands = { services, gateway, events: events?.settings, cache: cache?.settings };
   const all = [withoutDatabase, ...databases.map(({ settings }) => ({ services: [], database: settings }))];

@@ -10,10 +10,11 @@ import type { WorkloadArgs } from "../service/workload";
 import { isPending } from "../shared/inputs";
 import type { StoreConnection } from "../shared/store-connection";
 import { Calls } from "./calls";
+import { serviceDrainSeconds } from "./draining";
 import { buildExternalHosts } from "./external-hosts";
 import { libraryConnection, withAcceptedPool } from "./library";
 import type { JobModel, Workload } from "./model";
-import { isAutoscaled } from "./operator-needs";
+import { isAutoscaled, scalesByRequests } from "./operator-needs";
 import type { UpdateOrder } from "./order/update-order";
 import { cloudAt, inCluster } from "./placement";
 import type { Site } from "./site";
@@ -59,6 +60,7 @@ export function buildWorkloads(
     ...namespaces.resources,
     ...operators.priorities,
     ...operators.keda,
+    ...(model.workloads.some(({ settings }) => scalesByRequests(settings)) ? operators.prometheus : []),
     ...buildReleaseAnalysis(site),
     ...(extensions.dependsOn ?? []),
   ];
@@ -112,6 +114,7 @@ function buildService(service: Workload, site: WorkloadSite, dependsOn: pulumi.R
   const { name, contract, consumerLag, library } = service;
   const { args, before } = commonParts(service, site);
   const connections = args.stores.map((store) => withAcceptedPool(store, service, calls));
+  const drainSeconds = serviceDrainSeconds(service, calls, model);
   const lag = consumerLag && stores.events?.lagOf(name);
   const place = placement.ofWorkload(name);
   return new AgenticService(
@@ -123,7 +126,8 @@ function buildService(service: Workload, site: WorkloadSite, dependsOn: pulumi.R
       revision: site.jobOrder.revisionOf(service),
       containerConcurrency: calls.concurrencyOf(service),
       callers: calls.admittedBy(service),
-      stores: [...connections, libraryConnection(service, calls), ...(library?.connections ?? [])],
+      stores: [...connections, libraryConnection(service, calls, drainSeconds), ...(library?.connections ?? [])],
+      drainSeconds,
       isAutoscaled: isAutoscaled(service),
       consumerLag: lag && { ...lag, ...consumerLag },
       protectData: model.protectData,

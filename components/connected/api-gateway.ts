@@ -37,6 +37,7 @@ export interface ApiGatewayArgs
       | "limits"
       | "loadBalancer"
       | "trustedProxies"
+      | "drainSeconds"
       | "replicas"
       | "autoscaling"
       | "size"
@@ -117,7 +118,7 @@ export class ApiGateway extends MeshComponent {
   constructor(name: string, args: WithLiterals<ApiGatewayArgs>, options?: pulumi.ComponentResourceOptions);
   constructor(name: string, given: ApiGatewayArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `ApiGateway "${name}"`;
-    assertPlain(title, given, ["routes", "rawPaths", "namespace", "behindEdge"]);
+    assertPlain(title, given, ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds"]);
     super("omega:index:ApiGateway", name, {}, inMesh(given.mesh, options));
     const args = ownArguments(title, given);
     const relations = relationsOf(args.mesh);

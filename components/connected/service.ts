@@ -57,6 +57,8 @@ type PassedOn =
   | "ports"
   | "headless"
   | "autoscaling"
+  | "targetConcurrency"
+  | "drainSeconds"
   | "adaptive"
   | "exceptions"
   | "rolloutSeconds"
@@ -161,6 +163,7 @@ export class Service extends MeshComponent {
       problems: (_, calls) => [
         ...relationProblems(name, args),
         ...ownProblems(workload, calls),
+        ...(args.targetConcurrency === undefined ? [] : relations.needsIstio("targetConcurrency")),
         ...measuredProblems(workload, relations.mesh),
       ],
     });
@@ -191,6 +194,8 @@ function ownProblems(workload: Workload, calls: Calls): ArgumentProblem[] {
   return problems.map(({ path, reason }) => ({ path: path.replace(/^contract\./, ""), reason }));
 }
 
+const onlyInPlatform = "is only for services of the platform's own stack: leave it out";
+
 /** Without the rules that measure its errors, a canary would promote any version. */
 function measuredProblems(workload: Workload, { observability, platform }: DeclaredMesh): ArgumentProblem[] {
   const problems = placed(
@@ -199,10 +204,11 @@ function measuredProblems(workload: Workload, { observability, platform }: Decla
   );
   if (workload.settings.release !== undefined && observability === undefined) {
     const reason =
-      platform === undefined
-        ? "needs the rules that measure its errors: give the Mesh observability"
-        : "is only for services of the platform's own stack: leave it out";
+      platform === undefined ? "needs the rules that measure its errors: give the Mesh observability" : onlyInPlatform;
     problems.push({ path: "release", reason });
+  }
+  if (workload.settings.targetConcurrency !== undefined && platform !== undefined) {
+    problems.push({ path: "targetConcurrency", reason: onlyInPlatform });
   }
   return problems;
 }

@@ -54,6 +54,8 @@ export const plainWorkloadKeys = [
   "owns",
   "metricsPath",
   "headless",
+  "targetConcurrency",
+  "drainSeconds",
   "dependsOn",
   "awsPolicies",
   "callers",

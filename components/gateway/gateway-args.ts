@@ -57,6 +57,11 @@ export interface GatewayArgs {
    * @default 1, or 0 if sources is [internet]
    */
   trustedProxies?: pulumi.Input<number>;
+  /**
+   * Seconds for which a leaving replica goes on with its requests and streams. Raise it for long uploads, and for teams' slow routes. From 30 to 3600.
+   * @default 30. Since defaultsVersion 0.6.0 the longest timeout of its routes, if that is more
+   */
+  drainSeconds?: number;
   /** Bounds of the gateway's autoscaler. */
   replicas?: DeepInput<Replicas>;
   /** When the autoscaler adds replicas. @default above 70 % of their CPU */

@@ -1,5 +1,6 @@
 import { isIPv4, isIPv6 } from "node:net";
 import { autoscalingBounds, replicaProblems } from "../service/autoscaling";
+import { drainBounds } from "../service/pod";
 import { type ArgumentProblem, boundsProblems, ifKnown, ifUnwrapped, wholeNumberProblems } from "../shared/arguments";
 import { isWithin, type TokenAuthentication } from "./authentication";
 import type { GatewayArgs } from "./gateway-args";
@@ -62,6 +63,7 @@ export function gatewayProblems(args: GatewayArgs, wasOpen = isOpen(args.sources
     ...ifKnown(args.rawPaths ?? [], (paths) => rawPathProblems(paths, args)),
     ...boundsProblems("limits.", limits ?? {}, requestLimitBounds),
     ...wholeNumberProblems("trustedProxies", args.trustedProxies, ...proxyBounds),
+    ...wholeNumberProblems("drainSeconds", args.drainSeconds, ...drainBounds),
     ...ifKnown(replicas, (known) => (known === undefined ? [] : replicaProblems(known, maxGatewayReplicas))),
     ...boundsProblems("autoscaling.", autoscaling ?? {}, autoscalingBounds),
   );

@@ -1,7 +1,7 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { Bulkhead, priorityClassName } from "../mesh/bulkheads";
-import { restricted, zoneSpread } from "../service/pod";
+import { restricted, terminationDrainSeconds, zoneSpread } from "../service/pod";
 import { containerResources, resourceRequirements, type Size } from "../service/size";
 import type { GatewayArgs } from "./gateway-args";
 import { isOpen } from "./internet";
@@ -27,14 +27,13 @@ export function gatewayWorkload(gatewayName = defaultGatewayName): GatewayWorklo
 
 export const defaultGatewayName = "gateway";
 
-/** Seconds for running requests to end, after the load balancer sends no more. */
-const terminationDrainSeconds = 30;
-
 export interface ProxyConfigurationArgs {
   routes: GatewayRoute[];
   limits: RequestLimits;
   /** Proxies between the caller and this gateway. */
   trustedProxies: number;
+  /** Seconds for running requests to end, after the load balancer sends no more. */
+  drainSeconds?: number;
 }
 
 /** Number of proxies in front of a gateway that append to `x-forwarded-for`. */
@@ -48,12 +47,13 @@ export const proxiesBefore = ({
  * The proxy's own settings. Istio's profile for the edge (since 1.31) also limits streams and windows, merges slashes, and
  * redirects paths with escaped slashes. So services see the path that decided on access.
  */
-export function proxyConfiguration({ routes, limits, trustedProxies }: ProxyConfigurationArgs) {
+export function proxyConfiguration(args: ProxyConfigurationArgs) {
+  const { routes, limits, trustedProxies, drainSeconds = terminationDrainSeconds } = args;
   const { headerSeconds, requestSeconds } = requestLimits(limits);
   return {
     // Limits hold for each worker thread, so there is one, and more replicas instead.
     concurrency: 1,
-    terminationDrainDuration: `${terminationDrainSeconds}s`,
+    terminationDrainDuration: `${drainSeconds}s`,
     // New rules of access replace the listener. By default the old one would close its streams after 45 s.
     drainDuration: `${streamHours * 3600}s`,
     gatewayTopology: { numTrustedProxies: trustedProxies, forwardClientCertDetails: "SANITIZE" },
@@ -79,18 +79,20 @@ export interface GatewayPodArgs {
   /** "" for none. @default that of critical services */
   priorityClassName?: string;
   /** Seconds in which the load balancer learns that a replica is leaving, before the replica stops. */
-  drainSeconds: number;
+  leavingSeconds: number;
+  /** Seconds for running requests to end after that. */
+  drainSeconds?: number;
 }
 
 /** Istio's injector adds image, arguments and certificates of its own version. */
 export function gatewayPodSpec(args: GatewayPodArgs): types.input.core.v1.PodSpec {
-  const { name, serviceAccountName, size, drainSeconds } = args;
+  const { name, serviceAccountName, size, leavingSeconds, drainSeconds = terminationDrainSeconds } = args;
   const health = { httpGet: { path: "/healthz/ready", port: statusPort }, periodSeconds: 5, timeoutSeconds: 2 };
   return {
     serviceAccountName,
     automountServiceAccountToken: false,
     priorityClassName: (args.priorityClassName ?? priorityClassName(Bulkhead.Critical)) || undefined,
-    terminationGracePeriodSeconds: drainSeconds + terminationDrainSeconds + 20,
+    terminationGracePeriodSeconds: leavingSeconds + drainSeconds + 20,
     securityContext: { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" } },
     topologySpreadConstraints: zoneSpread(gatewayPodLabels(name)),
     containers: [
@@ -105,7 +107,7 @@ export function gatewayPodSpec(args: GatewayPodArgs): types.input.core.v1.PodSpe
         ],
         resources: resourceRequirements(containerResources(size)),
         securityContext: restricted,
-        lifecycle: { preStop: { sleep: { seconds: drainSeconds } } },
+        lifecycle: { preStop: { sleep: { seconds: leavingSeconds } } },
         startupProbe: { ...health, failureThreshold: 30 },
         readinessProbe: { ...health, failureThreshold: 3 },
         // This doesn't check readiness: a restart doesn't help a proxy that still waits for its configuration.

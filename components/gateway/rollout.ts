@@ -15,7 +15,7 @@ export const targetsPods = (loadBalancer: pulumi.Input<LoadBalancer> = {}): pulu
 const awsSeconds = 300;
 
 /** Seconds for which a replica keeps serving while the load balancer removes it. */
-export const drainSeconds = (isDirect: boolean): number => (isDirect ? awsSeconds : 15);
+export const leavingSeconds = (isDirect: boolean): number => (isDirect ? awsSeconds : 15);
 
 /** Replaces replicas without a gap: none stops before the load balancer uses a new one. */
 export function rollout(

@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { defaultAutoscaling, horizontalPodAutoscalerSpec } from "../service/autoscaling";
 import { disruptionBudgetSpec } from "../service/availability";
+import { deletionTimeout } from "../service/pod";
 import { Size } from "../service/size";
 import { podAccount } from "../service/platform-pods";
 import { derived, picked, unwrapped } from "../shared/inputs";
@@ -12,7 +13,7 @@ import { isOpen, openAnnotation, plainPort } from "./internet";
 import { gatewayNetworkPolicySpec } from "./network-policy";
 import { previewLabel } from "./previews";
 import { gatewayPodLabels, gatewayPodSpec, proxiesBefore, proxyConfiguration, tlsPort } from "./proxy";
-import { drainSeconds, rollout, rolloutSeconds, targetsPods } from "./rollout";
+import { leavingSeconds, rollout, rolloutSeconds, targetsPods } from "./rollout";
 import { allBackends } from "./routes";
 
 export const gatewayDefaults = { replicas: { min: 2, max: 20 }, size: Size.Medium };
@@ -26,7 +27,7 @@ export function makeWorkload(
   args: GatewayArgs & { gatewayName: string },
   child: { parent: pulumi.Resource },
 ): { deployment: kubernetes.apps.v1.Deployment; service: kubernetes.core.v1.Service } {
-  const { gatewayName, namespace, routes, limits = {}, loadBalancer = {} } = args;
+  const { gatewayName, namespace, routes, drainSeconds, limits = {}, loadBalancer = {} } = args;
   const isForAll = isOpen(args.sources);
   const labels = gatewayPodLabels(gatewayName);
   const metadata = { name: gatewayName, namespace, labels: { "app.kubernetes.io/name": gatewayName } };
@@ -52,20 +53,28 @@ export function makeWorkload(
             labels: { ...labels, "sidecar.istio.io/inject": "true" },
             annotations: {
               "inject.istio.io/templates": "gateway",
-              "proxy.istio.io/config": JSON.stringify(proxyConfiguration({ ...known, routes })),
+              "proxy.istio.io/config": JSON.stringify(proxyConfiguration({ ...known, routes, drainSeconds })),
             },
           },
           spec: gatewayPodSpec({
             name: gatewayName,
             serviceAccountName: account.metadata.name,
-            drainSeconds: drainSeconds(known.isDirect),
+            leavingSeconds: leavingSeconds(known.isDirect),
+            drainSeconds,
             size: known.size ?? gatewayDefaults.size,
             priorityClassName: known.priorityClassName,
           }),
         },
       })),
     },
-    { ...child, customTimeouts: { create: `${rolloutSeconds}s`, update: `${rolloutSeconds}s` } },
+    {
+      ...child,
+      customTimeouts: {
+        create: `${rolloutSeconds}s`,
+        update: `${rolloutSeconds}s`,
+        delete: deletionTimeout(drainSeconds),
+      },
+    },
   );
 
   new kubernetes.autoscaling.v2.HorizontalPodAutoscaler(

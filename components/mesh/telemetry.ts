@@ -69,11 +69,16 @@ export function meshTelemetryConfig(namespace: string) {
         opentelemetry: { service: collectorHost(namespace), port: otlpPort },
       },
     ],
-    defaultConfig: { proxyStatsMatcher: { inclusionRegexps: [clusterStatistics] } },
+    defaultConfig: { proxyStatsMatcher },
   };
 }
 
 /** One series for each callee, class and statistic, in each proxy. Alerts, dashboards and `improve` need no more. */
 const clusterStatistics =
   "cluster\\.outbound\\|.*;\\.(outlier_detection\\.ejections_active|membership_(healthy|total)|" +
-  "upstream_rq_(active|pending_active|pending_overflow|retry|retry_success|retry_overflow))";
+  "upstream_rq_(active|pending_active|(active|pending)_overflow|retry|retry_success|retry_overflow))";
+
+/** A replica's own requests: running, waiting and refused. */
+const inboundStatistics = "cluster\\.inbound\\|.*;\\.upstream_rq_(active|pending_active|(active|pending)_overflow)";
+
+export const proxyStatsMatcher = { inclusionRegexps: [clusterStatistics, inboundStatistics] };

@@ -18,6 +18,12 @@ function releasesIn(phases: string): string {
   return `label_replace(${inNamespace}, "service", "$1", "name", "(.+)")`;
 }
 
+/** Requests a second that found a pool full. Envoy has a counter for a full queue, and a newer one for too many running requests. */
+function refusals(clusters: string): string {
+  const rateOf = (counter: string): string => `rate(envoy_cluster_upstream_rq_${counter}_overflow{${clusters}}[5m])`;
+  return `(${rateOf("pending")} > 0) or ${rateOf("active")}`;
+}
+
 const resilience: Alert[] = [
   {
     alert: "BreakerOpen",
@@ -40,13 +46,23 @@ const resilience: Alert[] = [
   },
   {
     alert: "BulkheadOverflow",
-    expr: `${byCallee("sum", "rate(envoy_cluster_upstream_rq_pending_overflow[5m])", "bulkhead")} > 0`,
+    expr: `${byCallee("sum", refusals('cluster_name!~"inbound.*"'), "bulkhead")} > 0`,
     for: "5m",
     labels: ticket,
     summary: "{{ $labels.service }}: {{ $labels.bulkhead }} calls are refused",
     description:
       "{{ $value | humanize }} {{ $labels.bulkhead }} calls a second to {{ $labels.service }} are refused by their " +
-      "callers' proxies: pool and queue are full.",
+      "callers' proxies: pool and queue are full. Raise the callers' maxConcurrentCalls, or add replicas of them.",
+  },
+  {
+    alert: "RequestsRefused",
+    expr: `sum by (namespace, service) (${refusals('cluster_name=~"inbound.*"')}) > 0`,
+    for: "5m",
+    labels: ticket,
+    summary: "{{ $labels.service }}: replicas are at their containerConcurrency",
+    description:
+      "Replicas of {{ $labels.service }} in {{ $labels.namespace }} refuse {{ $value | humanize }} requests a second. " +
+      "Raise containerConcurrency, or set targetConcurrency to add replicas.",
   },
   {
     alert: "RetryBudgetExhausted",

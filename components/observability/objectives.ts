@@ -7,7 +7,7 @@ export interface ServiceObjective {
   service: string;
   /** Namespace that it is in. */
   namespace: string;
-  /** Class of the service. Callers without a contract, such as the gateway, use its pool. @default standard */
+  /** Class of the service. No rule depends on it. @default standard */
   bulkhead?: Bulkhead;
   /** Percentage of requests that must not fail. From 95 to 99.999. @default 99.9 */
   availabilityPercent?: number;

@@ -91,25 +91,14 @@ const traffic: RecordingRule[] = [
 ];
 
 /** Use of a pool, as a share of its limits, in the proxy that is nearest to them. */
-function poolUse(bulkhead: Bulkhead, matchers: string, labels: Record<string, string>): RecordingRule[] {
+function poolUse(bulkhead: Bulkhead): RecordingRule[] {
+  const labels = { bulkhead };
   const { inFlight, queued } = bulkheadLimits(bulkhead);
-  const share = (metric: string, limit: number) => `${byCallee("max", `${metric}{${matchers}}`)} / ${limit}`;
+  const share = (metric: string, limit: number) => `${byCallee("max", `${metric}{bulkhead="${bulkhead}"}`)} / ${limit}`;
   return [
     { record: bulkheadSeries.inFlight, expr: share("envoy_cluster_upstream_rq_active", inFlight), labels },
     { record: bulkheadSeries.queued, expr: share("envoy_cluster_upstream_rq_pending_active", queued), labels },
   ];
-}
-
-/** Use of each class, by callers with a contract. */
-const bulkheadUse: RecordingRule[] = bulkheads.flatMap((bulkhead) =>
-  poolUse(bulkhead, `bulkhead="${bulkhead}"`, { bulkhead }),
-);
-
-/** Use of the pool for the gateway and all other callers without a contract. The proxy's name of that pool contains no class. */
-function undeclaredUse(objective: ServiceObjective): RecordingRule[] {
-  const { service, namespace, bulkhead } = withDefaults(objective);
-  const callee = `destination_service_namespace="${namespace}", destination_service_name="${service}"`;
-  return poolUse(bulkhead, `bulkhead="", ${callee}`, { bulkhead: "undeclared" });
 }
 
 function objectiveRules(objective: ServiceObjective): RecordingRule[] {
@@ -144,7 +133,7 @@ export function recordingGroups(objectives: readonly ServiceObjective[]): RuleGr
   const interval = `${evaluationSeconds}s`;
   return [
     { name: "omega-traffic", interval, rules: traffic },
-    { name: "omega-bulkheads", interval, rules: [...bulkheadUse, ...objectives.flatMap(undeclaredUse)] },
+    { name: "omega-bulkheads", interval, rules: bulkheads.flatMap(poolUse) },
     { name: "omega-objectives", interval, rules: objectives.flatMap(objectiveRules) },
     { name: "omega-windows", interval: "60s", rules: windowRules },
   ];

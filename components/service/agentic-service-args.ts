@@ -10,6 +10,7 @@ import type { ContractArgs } from "./contract-args";
 import type { ServiceExceptions } from "./exceptions";
 import type { ServiceVolume } from "./files";
 import type { Isolation } from "./isolation";
+import { drainBounds } from "./pod";
 import type { FurtherPort } from "./ports";
 import type { ReleaseArgs } from "./release";
 import type { WorkloadArgs } from "./workload";
@@ -39,6 +40,17 @@ export interface AgenticServiceArgs extends WorkloadArgs {
   exceptions?: DeepInput<ServiceExceptions>;
   /** When the autoscaler adds replicas. */
   autoscaling?: DeepInput<Autoscaling>;
+  /**
+   * Also adds replicas while each has more than so many requests in flight, waiting ones and streams included. For services that wait more than they
+   * compute. About 70 % of containerConcurrency leaves room for a burst. Needs Istio, Prometheus and KEDA. From 1 to 10,000.
+   * @default requests don't count
+   */
+  targetConcurrency?: number;
+  /**
+   * Seconds in which a leaving pod may finish its requests and streams. From 30 to 3600.
+   * @default 30. Since defaultsVersion 0.6.0 the longest timeout of its routes and callers, if that is more
+   */
+  drainSeconds?: number;
   /** False: there are always `replicas.min` replicas. @default true */
   isAutoscaled?: boolean;
   /** Topics whose lag adds replicas, in addition to `autoscaling`. Needs KEDA. @default none */
@@ -100,6 +112,8 @@ export const serviceBounds = {
   containerConcurrency: concurrencyBounds,
   rolloutSeconds: [1, 3600],
   minReadySeconds: [0, 600],
+  targetConcurrency: concurrencyBounds,
+  drainSeconds: drainBounds,
 } as const;
 
 export const hasImmutableConfiguration = (

@@ -3,7 +3,15 @@ import { type ArgumentProblem, boundsProblems, ifKnown, ifUnwrapped } from "../s
 import { Protocol } from "../mesh/bulkheads";
 import { isPlain, picked } from "../shared/inputs";
 import { type AgenticServiceArgs, serviceBounds } from "./agentic-service-args";
-import { autoscalingBounds, consumerLagBounds, isSingle, isStopped, maxReplicas, scalesToZero } from "./autoscaling";
+import {
+  autoscalingBounds,
+  consumerLagBounds,
+  defaultReplicas,
+  isSingle,
+  isStopped,
+  maxReplicas,
+  scalesToZero,
+} from "./autoscaling";
 import { contractProblems, type HealthCheck } from "./contract";
 import { filledContract } from "./contract-args";
 import { egressProblems, httpHostPaths } from "./egress";
@@ -62,6 +70,24 @@ export function singleProblems({
     : [];
 }
 
+/** Why requests in flight couldn't add replicas. */
+export function targetConcurrencyProblems(
+  args: Pick<AgenticServiceArgs, "targetConcurrency" | "replicas" | "isAutoscaled" | "inMesh" | "port" | "protocol">,
+): ArgumentProblem[] {
+  const { targetConcurrency, replicas = defaultReplicas, isAutoscaled = true, inMesh = true } = args;
+  if (targetConcurrency === undefined || isStopped(replicas)) return [];
+  const reasons: string[] = [];
+  if (!isAutoscaled || replicas.min === replicas.max) {
+    reasons.push("adds replicas, but their number is fixed: give replicas a min and a higher max");
+  }
+  if (args.port === noPort || args.protocol === Protocol.Tcp) {
+    reasons.push("counts HTTP requests, and the service gets none: remove it");
+  }
+  if (!inMesh)
+    reasons.push("needs Istio's sidecar, which counts the requests: put the service in a mesh, or remove it");
+  return reasons.map((reason) => ({ path: "targetConcurrency", reason }));
+}
+
 function serviceReplicaProblems(args: AgenticServiceArgs): ArgumentProblem[] {
   const { replicas, isAutoscaled = true, consumerLag, callers = [] } = args;
   if (replicas === undefined || isSingle(replicas) || isStopped(replicas)) return [];
@@ -98,6 +124,7 @@ export function argumentProblems(args: AgenticServiceArgs, component = ""): Argu
     ...serviceReplicaProblems(args),
     ...singleProblems(args),
     ...ifKnown(picked(args, "containerConcurrency", "port", "protocol"), concurrencyProblems),
+    ...targetConcurrencyProblems(args),
     ...ifKnown(picked(args, "release", "replicas", "port", "protocol"), releaseProblems),
   );
   problems.push(

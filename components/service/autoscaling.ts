@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { kedaAutoscalerName } from "../kubernetes/names";
 import { type ArgumentProblem, boundsProblems } from "../shared/arguments";
 import { text } from "../shared/inputs";
+import { type ConcurrencyTarget, concurrencyTrigger } from "./concurrency";
 
 export interface Replicas {
   /**
@@ -94,6 +95,7 @@ export interface AutoscalingArgs {
   replicas: Replicas;
   autoscaling: Autoscaling;
   consumerLag?: ConsumerLag;
+  concurrency?: ConcurrencyTarget;
 }
 
 /** Adds replicas quickly, because users notice waiting, and removes them slowly, so that a short dip doesn't hurt. */
@@ -157,7 +159,7 @@ export interface ScaledObjectSpec {
     horizontalPodAutoscalerConfig: { name?: string; behavior: typeof consumerBehavior };
   };
   triggers: {
-    type: "cpu" | "memory" | "kafka";
+    type: "cpu" | "memory" | "kafka" | "prometheus";
     metricType?: "Utilization" | "AverageValue";
     metadata: Record<string, pulumi.Input<string>>;
     authenticationRef?: { name: pulumi.Input<string> };
@@ -171,31 +173,29 @@ export interface ScaledObjectSpec {
 export const allowKedaTakeover = { "validations.keda.sh/hpa-ownership": "false" };
 
 /**
- * KEDA creates the HorizontalPodAutoscaler `keda-hpa-<name>` from it. It scales by the same use and by the lag of each topic, and
- * the highest result counts.
+ * KEDA creates the HorizontalPodAutoscaler `keda-hpa-<name>` from it. It scales by the same use, by the lag of each topic and
+ * by requests in flight. The highest result counts.
  */
-export function scaledObjectSpec(args: AutoscalingArgs, lag: ConsumerLag): ScaledObjectSpec {
-  const { name, target, replicas, autoscaling } = args;
+export function scaledObjectSpec(args: AutoscalingArgs, lag?: ConsumerLag): ScaledObjectSpec {
+  const { name, target, replicas, autoscaling, concurrency } = args;
   const sleeps = scalesToZero(replicas);
   const autoscaler = kedaAutoscalerName(name);
-  const { pollingSeconds = wakingDefaults.pollingSeconds, cooldownSeconds = wakingDefaults.cooldownSeconds } = lag;
-  const watched = lag.subscriptions.flatMap(({ topic, group, retryTopics = [] }) =>
-    [topic, ...(sleeps ? retryTopics : [])].map((each) => ({ topic: each, group })),
-  );
+  const { pollingSeconds = wakingDefaults.pollingSeconds, cooldownSeconds = wakingDefaults.cooldownSeconds } =
+    lag ?? {};
   return {
     scaleTargetRef: { ...target, name },
     minReplicaCount: replicas.min,
     maxReplicaCount: replicas.max,
     pollingInterval: sleeps ? pollingSeconds : undefined,
     cooldownPeriod: sleeps ? cooldownSeconds : undefined,
-    // While the brokers don't answer, all replicas stay: scaling in without data would add to the outage. With 0 KEDA would stop all.
+    // While the brokers or Prometheus don't answer, all replicas stay: scaling in without data would add to the outage. With 0 KEDA would stop all.
     fallback: { failureThreshold: 3, replicas: Math.max(1, replicas.min), behavior: "currentReplicasIfHigher" },
     advanced: {
       // A HorizontalPodAutoscaler that takes over leaves a Deployment without replicas alone.
       restoreToOriginalReplicaCount: sleeps ? true : undefined,
       horizontalPodAutoscalerConfig: {
         name: autoscaler === `keda-hpa-${name}` ? undefined : autoscaler,
-        behavior: consumerBehavior,
+        behavior: lag === undefined ? behavior : consumerBehavior,
       },
     },
     triggers: [
@@ -204,23 +204,39 @@ export function scaledObjectSpec(args: AutoscalingArgs, lag: ConsumerLag): Scale
         metricType: "Utilization" as const,
         metadata: { value: String(percent) },
       })),
-      ...watched.map(({ topic, group }) => ({
-        type: "kafka" as const,
-        metricType: "AverageValue" as const,
-        metadata: {
-          bootstrapServers: lag.bootstrapServers,
-          consumerGroup: group,
-          topic,
-          lagThreshold: text`${lag.messagesPerReplica ?? defaultMessagesPerReplica}`,
-          // Without this, a group that has never committed would look idle.
-          offsetResetPolicy: "earliest",
-          ...(lag.authentication === undefined ? {} : { tls: "enable" }),
-          ...(lag.awsRegion === undefined ? {} : { awsRegion: lag.awsRegion }),
-        },
-        authenticationRef: lag.authentication === undefined ? undefined : { name: lag.authentication },
-      })),
+      ...(lag === undefined ? [] : lagTriggers(lag, sleeps)),
+      ...(concurrency === undefined ? [] : [requestTrigger(name, concurrency)]),
     ],
   };
+}
+
+type Trigger = ScaledObjectSpec["triggers"][number];
+
+const requestTrigger = (name: string, target: ConcurrencyTarget): Trigger => ({
+  type: "prometheus",
+  metricType: "AverageValue",
+  metadata: concurrencyTrigger(name, target),
+});
+
+function lagTriggers(lag: ConsumerLag, sleeps: boolean): Trigger[] {
+  const watched = lag.subscriptions.flatMap(({ topic, group, retryTopics = [] }) =>
+    [topic, ...(sleeps ? retryTopics : [])].map((each) => ({ topic: each, group })),
+  );
+  return watched.map(({ topic, group }) => ({
+    type: "kafka",
+    metricType: "AverageValue",
+    metadata: {
+      bootstrapServers: lag.bootstrapServers,
+      consumerGroup: group,
+      topic,
+      lagThreshold: text`${lag.messagesPerReplica ?? defaultMessagesPerReplica}`,
+      // Without this, a group that has never committed would look idle.
+      offsetResetPolicy: "earliest",
+      ...(lag.authentication === undefined ? {} : { tls: "enable" }),
+      ...(lag.awsRegion === undefined ? {} : { awsRegion: lag.awsRegion }),
+    },
+    authenticationRef: lag.authentication === undefined ? undefined : { name: lag.authentication },
+  }));
 }
 
 export interface ScaledObjectArgs {

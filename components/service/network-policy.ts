@@ -50,7 +50,7 @@ export function networkPolicySpec(args: NetworkPolicyArgs): types.input.networki
 }
 
 /** Port on which a proxy serves its own metrics and the service's, without mutual TLS. */
-const mergedMetricsPort = 15020;
+export const mergedMetricsPort = 15020;
 /** Port on which the collector accepts traces and logs by OTLP. */
 const telemetryPort = 4317;
 

@@ -23,6 +23,7 @@ import {
 } from "./autoscaling";
 import { disruptionBudgetSpec, mostRolloutRounds, oneAtATime, rollingUpdate, workerReadySeconds } from "./availability";
 import { needsCredentials, withRoleHosts } from "./aws-role";
+import { concurrencyMonitorSpec } from "./concurrency";
 import { contractAnnotations, healthBounds, metricsPath } from "./contract";
 import { filledContract } from "./contract-args";
 import { calledServices } from "./contract-graph";
@@ -32,7 +33,7 @@ import { probes } from "./health";
 import { Isolation, isolationLabel } from "./isolation";
 import { networkPolicySpec } from "./network-policy";
 import { splitExternalHosts } from "./outside";
-import { podSpec, proxyAnnotations } from "./pod";
+import { deletionTimeout, podSpec, proxyAnnotationsFor } from "./pod";
 import { patched } from "./pod-patch";
 import { containerPorts, defaultPort, noPort, portsOf, servicePorts } from "./ports";
 import { Rollout, rolloutKind, rolloutSpec } from "./release";
@@ -151,6 +152,8 @@ function podTemplate(service: ServiceObjects, pod: PodParts, settings: PodSettin
     "prometheus.io/port": String(metricsPort),
     "prometheus.io/path": metricsPath(contract),
   };
+  const { drainSeconds, targetConcurrency } = service;
+  const proxyAnnotations = proxyAnnotationsFor({ drainSeconds, reportsRequests: targetConcurrency !== undefined });
   return {
     metadata: {
       labels: service.revision === undefined ? labels : { ...labels, [revisionLabel]: service.revision },
@@ -171,6 +174,7 @@ function podTemplate(service: ServiceObjects, pod: PodParts, settings: PodSettin
       labels: service.selector,
       priorityClassName: settings.priorityClassName,
       isSingle: service.isSingle,
+      drainSeconds,
     }),
   };
 }
@@ -221,7 +225,7 @@ export function createDeployment(
       ...child,
       dependsOn,
       ignoreChanges,
-      customTimeouts: { create: timeout, update: timeout },
+      customTimeouts: { create: timeout, update: timeout, delete: deletionTimeout(service.drainSeconds) },
       hooks: releaseNotice(service),
     },
   );
@@ -266,17 +270,19 @@ export function createRollout(service: ServiceObjects, deployment: kubernetes.ap
 }
 
 export function createAutoscaler(service: ServiceObjects, deployment: pulumi.Resource): void {
-  const { name, metadata, replicas, consumerLag, child } = service;
+  const { name, metadata, namespace, replicas, consumerLag, targetConcurrency, child } = service;
   if (!service.isAutoscaled) return;
   const scaling = derived(service.autoscaling ?? defaultAutoscaling, (autoscaling) => ({
     name: metadata.name,
     replicas,
     autoscaling,
+    concurrency: targetConcurrency === undefined ? undefined : { namespace, requestsPerReplica: targetConcurrency },
     ...(service.release === undefined ? {} : { target: rolloutKind }),
   }));
   const options = { ...child, dependsOn: [deployment] };
   const exceptions = service.exceptions ?? {};
-  if (consumerLag !== undefined) {
+  if (targetConcurrency !== undefined) createConcurrencyMonitor(service);
+  if (consumerLag !== undefined || targetConcurrency !== undefined) {
     const spec = derived(scaling, (known) => unwrapped(consumerLag, (lag) => scaledObjectSpec(known, lag)));
     const annotations = derived(exceptions, (reasons) => idleAnnotation(replicas.min, reasons));
     new ScaledObject(
@@ -300,6 +306,19 @@ export function createAutoscaler(service: ServiceObjects, deployment: pulumi.Res
       { ...options, ...disposable },
     );
   }
+}
+
+function createConcurrencyMonitor({ name, metadata, selector, child }: ServiceObjects): void {
+  new kubernetes.apiextensions.CustomResource(
+    `${name}-requests-monitor`,
+    {
+      apiVersion: "monitoring.coreos.com/v1",
+      kind: "PodMonitor",
+      metadata: { ...metadata, name: `${metadata.name}.requests` },
+      spec: concurrencyMonitorSpec(metadata.name, selector),
+    },
+    { ...child, ...disposable },
+  );
 }
 
 /** For a single replica it would either block each drain, or have no effect. */

@@ -1,6 +1,7 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { Protocol } from "../mesh/bulkheads";
+import { proxyStatsMatcher } from "../mesh/telemetry";
 import { unwrapped } from "../shared/inputs";
 import type { ServiceContract } from "./contract";
 import type { Mounts } from "./files";
@@ -53,18 +54,28 @@ export interface PodArgs {
   podSecurity?: PodSecurityLevel;
   /** Whether there is a single replica: it can't be spread over zones, and has no other one to drain to. */
   isSingle?: boolean;
+  /** Seconds for running requests to end. @default `terminationDrainSeconds` */
+  drainSeconds?: number;
   /** Nodes on which the pods must run. @default any */
   placement?: DedicatedPlacement;
 }
 
 /** Seconds in which load balancers and proxies learn that a replica is leaving, before the replica stops. */
-const drainSeconds = 10;
+const leavingSeconds = 10;
 
 /** Seconds for running requests to end after that. The pod's grace period covers both, with some room. */
 export const terminationDrainSeconds = 30;
 
-export const gracePeriodSeconds = drainSeconds + terminationDrainSeconds + 20;
-export const drainFirst = { preStop: { sleep: { seconds: drainSeconds } } };
+export const drainBounds = [terminationDrainSeconds, 3600] as const;
+
+export const gracePeriodFor = (drainSeconds = terminationDrainSeconds): number => leavingSeconds + drainSeconds + 20;
+export const gracePeriodSeconds = gracePeriodFor();
+
+/** A Deployment is deleted only after its pods. The provider's own ten minutes are enough for the usual drain. */
+export const deletionTimeout = (drainSeconds = terminationDrainSeconds): string | undefined =>
+  drainSeconds > terminationDrainSeconds ? `${600 + drainSeconds}s` : undefined;
+
+export const drainFirst = { preStop: { sleep: { seconds: leavingSeconds } } };
 
 /**
  * For pods that end by themselves. Otherwise Karpenter, which EKS Auto Mode uses too, may move them to a cheaper node while they
@@ -91,15 +102,29 @@ export const restrictedPod = {
   seccompProfile: { type: "RuntimeDefault" },
 };
 
+/** A new caller replaces the proxy's listener. Istio then gives the old one's requests so many seconds. */
+const listenerDrainSeconds = 45;
+
+interface ProxyNeeds {
+  drainSeconds?: number;
+  /** Whether it must report its requests, whatever the mesh's own settings are. */
+  reportsRequests?: boolean;
+}
+
 /**
  * The proxy starts before the service and stops after it. It has one worker thread, because two would allow twice a bulkhead's
  * HTTP/2 streams. A worker needs about a core for thousands of requests a second, and before that services get more replicas.
  */
-export const proxyAnnotations = {
+export const proxyAnnotationsFor = ({
+  drainSeconds = terminationDrainSeconds,
+  reportsRequests = false,
+}: ProxyNeeds): { "proxy.istio.io/config": string } => ({
   "proxy.istio.io/config": JSON.stringify({
     concurrency: 1,
     holdApplicationUntilProxyStarts: true,
-    terminationDrainDuration: `${terminationDrainSeconds}s`,
+    terminationDrainDuration: `${drainSeconds}s`,
+    drainDuration: drainSeconds > listenerDrainSeconds ? `${drainSeconds}s` : undefined,
+    proxyStatsMatcher: reportsRequests ? proxyStatsMatcher : undefined,
     proxyMetadata: {
       // Each external host gets an address of its own in the proxy's DNS, which distinguishes hosts at one port.
       ISTIO_META_DNS_CAPTURE: "true",
@@ -107,7 +132,9 @@ export const proxyAnnotations = {
       ISTIO_META_IDLE_TIMEOUT: "24h",
     },
   }),
-};
+});
+
+export const proxyAnnotations = proxyAnnotationsFor({});
 
 export function podSpec(args: PodArgs): types.input.core.v1.PodSpec {
   return {
@@ -143,7 +170,7 @@ function commonSpec(args: PodArgs): Omit<types.input.core.v1.PodSpec, "container
     // Otherwise a program that reads e.g. MEMOS_PORT would get an address there, from a Service of that name.
     enableServiceLinks: false,
     priorityClassName: args.priorityClassName || undefined,
-    terminationGracePeriodSeconds: gracePeriodSeconds,
+    terminationGracePeriodSeconds: gracePeriodFor(args.drainSeconds),
     securityContext: {
       ...(isBaseline(args) ? { seccompProfile: restrictedPod.seccompProfile } : restrictedPod),
       ...(userId === undefined ? {} : { runAsUser: userId, runAsGroup: userId }),

@@ -63,6 +63,12 @@ export const datedDefaults = {
     key: "services[].containerConcurrency",
     effect: "A replica works on 80 requests at once, whichever classes call it.",
   }),
+  drainsLongRequests: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    effect: "`drainSeconds` of a service and of the gateway is their longest timeout, if that is over 30 seconds.",
+  }),
   usersWithBrokers: row<boolean>({
     since: "0.6.0",
     before: false,

@@ -10,6 +10,7 @@ const withService = (keys: object): Sections => ({ services: [{ name: "web", ima
 const samples: Record<string, Sections> = {
   "`autoscaling`, or a range of `replicas`": withService({ replicas: { min: 2, max: 4 } }),
   "`consumerLag`": withService({ consumerLag: {} }),
+  "`targetConcurrency`": withService({ targetConcurrency: 50 }),
   "`dependencies`, `externalHosts`, `adaptive`, `isolation: dedicated`": withService({ isolation: "dedicated" }),
   "`gateway`": { gateway: { hosts: ["api.example.com"], sources: ["10.0.0.0/8"] } },
   "`events`": { events: { topics: [{ name: "orders", events: ["order.*"] }] } },

@@ -31,6 +31,8 @@ const own = [
   "targetPort",
   "volumes",
   "consumerLag",
+  "targetConcurrency",
+  "drainSeconds",
   "rolloutSeconds",
   "minReadySeconds",
   "pool",

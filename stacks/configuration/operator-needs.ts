@@ -1,6 +1,6 @@
 import { Dialect, monitoringNamespace } from "../../components";
 import type { OperatorsModel } from "../../components/builder/model";
-import { operatorReason } from "../../components/builder/operator-needs";
+import { operatorReason, scalesByRequests } from "../../components/builder/operator-needs";
 import { engineFacts } from "../../components/database/engines";
 import { type Operator, operators } from "../../components/foundation/operators/charts";
 import { defaultsOf } from "../../components/shared/dated-defaults";
@@ -59,6 +59,7 @@ function meshReason(sections: Sections): string | undefined {
     service(({ externalHosts }) => externalHosts.length > 0, "has externalHosts") ??
     service(isDedicated, "has the isolation dedicated") ??
     service(({ adaptive }) => Object.values(adaptive).includes(true), "is adaptive") ??
+    service(scalesByRequests, "has a targetConcurrency") ??
     section({ events, database: isForDatabase ? database : undefined, cache, chaos })
   );
 }

@@ -49,7 +49,7 @@ function withServiceDefaults(service: unknown): unknown {
     // An image that wasn't made for the platform doesn't have its paths.
     ...(isAsked ? {} : { health: { ...health, tcp: true } }),
     // Without a setting there is no autoscaler, because the cluster may not measure its pods.
-    ...(has(service, "replicas", "autoscaling", "consumerLag") ? {} : { replicas: fixedReplicas }),
+    ...(has(service, "replicas", "autoscaling", "targetConcurrency", "consumerLag") ? {} : { replicas: fixedReplicas }),
   };
 }
 

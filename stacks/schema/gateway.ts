@@ -14,6 +14,7 @@ import {
   routeBounds,
 } from "../../components/gateway/routes";
 import { gatewayDefaults } from "../../components/gateway/workload";
+import { drainBounds } from "../../components/service/pod";
 import { isQualifiedName } from "../../components/kubernetes/names";
 import { cloudflareNetworks } from "../../components/edge/networks";
 import {
@@ -175,6 +176,7 @@ export const gatewaySchema = argumentsOf("GatewayArgs", {
         .describe("CIDRs from which the load balancer checks the gateway's health"),
     })
     .exactOptional(),
+  drainSeconds: whole(drainBounds).exactOptional(),
   trustedProxies: whole(proxyBounds).exactOptional(),
   replicas: z
     .strictObject({

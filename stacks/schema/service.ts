@@ -246,7 +246,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
   like: dnsLabel
     .exactOptional()
     .describe(
-      "Service whose settings this one takes, except routes, callers, tierPools, consumes, consumerLag, owns, volumes and capabilities. Its own keys replace them, and its variables are added",
+      "Service whose settings this one takes, except routes, callers, tierPools, consumes, consumerLag, targetConcurrency, owns, volumes and capabilities. Its own keys replace them, and its variables are added",
     ),
   port: z
     .union([portNumber, z.literal("none")], { error: "must be the number of a port, or none" })
@@ -265,7 +265,9 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
     .describe(
       "Number of replicas, or bounds of the autoscaler. 1: there are never two at a time, also during an update. 0 stops the service, and keeps its volumes",
     )
-    .register(servicesDefaults, { inServices: `${fixedReplicas.min}, unless autoscaling or consumerLag is set` }),
+    .register(servicesDefaults, {
+      inServices: `${fixedReplicas.min}, unless autoscaling, targetConcurrency or consumerLag is set`,
+    }),
   exceptions: argumentsOf("ServiceExceptions", {
     singleReplica: reason.exactOptional(),
     idle: reason.exactOptional(),
@@ -316,6 +318,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
     cpuPercent: whole(autoscalingBounds.cpuPercent).default(defaultAutoscaling.cpuPercent),
     memoryPercent: whole(autoscalingBounds.memoryPercent).exactOptional(),
   }).default(defaultAutoscaling),
+  targetConcurrency: whole(serviceBounds.targetConcurrency).exactOptional(),
   consumerLag: argumentsOf("ConsumerLag", {
     messagesPerReplica: whole(consumerLagBounds.messagesPerReplica).default(defaultMessagesPerReplica),
     pollingSeconds: whole(consumerLagBounds.pollingSeconds).default(wakingDefaults.pollingSeconds),
@@ -341,6 +344,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
   }).default({ admissionControl: false, adaptiveConcurrency: false }),
   objective: objectiveSchema,
   rolloutSeconds: whole(serviceBounds.rolloutSeconds).exactOptional(),
+  drainSeconds: whole(serviceBounds.drainSeconds).exactOptional(),
   minReadySeconds: whole(serviceBounds.minReadySeconds).exactOptional(),
   release: argumentsOf("ReleaseArgs", {
     steps: z.array(whole(stepBounds)).min(1).default(releaseDefaults.steps),

@@ -36,6 +36,7 @@ function poolsOf(service: ServiceSection): PoolSection[] {
     };
     // A pool consumes no events, so it has no lag.
     delete made.consumerLag;
+    if (own.replicas.min === own.replicas.max) delete made.targetConcurrency;
     return [made];
   });
 }

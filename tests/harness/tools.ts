@@ -263,6 +263,19 @@ export const catalog = {
     sources: [goProgram("github.com/kedacore/keda/v2", { package: "cmd/operator", replacements: {} })],
     diskMegabytes: 178,
   },
+  // Serves the operator's metrics to Kubernetes' autoscaler.
+  "keda-adapter": {
+    version: "2.21.0",
+    sources: [
+      goProgram("github.com/kedacore/keda/v2", {
+        package: "cmd/adapter",
+        replacements: {},
+        // No flag keeps its metrics on loopback.
+        changes: { "cmd/adapter/main.go": { '":%v"': '"127.0.0.1:%v"' } },
+      }),
+    ],
+    diskMegabytes: 190,
+  },
   "rollouts-controller": {
     version: "1.10.1",
     sources: [

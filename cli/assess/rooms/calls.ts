@@ -40,8 +40,18 @@ function inFlight({ reads, writes }: Requests, callee: Part, situation: Situatio
   return (peakRequests(situation) * (reads * read + writes * write)) / 1000;
 }
 
+/** Pods that `targetConcurrency` asks for in the busiest minute. */
+function podsForRequests(service: Part, situation: Situation): number {
+  const { scaler } = scalingOf(service.resource, situation.design);
+  const trigger = listAt(scaler?.props, "spec.triggers").find(
+    (each) => textAt(each, "metadata.query")?.includes("envoy_cluster_upstream_rq_") === true,
+  );
+  const target = numberAt(trigger, "metadata.threshold");
+  return target === undefined ? 0 : inFlight(requestsTo(service, situation), service, situation) / target;
+}
+
 /**
- * Room of which each pod has the same amount. Waiting takes no CPU, so the autoscaler helps only if the CPU fills first.
+ * Room of which each pod has the same amount. Waiting takes no CPU, so the autoscaler helps only if one of its targets is reached first.
  *
  * @param otherwise a second way to get more, after a comma
  */
@@ -55,7 +65,8 @@ function roomOfPods(
 ): Room {
   const { busy, most = Infinity } = copiesFor(workload.resource, situation);
   const least = Math.max(1, scalingOf(workload.resource, situation.design).least);
-  const isScaledInTime = needed <= each * busy * situation.load.peakFactor;
+  const wanted = Math.max(busy * situation.load.peakFactor, podsForRequests(workload, situation));
+  const isScaledInTime = needed / each <= wanted;
   const pods = isScaledInTime ? most : least;
   return {
     what: `${workload.name}: ${what} ${pods === 1 ? "in its only pod" : `in each of ${pods} pods`}`,
@@ -97,7 +108,8 @@ function outboundRooms(caller: Part, situation: Situation): Room[] {
     const ofClasses = calls.filter((call) => textAt(call, "service") === callee.name);
     const each = Math.max(0, ...ofClasses.map((call) => numberAt(call, "inFlight") ?? 0)) || ofService;
     const needed = inFlight(requestsTo(caller, situation), callee, situation);
-    return roomOfPods(caller, `${counted(each, "call")} in flight to ${callee.name}`, each, needed, situation);
+    const what = `${counted(each, "call")} in flight to ${callee.name}`;
+    return roomOfPods(caller, what, each, needed, situation, ", or a higher maxConcurrentCalls");
   });
 }
 
@@ -106,7 +118,8 @@ function inboundRooms(service: Part, situation: Situation): Room[] {
   const each = limitOfPool(at(sidecar?.props, "spec.inboundConnectionPool"));
   if (each === undefined) return [];
   const needed = inFlight(requestsTo(service, situation), service, situation);
-  return [roomOfPods(service, `${counted(each, "request")} in flight`, each, needed, situation)];
+  const otherwise = ", or a higher containerConcurrency";
+  return [roomOfPods(service, `${counted(each, "request")} in flight`, each, needed, situation, otherwise)];
 }
 
 /** The part of a pod's pool that the service's own class of work may use. */

@@ -4,7 +4,7 @@ import { type OperatorDefinition, type ValuesArgs } from "./definition";
 
 export const keda: OperatorDefinition<{ kedaRoleArn?: pulumi.Input<string> }> = {
   title: "KEDA",
-  help: "Installs KEDA, which scales services by consumerLag. false: the cluster already has it, or does without it",
+  help: "Installs KEDA, which scales services by consumerLag and targetConcurrency. false: the cluster already has it, or does without it",
   isUsual: true,
   chart: "keda",
   version: "2.21.0",

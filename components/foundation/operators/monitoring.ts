@@ -70,15 +70,11 @@ export const prometheus: OperatorDefinition<PrometheusArgs> = {
     ),
 };
 
-const release = prometheus.chart;
 /** Where Prometheus is, and what reports to it. */
 export const monitoringNamespace = prometheus.namespace;
 const namespace = monitoringNamespace;
 
-export const prometheusService = { name: `${release}-prometheus`, port: 9090 };
-
-/** Where Prometheus answers queries, for namespaces that its NetworkPolicy admits. */
-export const prometheusUrl = `http://${prometheusService.name}.${namespace}.svc.cluster.local:${prometheusService.port}`;
+export { prometheusService, prometheusUrl } from "../../shared/prometheus-address";
 
 /** Namespaces whose pods ask Prometheus: Grafana, the limits of experiments, scalers. */
 const clients = [namespace, chaosMesh.namespace, keda.namespace];

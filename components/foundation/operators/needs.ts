@@ -119,7 +119,7 @@ export const operatorNeeds = {
   prometheusService: {
     release: prometheusRelease,
     demand: `Prometheus must have the Service ${queriedService.namespace}/${queriedService.name}, as a release named ${prometheusRelease} has`,
-    otherwise: "the queries of canaries, experiments and tenants' quotas fail",
+    otherwise: "the queries of autoscalers, canaries, experiments and tenants' quotas fail",
     isNeededBy: (object) => mentions(object, `${queriedService.name}.${queriedService.namespace}`),
   },
   alertmanagerConfigs: {
@@ -133,8 +133,9 @@ export const operatorNeeds = {
   kedaNamespace: {
     release: "keda",
     demand: "KEDA must run in the namespace keda",
-    otherwise: "Kafka doesn't admit it, and no service scales by its lag",
-    isNeededBy: (object) => is("ScaledObject")(object) && mentions(object, '"type":"kafka"'),
+    otherwise: "Kafka and the stack's Prometheus don't admit it, and no service scales by its lag or its requests",
+    isNeededBy: (object, all) =>
+      is("ScaledObject")(object) && (mentions(object, '"type":"kafka"') || installs(all, prometheusRelease)),
   },
   chaosMeshRuntime: {
     release: "chaos-mesh",

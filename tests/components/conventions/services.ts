@@ -110,6 +110,8 @@ export const serviceSamples = [
       headless: new Because("it decides whether a worker has a Service"),
       replicas: { min: 0, max: 0 },
       isAutoscaled: false,
+      targetConcurrency: new Because("it decides whether KEDA scales the service"),
+      drainSeconds: new Because("it sets a timeout of the Deployment, which is an option"),
       volumes: undefined,
       protectData: false,
       immutableConfiguration: true,

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { type GatewayRoute, Size } from "../../../components";
 import { gatewayPodSpec, proxyConfiguration, statusPort, tlsPort } from "../../../components/gateway/proxy";
-import { drainSeconds, rollout, targetsPods } from "../../../components/gateway/rollout";
+import { leavingSeconds, rollout, targetsPods } from "../../../components/gateway/rollout";
 
 const seconds = (duration: string) => Number(/^(\d+)s$/.exec(duration)?.[1]);
 const routes: fc.Arbitrary<GatewayRoute[]> = fc
@@ -66,7 +66,7 @@ test("a pod is not killed before its requests had the time to end, and needs no 
         name: "gateway",
         serviceAccountName: "gateway",
         size,
-        drainSeconds: drainSeconds(false),
+        leavingSeconds: leavingSeconds(false),
       });
       const [container] = JSON.parse(JSON.stringify(pod.containers));
       const drain = container.lifecycle.preStop.sleep.seconds;
@@ -85,7 +85,7 @@ test("where AWS sends to the pods, none leaves before a new one has had the time
   const targetType = "service.beta.kubernetes.io/aws-load-balancer-nlb-target-type";
   const pods = targetsPods({ annotations: { [targetType]: "ip" } }) === true;
   // AWS takes up to five minutes for either.
-  expect(drainSeconds(pods)).toBeGreaterThanOrEqual(300);
+  expect(leavingSeconds(pods)).toBeGreaterThanOrEqual(300);
   const {
     minReadySeconds = 0,
     progressDeadlineSeconds = 0,

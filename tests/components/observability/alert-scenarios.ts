@@ -15,6 +15,7 @@ import {
   inFlight,
   istiodUp,
   overflow,
+  refused,
   rejects,
   release,
   replicas,
@@ -182,6 +183,25 @@ export const scenarios: Scenario[] = [
     minutes: 20,
     fires: [],
     almost: "BulkheadOverflow",
+  },
+  {
+    name: "a replica's queue is full",
+    changes: { [refused("pending")]: counter([1, 20]) },
+    minutes: 20,
+    fires: ["RequestsRefused"],
+  },
+  {
+    name: "a replica has too many running requests",
+    changes: { [refused("active")]: counter([1, 20]) },
+    minutes: 20,
+    fires: ["RequestsRefused"],
+  },
+  {
+    name: "a replica refused requests in one burst",
+    changes: { [refused("pending")]: "0x67 100x40" },
+    minutes: 20,
+    fires: [],
+    almost: "RequestsRefused",
   },
   {
     name: "the retry budget is exhausted",

@@ -40,6 +40,8 @@ const year = 31_536_000;
 export const ejections = cluster("outlier_detection_ejections_active");
 export const inFlight = cluster("upstream_rq_active");
 export const overflow = cluster("upstream_rq_pending_overflow");
+export const refused = (limit: "pending" | "active") =>
+  `envoy_cluster_upstream_rq_${limit}_overflow{namespace="shop", service="catalog", pod="catalog-0", cluster_name="inbound|8080||"}`;
 export const retryOverflow = cluster("upstream_rq_retry_overflow");
 export const degraded =
   'omega_service_degraded{namespace="shop", service="catalog", pod="catalog-0", dependency="search"}';
@@ -73,6 +75,8 @@ export const healthy: Input = {
   [inFlight]: always(2),
   [cluster("upstream_rq_pending_active")]: always(0),
   [overflow]: always(0),
+  [refused("pending")]: always(0),
+  [refused("active")]: always(0),
   [retryOverflow]: always(0),
   [degraded]: always(0),
   [catalogUp]: always(1),
