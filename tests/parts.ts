@@ -191,6 +191,12 @@ export const longParts: Record<string, LongPart> = {
     ],
     isSerial: true,
   },
+  scaling: {
+    covers: "`targetConcurrency`, `drainSeconds` or the proxies' statistics. KEDA adds pods for waiting requests",
+    files: ["long/scaling"],
+    nodeTools: [...toolsOfNodes, "prometheus", "keda-operator", "keda-adapter"],
+    isSerial: true,
+  },
   data: {
     covers: "`runtime/`, the schema registry or the contract for other languages",
     files: [

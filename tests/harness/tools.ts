@@ -26,6 +26,8 @@ import { npmBrotli, npmFiles, npmLibrary, npmProgram } from "./npm";
 const newestKubernetesVersion = "1.37.2";
 // renovate: datasource=go depName=github.com/chaos-mesh/chaos-mesh
 const chaosMeshVersion = "0.9.1-0.20260902003049-47411975a8cb";
+// renovate: datasource=go depName=github.com/kedacore/keda/v2
+const kedaVersion = "2.21.0";
 // renovate: datasource=conda depName=conda-forge/terraform-provider-aws
 const awsProviderVersion = "6.46.0";
 const awsProvider = `plugins/registry.terraform.io/hashicorp/aws/${awsProviderVersion}/linux_amd64/terraform-provider-aws_v${awsProviderVersion}`;
@@ -259,13 +261,13 @@ export const catalog = {
     diskMegabytes: 162,
   },
   "keda-operator": {
-    version: "2.21.0",
+    version: kedaVersion,
     sources: [goProgram("github.com/kedacore/keda/v2", { package: "cmd/operator", replacements: {} })],
     diskMegabytes: 178,
   },
   // Serves the operator's metrics to Kubernetes' autoscaler.
   "keda-adapter": {
-    version: "2.21.0",
+    version: kedaVersion,
     sources: [
       goProgram("github.com/kedacore/keda/v2", {
         package: "cmd/adapter",

@@ -222,6 +222,12 @@ describe("calls in flight", () => {
     expect(gateway?.reachedAt).toBeCloseTo(60 / (20 * 0.1));
   });
 
+  test("get more pods if targetConcurrency is reached before their limit", () => {
+    const assessment = assessRegions({ ...forwarding, targetConcurrency: 14 }, orders);
+    expect(limitOf(assessment, "ap-south-1", "order: 20 requests")?.what).toContain("in each of 60 pods");
+    expect(limitOf(assessment, "ap-south-1", "order: 10 calls")?.what).toContain("in each of 6 pods");
+  });
+
   test("get more pods if the CPU fills first", () => {
     const assessment = assessRegions(routing, { ...orders, writeMilliseconds: 10 });
     expect(limitOf(assessment, "us-east-1", "gateway: 20 calls")?.what).toContain("in each of 100 pods");

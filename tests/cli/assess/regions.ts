@@ -4,6 +4,7 @@ import { readStatement } from "../../../cli/assess/load";
 import { publicPrices } from "../../../cli/assess/prices";
 import { surroundingsOf } from "../../../cli/assess/stack";
 import { readState } from "../../../cli/assess/state";
+import { defaultAutoscaling, scaledObjectSpec } from "../../../components/service/autoscaling";
 import { type Entry, object, stateOf } from "./fixture";
 
 export const regions = [
@@ -23,6 +24,8 @@ export interface Setup {
   /** Of the topic orders. */
   peak?: object;
   partitions?: number;
+  /** Of the service order. */
+  targetConcurrency?: number;
 }
 
 const pool = { http: { http1MaxPendingRequests: 100 }, tcp: { maxConnections: 20 } };
@@ -47,6 +50,24 @@ function workload(
     [`${name}-rule`, `kubernetes:${istio}:DestinationRule`, object(istio, name, rule)],
     [`${name}-sidecar`, `kubernetes:${istio}:Sidecar`, object(istio, name, sidecar)],
   ];
+}
+
+/** The service order with KEDA in place of its autoscaler. */
+function scaledByRequests(entries: Entry[], requestsPerReplica: number | undefined): Entry[] {
+  if (requestsPerReplica === undefined) return entries;
+  const concurrency = { namespace: "shop", requestsPerReplica };
+  const spec = scaledObjectSpec({
+    name: "order",
+    replicas: { min: 6, max: 60 },
+    autoscaling: defaultAutoscaling,
+    concurrency,
+  });
+  const scaler: Entry = [
+    "order-scaler",
+    "kubernetes:keda.sh/v1alpha1:ScaledObject",
+    object("keda.sh/v1alpha1", "order", spec),
+  ];
+  return entries.map((entry) => (entry[0] === scaler[0] ? scaler : entry));
 }
 
 /** A gateway, and the service catalog, which reads replicas. The service order calls it, and handles its own events. */
@@ -93,7 +114,7 @@ function entriesOf({ name }: (typeof regions)[number], setup: Setup): Entry[] {
     ["routes", `kubernetes:${gateways}:HTTPRoute`, object(gateways, "routes", routes)],
     ...workload("gateway", [3, 100], {}, { "gateway.networking.k8s.io/gateway-name": "door" }),
     ...workload("catalog", [6, 100], catalog),
-    ...workload("order", [6, 200], order),
+    ...scaledByRequests(workload("order", [6, 200], order), setup.targetConcurrency),
   ];
 }
 

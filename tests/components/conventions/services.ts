@@ -277,6 +277,7 @@ export const serviceSamples = [
     {
       gatewayName: "other",
       routes,
+      drainSeconds: new Because("it sets a timeout of the Deployment, which is an option"),
       guests: [{ namespace: "team", routes: [] }],
       previews: { domain: "preview.example.com" },
     },
