@@ -22,6 +22,7 @@ const priority = "HIGH";
 /** Tells policies why a stream's route has such a long timeout. */
 export const streamAnnotation = { "omega-policies/streams": "a stream ends once it is silent" };
 
+/** When a replica ends, all of its long polls are repeated at once. By default Envoy would repeat only three. */
 const placesPatch = (context: "GATEWAY" | "SIDECAR_INBOUND"): EnvoyPatch => ({
   applyTo: "CLUSTER",
   match: { context },
@@ -29,7 +30,15 @@ const placesPatch = (context: "GATEWAY" | "SIDECAR_INBOUND"): EnvoyPatch => ({
     operation: "MERGE",
     value: {
       circuit_breakers: {
-        thresholds: [{ priority, max_connections: places, max_pending_requests: places, max_requests: places }],
+        thresholds: [
+          {
+            priority,
+            max_connections: places,
+            max_pending_requests: places,
+            max_requests: places,
+            max_retries: places,
+          },
+        ],
       },
     },
   },
