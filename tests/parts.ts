@@ -226,8 +226,8 @@ export const longParts: Record<string, LongPart> = {
   },
   library: {
     covers:
-      "the Kafka client, or what the library returns. It runs beside Kafka's Java consumer, and beside each release",
-    files: ["long/kafka-reference", "long/released-library"],
+      "the Kafka client, the library's cache, or what the library returns. It runs beside Kafka's Java consumer, and beside each release",
+    files: ["long/kafka-reference", "long/released-library", "long/released-cache"],
     tools: [...kafka, "kafka-tools", "postgres", "redis-server"],
     isSerial: true,
   },

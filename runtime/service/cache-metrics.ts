@@ -4,7 +4,7 @@ import { metricText } from "../events/metrics";
 const maxNames = 50;
 const validName = /^[\w.-]{1,63}$/;
 
-const nothing = { hits: 0, misses: 0, missSeconds: 0, changed: 0, unchanged: 0 };
+const nothing = { hits: 0, misses: 0, missSeconds: 0, changed: 0, unchanged: 0, storeDown: 0, loadFailed: 0 };
 
 /** What happened to the cached values of one name. */
 export type CacheCounts = typeof nothing & { readonly name: string };
@@ -45,6 +45,7 @@ export class CacheMetrics {
       metric("reads_total", "Reads. A miss waits for a load.", ({ hits, misses }) => ({ hit: hits, miss: misses })),
       metric("miss_seconds_total", "Time that misses waited.", ({ missSeconds }) => ({ "": missSeconds })),
       metric("refreshes_total", "Loads of expiring values.", ({ changed, unchanged }) => ({ changed, unchanged })),
+      metric("stale_total", "Reads that got an older copy because of an outage.", (counts) => ({ store_down: counts.storeDown, load_failed: counts.loadFailed })),
       metric("keys", "Keys in this replica's memory.", (counts) => ({ "": keys.get(counts) ?? 0 })),
     ].join("");
   }

@@ -1,29 +1,15 @@
-import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Redis } from "ioredis";
-import { dropOldest } from "./bounded";
+import { LRUCache } from "lru-cache";
+import type { Log } from "../events";
 import { type CacheCounts, CacheMetrics } from "./cache-metrics";
+import { CacheStore, type Claim, entryText, headOf, isCurrent, type Stamp } from "./cache-store";
+import { type HeldValue, hold, jsonOf, valueOf } from "./cache-values";
+import { messageOf, ServiceError } from "./errors";
 import { missing } from "./missing";
 import type { CacheSettings } from "./settings";
-
-interface Entry {
-  value: unknown;
-  /** Milliseconds since 1970 at which it expires. */
-  expires: number;
-  /** Milliseconds that loading it took. */
-  took: number;
-  /** Of its key when the load began. Undefined without the store. */
-  generation: string | undefined;
-}
-
-/** The right to load a value. Both are undefined without the store. */
-interface Claim {
-  generation?: string;
-  /** Releases the lock. */
-  holder?: string;
-}
 
 /** One caller's question. */
 interface Wanted {
@@ -32,69 +18,104 @@ interface Wanted {
   counts: CacheCounts;
 }
 
-interface Copy extends Entry {
-  /** When the store was last asked. */
-  seen: number;
+interface Copy {
+  stamp: Stamp;
+  held: HeldValue;
+  /** When the last question to the store began. The copy may have been forgotten since. */
+  asked: number;
+  /** Whether the store failed to answer that question. */
+  isUnchecked: boolean;
   /** When its lifetime in this replica's memory ends. */
   heldUntil: number;
   counts: CacheCounts;
 }
 
-/** A miss had to wait until the value was loaded. */
-type Answer = Entry & { isMiss?: boolean };
+/** The result of one question to the store. */
+interface Found {
+  /** The newest copy that isn't known to be forgotten. It may have expired. */
+  copy: Copy | undefined;
+  /** Undefined if the store didn't answer. */
+  head?: string;
+  /** Whether the store has lost the copy's value. Then the copy serves only if the load fails. */
+  isLost?: boolean;
+}
 
-const headLength = 32;
+interface Answer {
+  copy: Copy;
+  /** Whether the caller had to wait for a load. */
+  isMiss: boolean;
+  hasLoadFailed?: boolean;
+}
+
 /** Milliseconds between two reads while another replica loads the value. */
 const pollMilliseconds = 50;
 /** Milliseconds after which the store counts as unreachable, so that it can't delay answers. */
 const storeMilliseconds = 500;
 /** Milliseconds after which a silent connection is replaced. The store behind it may be gone. */
 const silentMilliseconds = 5_000;
+const millisecondsBetweenWarnings = 60_000;
+const defaultStaleIfErrorSeconds = 86_400;
+
+/** An eighth of a default pod's memory. */
+const defaultMebibytes = 32;
+const maxCopies = 10_000;
+/** A string takes one or two bytes for each character. */
+const bytesPerCharacter = 2;
+/** An allowance for a copy's own fields. */
+const bytesPerCopy = 500;
 
 /**
  * Values that are slow to load. Of all callers in all replicas only one loads an expired value, while the others get the old one.
  * Each replica also has copies of its own. It asks the store only whether they are still valid, and uses them while the store is down.
  */
 export class ServiceCache {
-  private readonly copies = new Map<string, Copy>();
+  private readonly store: CacheStore;
+  private readonly copies: LRUCache<string, Copy>;
   private readonly counted = new CacheMetrics();
-  /** Running reads, which all callers in this process share. */
-  private readonly asking = new Map<string, Promise<Answer>>();
-  private readonly loading = new Map<string, Promise<Entry>>();
-  /** Keys that the store couldn't forget yet. */
-  private readonly unforgotten = new Set<string>();
+  /** Running reads and loads, which the callers in this process share. */
+  private readonly asking = new Map<string, { result: Promise<Answer>; began: number }>();
+  private readonly loading = new Map<string, { result: Promise<Copy>; claim: Claim }>();
+  /** For how long an answer of the store is trusted. */
+  private readonly trustMilliseconds: number;
   private forgotten = 0;
+  private nextWarning = 0;
 
-  /** @param prefix of the keys: name and version of the service, because another version may write other values */
+  /** @param prefix of the keys: `<service>:<version>`, because another version may write other values */
   constructor(
     private readonly settings: CacheSettings,
-    private readonly prefix: string,
-    private readonly store: Redis,
+    prefix: string,
+    client: Redis,
+    private readonly log?: Log,
   ) {
-    store.on("ready", () => void this.forgetRest().catch(() => undefined));
+    this.store = new CacheStore(settings, prefix, client);
+    this.trustMilliseconds = 1_000 * settings.CACHE_GENERATION_SECONDS;
+    this.copies = new LRUCache<string, Copy>({
+      max: maxCopies,
+      maxSize: (settings.CACHE_MEMORY_MEBIBYTES ?? defaultMebibytes) * 2 ** 20,
+      sizeCalculation: ({ held }, key) => bytesPerCopy + bytesPerCharacter * (key.length + held.characters),
+    });
   }
 
   /**
    * @param name of such values in the metrics
-   * @throws the error of `load`, if there is no older value
+   * @throws the error of `load`, if no stale copy may serve
    */
   async get<Value>(key: string, load: () => Promise<Value>, name?: string): Promise<Value> {
     const counts = this.counted.of(name);
     const copy = this.copies.get(key);
     const now = Date.now();
-    const asksAfter = 1_000 * this.settings.CACHE_GENERATION_SECONDS;
-    if (copy !== undefined && now < copy.expires && now < copy.seen + asksAfter) {
+    if (copy !== undefined && now < copy.stamp.expires && now < copy.asked + this.trustMilliseconds) {
       counts.hits += 1;
-      return copy.value as Value;
+      if (copy.isUnchecked) counts.storeDown += 1;
+      return valueOf(copy.held) as Value;
     }
     let isMiss = true;
     try {
-      const answer = await once(this.asking, key, () => this.ask({ key, load, counts }, copy));
-      isMiss = answer.isMiss === true;
-      return answer.value as Value;
-    } catch (error) {
-      if (copy === undefined) throw error;
-      return copy.value as Value;
+      const answer = await this.askOnce({ key, load, counts }, now);
+      isMiss = answer.isMiss;
+      if (answer.hasLoadFailed === true) counts.loadFailed += 1;
+      else if (answer.copy.isUnchecked && !isMiss) counts.storeDown += 1;
+      return valueOf(answer.copy.held) as Value;
     } finally {
       counts[isMiss ? "misses" : "hits"] += 1;
       if (isMiss) counts.missSeconds += Math.max(0, Date.now() - now) / 1_000;
@@ -114,7 +135,7 @@ export class ServiceCache {
   async forget(key: string): Promise<void> {
     this.forgotten += 1;
     for (const known of [this.copies, this.asking, this.loading]) known.delete(key);
-    await this.forgetInStore(key);
+    await this.store.forget(key);
   }
 
   /** Drops this replica's copies. */
@@ -122,52 +143,121 @@ export class ServiceCache {
     this.copies.clear();
   }
 
-  /** Writes, because a replica of the store answers reads too. */
-  async check(): Promise<void> {
-    await this.store.set(`${this.prefix}:check`, "", "EX", 60);
-    await this.forgetRest();
+  check(): Promise<void> {
+    return this.store.check();
   }
 
   stop(): void {
-    this.store.disconnect();
+    this.store.stop();
   }
 
-  private async ask(wanted: Wanted, copy: Copy | undefined): Promise<Answer> {
-    const { key } = wanted;
-    const { forgotten } = this;
+  /** A caller joins only a recent read, because an older one may have missed a `forget`. */
+  private askOnce(wanted: Wanted, now: number): Promise<Answer> {
+    const running = this.asking.get(wanted.key);
+    if (running !== undefined && now <= running.began + this.trustMilliseconds) return running.result;
+    const result = this.ask(wanted);
+    listWhileRunning(this.asking, wanted.key, { result, began: now });
+    return result;
+  }
+
+  private async ask(wanted: Wanted): Promise<Answer> {
     for (let isMiss = false; ; isMiss = true) {
-      const stored = await this.read(key, isMiss ? undefined : copy).catch(() => undefined);
-      // Without the store, this replica's copy must do.
-      const known = stored === undefined ? copy : stored.entry;
-      if (known !== undefined && this.isFresh(known)) return { ...this.keep(wanted, known, forgotten), isMiss };
-      const claim: Claim | undefined = stored === undefined ? {} : await this.claim(key, stored.head);
-      if (claim !== undefined) {
-        // A copy of another generation was forgotten, so its lifetime didn't end it.
-        const expiring = known ?? (copy?.generation === claim.generation ? copy : undefined);
-        const loading = once(this.loading, key, () => this.load(wanted, claim, expiring));
-        if (known === undefined || Date.now() > known.expires + 1_000 * this.settings.CACHE_STALE_SECONDS)
-          return { ...(await loading), isMiss: true };
-        loading.catch(() => undefined);
+      const { copy, head, isLost = false } = await this.findAndKeep(wanted);
+      const usable = isLost ? undefined : copy;
+      if (usable !== undefined && this.isFresh(usable.stamp)) return { copy: usable, isMiss };
+      const claim = head === undefined ? {} : await this.store.claim(wanted.key, head);
+      const loading = claim === undefined ? undefined : this.loadOnce(wanted, claim, copy);
+      if (usable !== undefined && isWithin(usable, this.settings.CACHE_STALE_SECONDS)) {
+        loading?.catch((error: unknown) => this.warn(wanted, error));
+        return { copy: usable, isMiss };
       }
-      if (known !== undefined) return known;
+      if (loading !== undefined) return this.loadedOrStale(wanted, loading, copy);
       await sleep(pollMilliseconds);
     }
   }
 
-  /** Shortly before a value expires, one of many callers loads it early (XFetch), so that it doesn't expire for all at once. */
-  private isFresh({ expires, took }: Entry): boolean {
-    return Date.now() - this.settings.CACHE_EARLY_REFRESH * took * Math.log(Math.random()) < expires;
+  private async loadedOrStale(wanted: Wanted, loading: Promise<Copy>, stale: Copy | undefined): Promise<Answer> {
+    try {
+      return { copy: await loading, isMiss: true };
+    } catch (error) {
+      const seconds = this.settings.CACHE_STALE_IF_ERROR_SECONDS ?? defaultStaleIfErrorSeconds;
+      if (stale === undefined || isFinalAnswer(error) || !isWithin(stale, seconds)) throw error;
+      this.warn(wanted, error);
+      return { copy: stale, isMiss: true, hasLoadFailed: true };
+    }
   }
 
-  private keep({ key, counts }: Wanted, entry: Entry | Copy, forgotten: number): Entry {
-    if (forgotten !== this.forgotten) return entry;
-    const seen = Date.now();
-    const heldUntil =
-      "heldUntil" in entry ? entry.heldUntil : seen + this.lifetimeOf(this.settings.CACHE_ORIGIN_TTL_SECONDS ?? 0);
-    this.copies.delete(key);
-    this.copies.set(key, { ...entry, seen, heldUntil, counts });
-    dropOldest(this.copies);
-    return entry;
+  /** Brings this replica's copy up to date with the store. */
+  private async findAndKeep(wanted: Wanted): Promise<Found> {
+    const { key } = wanted;
+    const { forgotten } = this;
+    const asked = Date.now();
+    const found = await this.find(wanted, asked).catch((): Found => {
+      // Without the store, this replica's copy must do.
+      const copy = this.copies.peek(key);
+      return { copy: copy && { ...copy, asked, isUnchecked: true } };
+    });
+    if (found.copy === undefined) this.copies.delete(key);
+    else if (found.isLost !== true && forgotten === this.forgotten) this.copies.set(key, found.copy);
+    return found;
+  }
+
+  private async find(wanted: Wanted, asked: number): Promise<Found> {
+    const { key } = wanted;
+    const copy = this.copies.peek(key);
+    // The copy is used until the next check, so its lifetime must reach that far.
+    const isHeld = copy !== undefined && asked + this.trustMilliseconds <= copy.heldUntil;
+    if (isHeld && (await this.store.has(key, copy.stamp))) {
+      return { copy: { ...copy, asked, isUnchecked: false }, head: headOf(copy.stamp) };
+    }
+    const { entry, head, ...generations } = await this.store.read(key);
+    if (entry !== undefined) return { copy: this.copyOf(wanted, entry.stamp, entry.value, asked), head };
+    if (copy !== undefined && isCurrent(copy.stamp, generations)) return { copy, head, isLost: true };
+    return { copy: undefined, head };
+  }
+
+  /** A load of other generations began before a `forget`, so nobody joins it. */
+  private loadOnce(wanted: Wanted, claim: Claim, expiring: Copy | undefined): Promise<Copy> {
+    const running = this.loading.get(wanted.key);
+    if (running !== undefined && (claim.holder === undefined || isCurrent(running.claim, claim))) return running.result;
+    const result = this.load(wanted, claim, expiring);
+    listWhileRunning(this.loading, wanted.key, { result, claim });
+    return result;
+  }
+
+  private async load(wanted: Wanted, claim: Claim, expiring: Copy | undefined): Promise<Copy> {
+    const { key, counts } = wanted;
+    const { generation, sharedGeneration } = claim;
+    const { forgotten } = this;
+    const began = Date.now();
+    try {
+      const value = await wanted.load();
+      const lifetime = this.lifetimeOf(this.settings.CACHE_TTL_SECONDS);
+      const stamp = { expires: Date.now() + lifetime, took: Date.now() - began, generation, sharedGeneration };
+      const copy = this.copyOf(wanted, stamp, value, began);
+      if (generation !== undefined && expiring !== undefined) {
+        counts[jsonOf(copy.held) === jsonOf(expiring.held) ? "unchanged" : "changed"] += 1;
+      }
+      const storedMilliseconds = Math.ceil(lifetime + 1_000 * this.settings.CACHE_STALE_SECONDS);
+      const isValid = await this.store.finish(key, claim, entryText(stamp, value), storedMilliseconds);
+      if (isValid && forgotten === this.forgotten) this.copies.set(key, copy);
+      return copy;
+    } catch (error) {
+      if (isFinalAnswer(error)) this.copies.delete(key);
+      await this.store.finish(key, claim);
+      throw error;
+    }
+  }
+
+  private copyOf({ counts }: Wanted, stamp: Stamp, value: unknown, asked: number): Copy {
+    const held = hold(value, this.settings);
+    const heldUntil = Date.now() + this.lifetimeOf(this.settings.CACHE_ORIGIN_TTL_SECONDS ?? 0);
+    return { stamp, held, asked, isUnchecked: false, heldUntil, counts };
+  }
+
+  /** Shortly before a value expires, one of many callers loads it early (XFetch), so that it doesn't expire for all at once. */
+  private isFresh({ expires, took }: Stamp): boolean {
+    return Date.now() - this.settings.CACHE_EARLY_REFRESH * took * Math.log(Math.random()) < expires;
   }
 
   /** In milliseconds, with jitter: values that were loaded together expire at different times. */
@@ -175,109 +265,32 @@ export class ServiceCache {
     return Math.ceil(1_000 * seconds * (1 - (Math.random() * this.settings.CACHE_JITTER_PERCENT) / 100));
   }
 
-  private async load(wanted: Wanted, { generation, holder }: Claim, expiring: Entry | undefined): Promise<Entry> {
-    const { CACHE_TTL_SECONDS: seconds, CACHE_STALE_SECONDS: stale } = this.settings;
-    const { forgotten } = this;
-    const began = Date.now();
-    let toStore: [text: string, milliseconds: number] = ["", 0];
-    try {
-      const value = await wanted.load();
-      const lifetime = this.lifetimeOf(seconds);
-      const entry = { expires: Date.now() + lifetime, generation, took: Date.now() - began, value };
-      if (generation !== undefined) {
-        if (expiring !== undefined) {
-          wanted.counts[JSON.stringify(value) === JSON.stringify(expiring.value) ? "unchanged" : "changed"] += 1;
-        }
-        toStore = [JSON.stringify(entry), Math.ceil(lifetime + 1_000 * stale)];
-      }
-      return this.keep(wanted, entry, forgotten);
-    } finally {
-      if (generation !== undefined && holder !== undefined) {
-        const keys = this.keysOf(wanted.key);
-        await this.store.eval(storeScript, keys.length, ...keys, holder, generation, ...toStore).catch(() => undefined);
-      }
-    }
-  }
-
-  /** @returns also the first characters of the stored text, which has its expiry first. They tell one load from another */
-  private async read(key: string, copy: Copy | undefined): Promise<{ entry: Entry | undefined; head: string }> {
-    if (this.unforgotten.has(key)) await this.forgetInStore(key);
-    const [name] = this.keysOf(key);
-    // The copy is used until the next check, so its lifetime must reach that far.
-    if (copy !== undefined && Date.now() + 1_000 * this.settings.CACHE_GENERATION_SECONDS <= copy.heldUntil) {
-      const start = JSON.stringify({ expires: copy.expires, generation: copy.generation }).replace(/}$/, ',"took"');
-      const isSame = (await this.store.getrange(name, 0, start.length - 1)) === start;
-      if (isSame) return { entry: copy, head: start.slice(0, headLength) };
-    }
-    const stored = await this.store.get(name);
-    if (stored === null) return { entry: undefined, head: "" };
-    return { entry: JSON.parse(stored) as Entry, head: stored.slice(0, headLength) };
-  }
-
-  /** @returns undefined if another replica has the lock, or has stored a value since the read */
-  private async claim(key: string, head: string): Promise<Claim | undefined> {
-    const { CACHE_TTL_SECONDS: seconds, CACHE_STALE_SECONDS: stale, CACHE_LOCK_MILLISECONDS: lock } = this.settings;
-    const holder = randomUUID();
-    const keys = this.keysOf(key);
-    const lifetime = Math.ceil(2 * (seconds + stale));
-    try {
-      const generation = await this.store.eval(claimScript, keys.length, ...keys, holder, lock, lifetime, head);
-      return typeof generation === "string" ? { generation, holder } : undefined;
-    } catch {
-      return {};
-    }
-  }
-
-  /** The braces keep them in one slot of a cluster, so that a script can use all. */
-  private keysOf(key: string): [value: string, generation: string, lock: string] {
-    const name = `${this.prefix}:{:${key}}`;
-    return [`${name}:value`, `${name}:generation`, `${name}:lock`];
-  }
-
-  private async forgetInStore(key: string): Promise<void> {
-    this.unforgotten.delete(key);
-    try {
-      await this.store.del(this.keysOf(key));
-    } catch (error) {
-      this.unforgotten.add(key);
-      dropOldest(this.unforgotten);
-      throw error;
-    }
-  }
-
-  private async forgetRest(): Promise<void> {
-    for (const key of this.unforgotten) await this.forgetInStore(key);
+  /** Logs a failure that no caller sees. The key stays out of the log, because it holds tenants and ids. */
+  private warn({ counts }: Wanted, error: unknown): void {
+    if (isFinalAnswer(error) || Date.now() < this.nextWarning) return;
+    this.nextWarning = Date.now() + millisecondsBetweenWarnings;
+    const message = "a cached value failed to load, so an older copy serves";
+    this.log?.({ level: "warning", message, name: counts.name, error: messageOf(error) });
   }
 }
 
-/** Callers that come during a running read get its result. */
-function once<Result>(all: Map<string, Promise<Result>>, key: string, start: () => Promise<Result>): Promise<Result> {
-  const known = all.get(key);
-  if (known !== undefined) return known;
-  const started = start();
-  all.set(key, started);
-  const end = () => {
-    if (all.get(key) === started) all.delete(key);
+const isWithin = ({ stamp }: Copy, secondsAfterExpiry: number): boolean =>
+  Date.now() <= stamp.expires + 1_000 * secondsAfterExpiry;
+
+/** A timeout, a rate limit and a caller that has gone say nothing about the value. */
+const transientStatuses = new Set([408, 429, 499]);
+
+/** Whether a loader's error is the source's answer, such as 404 for a deleted record, and not an outage. */
+const isFinalAnswer = (error: unknown): boolean =>
+  error instanceof ServiceError && error.status < 500 && !transientStatuses.has(error.status);
+
+function listWhileRunning<Work extends { result: Promise<unknown> }>(all: Map<string, Work>, key: string, work: Work): void {
+  all.set(key, work);
+  const end = (): void => {
+    if (all.get(key) === work) all.delete(key);
   };
-  started.then(end, end);
-  return started;
+  work.result.then(end, end);
 }
-
-/**
- * Takes the lock if the value is still the one that was read, and returns the generation. A new generation is the holder's random id,
- * so a deleted one never comes back.
- */
-const claimScript = `
-if (redis.call("getrange", KEYS[1], 0, ${headLength - 1}) or "") ~= ARGV[4] then return false end
-if not redis.call("set", KEYS[3], ARGV[1], "PX", ARGV[2], "NX") then return false end
-local generation = redis.call("get", KEYS[2]) or ARGV[1]
-redis.call("set", KEYS[2], generation, "EX", ARGV[3])
-return generation`;
-
-/** Stores the value unless it was forgotten during the load. Only the holder releases the lock, which may have expired. */
-const storeScript = `
-if ARGV[3] ~= "" and redis.call("get", KEYS[2]) == ARGV[2] then redis.call("set", KEYS[1], ARGV[3], "PX", ARGV[4]) end
-if redis.call("get", KEYS[3]) == ARGV[1] then redis.call("del", KEYS[3]) end`;
 
 export async function connectStore(settings: CacheSettings): Promise<Redis> {
   const { Redis, Cluster } = await import("ioredis").catch(missing("ioredis"));

@@ -1,6 +1,6 @@
 import type { Client, EvaluationContext, EvaluationDetails, JsonValue } from "@openfeature/server-sdk";
 import { circuitBreaker, ConsecutiveBreaker, handleAll } from "cockatiel";
-import { dropOldest } from "./bounded";
+import { LRUCache } from "lru-cache";
 import { missing } from "./missing";
 import type { Scope } from "./scope";
 
@@ -13,6 +13,7 @@ const timeoutMilliseconds = 1_000;
 const breaker = { consecutiveFailures: 5, openMilliseconds: 30_000 };
 /** For how long an answer is used again. A changed flag takes up to a minute to reach the edge anyway. */
 const answerMilliseconds = 10_000;
+const maxAnswers = 10_000;
 
 /**
  * Connects to the platform's edge.
@@ -37,7 +38,7 @@ export async function connectFlags(baseUrl: string, token: string | undefined): 
 
 /** Values of flags. While the edge doesn't answer, the last ones stay. */
 export class ServiceFlags {
-  private readonly answers = new Map<string, { value: FlagValue; until: number }>();
+  private readonly answers = new LRUCache<string, { value: FlagValue; until: number }>({ max: maxAnswers });
 
   constructor(private readonly client: Client) {}
 
@@ -53,9 +54,7 @@ export class ServiceFlags {
     if (known !== undefined && Date.now() < known.until) return known.value;
     const { value, errorCode } = await this.ask(key, otherwise, context);
     if (errorCode !== undefined && errorCode !== "FLAG_NOT_FOUND") return known === undefined ? otherwise : known.value;
-    this.answers.delete(question);
     this.answers.set(question, { value, until: Date.now() + answerMilliseconds });
-    dropOldest(this.answers);
     return value;
   }
 

@@ -6,6 +6,7 @@ import { isRefusal, isUnsupported, reasonText } from "../events/broker-errors";
 import { toStandardOutput } from "../events/kafka";
 import { connectStore, ServiceCache } from "./cache";
 import { cacheHeaders } from "./cache-headers";
+import { asIfCached } from "./cache-values";
 import { type CallOptions, ServiceCalls } from "./calls";
 import { scopeOf, ServiceDatabase } from "./database";
 import { Entities, type EntityHooks } from "./entities";
@@ -245,7 +246,7 @@ export class Service {
   async cached<Value>(key: string, load: () => Promise<Value>, options: { name?: string } = {}): Promise<Value> {
     const scope = scopeOf("A cached value");
     // Uncommitted values must not be stored.
-    if (this.cache === undefined || scope.connection !== undefined) return load();
+    if (this.cache === undefined || scope.connection !== undefined) return asIfCached(await load(), this.settings.cache);
     // Loading may outlive this request, because others wait for it too.
     return this.cache.get(keyOf(scope, key), () => withScope({ ...scope, signal: neverAborted }, load), options.name);
   }
@@ -298,7 +299,8 @@ export class Service {
     this.endTelemetry = await startTelemetry(this.settings, this.log);
     for (const each of [port, healthPort]) if (each !== undefined) await this.listen(each, this.listener(listener));
     if (cache !== undefined) {
-      this.cache = new ServiceCache(cache, `${this.settings.name}:${this.settings.version}`, await connectStore(cache));
+      const prefix = `${this.settings.name}:${this.settings.version}`;
+this.cache = new ServiceCache(cache, prefix, await connectStore(cache), this.log);
     }
     if (flagsUrl !== undefined) this.flags = await connectFlags(flagsUrl, flagsToken);
     if (this.events !== undefined) await this.startEvents(this.events);

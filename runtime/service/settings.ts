@@ -87,12 +87,16 @@ const cache = z.object({
   CACHE_CLUSTERED: text.pipe(z.stringbool()),
   CACHE_TTL_SECONDS: number,
   CACHE_STALE_SECONDS: number,
+  CACHE_STALE_IF_ERROR_SECONDS: number.optional(),
   CACHE_LOCK_MILLISECONDS: number,
   CACHE_JITTER_PERCENT: number,
   CACHE_EARLY_REFRESH: number,
   /** Without it, each check reads the whole value again. */
   CACHE_ORIGIN_TTL_SECONDS: number.optional(),
   CACHE_GENERATION_SECONDS: number,
+  /** Without it, the callers in a replica share the object that was loaded. */
+  CACHE_JSON_VALUES: z.stringbool().optional(),
+  CACHE_MEMORY_MEBIBYTES: number.pipe(z.int({ error: "must be a whole number from 1" }).min(1)).optional(),
   CACHE_BROWSER_CONTROL: text,
   CACHE_EDGE_CONTROL: text,
 });

@@ -4,7 +4,7 @@ import { join, relative } from "node:path";
 import { buildSync } from "esbuild";
 import { projectRoot } from "../../cli/shared/paths";
 
-const commits: Record<string, string> = { "0.2.0": "d5e7cdf", "0.3.0": "e4d1193" };
+const commits: Record<string, string> = { "0.2.0": "d5e7cdf", "0.3.0": "e4d1193", "0.5.0": "98244575" };
 
 /** The working tree's library for services, or that of a release. */
 export type Library = "current" | "0.2.0" | "0.3.0";
@@ -12,7 +12,8 @@ export type Library = "current" | "0.2.0" | "0.3.0";
 /** Inside the project, so that the bundles find its packages. */
 const folder = join(projectRoot, ".rehearsal/libraries");
 
-function sourceOf(library: string): string {
+/** The folder with the sources of a `Library`, or of a commit's library. */
+export function sourceOf(library: string): string {
   if (library === "current") return join(projectRoot, "runtime");
   const release = commits[library] ?? library;
   const unpacked = join(folder, release);

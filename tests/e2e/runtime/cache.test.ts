@@ -39,9 +39,9 @@ const settings = (changes: Partial<CacheSettings> = {}): CacheSettings => ({
   ...changes,
 });
 
-async function replica(changes: Partial<CacheSettings> = {}): Promise<ServiceCache> {
+async function replica(changes: Partial<CacheSettings> = {}, version = "1.0.0"): Promise<ServiceCache> {
   const store = await connectStore(settings(changes));
-  const cache = new ServiceCache(settings(changes), "catalog:1.0.0", store);
+  const cache = new ServiceCache(settings(changes), `catalog:${version}`, store);
   replicas.push(cache);
   // On a busy machine it answers late.
   store.options.commandTimeout = 5_000;
@@ -96,9 +96,9 @@ test("1,000 callers in four replicas cause one load, of what is missing and of w
 test("a replica doesn't load what another has stored between its read and its lock", async () => {
   const [slow, quick] = await Promise.all([replica(), replica()]);
   const { counted, load } = source();
-  const { get } = Redis.prototype;
-  const read = jest.spyOn(Redis.prototype, "get").mockImplementationOnce(async function (this: Redis, key) {
-    const found = await get.call(this, key);
+  const { mget } = Redis.prototype;
+  const read = jest.spyOn(Redis.prototype, "mget").mockImplementationOnce(async function (this: Redis, ...keys) {
+    const found = await mget.apply(this, keys);
     await quick.get("overtaken", load);
     return found;
   });
@@ -136,6 +136,17 @@ test.each([false, true])(
     expect(await reader.get(key, load)).toBe("value 2");
   },
 );
+
+test("each version has its own values, and forget reaches all versions", async () => {
+  const tiers = { CACHE_ORIGIN_TTL_SECONDS: 300, CACHE_GENERATION_SECONDS: 5 };
+  const old = await replica(tiers);
+  const next = await replica(tiers, "1.0.1");
+  const { load } = source();
+  expect([await old.get("rollout", load), await next.get("rollout", load)]).toEqual(["value 1", "value 2"]);
+  await old.forget("rollout");
+  skippedMilliseconds += 5_000;
+  expect(await next.get("rollout", load)).toBe("value 3");
+});
 
 test("a hit takes one round trip, and a miss three", async () => {
   const cache = await replica({ CACHE_GENERATION_SECONDS: 0 });
