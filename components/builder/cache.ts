@@ -4,7 +4,7 @@ import type { CachePlacement } from "../cache/elasticache/engine";
 import { CacheEngine, EvictionPolicy } from "../cache/engine";
 import { type CacheUse, RegionalCache } from "../cache/regional-cache";
 import type { RegionalCacheArgs } from "../cache/settings";
-import { CacheProfile } from "../cache/tiers";
+import { CacheProfile, defaultTiers } from "../cache/tiers";
 import { DataNamespace } from "../data/data-namespace";
 import type { InternalAuthority } from "../data/internal-authority";
 import type { RegionCloud } from "../foundation/region-cloud";
@@ -14,7 +14,8 @@ import type { MeshNamespace } from "../mesh/mesh-namespace";
 import { TcpBoundary } from "../mesh/tcp-boundary";
 import type { Replicas } from "../service/autoscaling";
 import type { ArgumentProblem } from "../shared/arguments";
-import { type CacheModel, namespacesElsewhere, storeClients } from "./model";
+import type { StoreConnection } from "../shared/store-connection";
+import { type CacheModel, namespacesElsewhere, type RegionModel, storeClients } from "./model";
 import { inCluster, type Place, type Placement } from "./placement";
 import type { StoreSite } from "./site";
 
@@ -51,6 +52,7 @@ export interface RegionCache {
   namespace: DataNamespace | undefined;
   /** Undefined if no service uses it. */
   store: RegionalCache | undefined;
+  connectionOf(use: CacheUse): StoreConnection | undefined;
   /**
    * Creates a store for a gateway's rate limits. It isn't the services' cache, which evicts keys when it is full, and whose users
    * could reset the counters.
@@ -114,7 +116,19 @@ export function buildCache(cache: CacheModel, site: StoreSite): RegionCache {
     clientNamespaces: namespacesElsewhere(users, model.namespace),
   };
   const store = clients.length === 0 ? undefined : createStore(cache.name, args, []);
-  return { namespace, store, rateLimitAddress };
+  const staleIfError = String(tiers?.staleIfErrorSeconds ?? defaultTiers.staleIfErrorSeconds);
+  const connectionOf = (use: CacheUse): StoreConnection | undefined => {
+    const connection = store?.connectionOf(use);
+    if (connection === undefined || !model.defaults.cacheStaleIfError) return connection;
+    return { ...connection, environment: { ...connection.environment, CACHE_STALE_IF_ERROR_SECONDS: staleIfError } };
+  };
+  return { namespace, store, connectionOf, rateLimitAddress };
+}
+
+/** The form of cached values concerns a service's code. So the stack that runs the service decides, whoever owns the cache. */
+export function withCacheValues(store: StoreConnection, { defaults }: RegionModel): StoreConnection {
+  if (!defaults.cacheJsonValues || !("CACHE_HOST" in store.environment)) return store;
+  return { ...store, environment: { ...store.environment, CACHE_JSON_VALUES: "true" } };
 }
 
 /** AWS' resources outlive the cluster, but the Secrets for them are deleted with it. */

@@ -4,7 +4,7 @@ import { podRole } from "../foundation/region-cloud";
 import { ExternalStore } from "../mesh/external-store";
 import { append } from "../shared/grouping";
 import type { StoreConnection } from "../shared/store-connection";
-import { buildCache, type RegionCache } from "./cache";
+import { buildCache, type RegionCache, withCacheValues } from "./cache";
 import { buildDatabase, type RegionDatabase } from "./database";
 import { buildEvents, type RegionArchive, type RegionEvents } from "./events";
 import { type StoreClient, storeClients, type Workload } from "./model";
@@ -34,11 +34,9 @@ export function buildStores(site: Site, extensions: StoreExtensions): RegionStor
   const { databases, cache, events } = buildEach(site, extensions);
   const databaseOf = new Map(databases.flatMap((each) => each.model.users.map(({ name }) => [name, each] as const)));
   const connectionsOf = ({ name, cache: use }: StoreClient): StoreConnection[] =>
-    [
-      databaseOf.get(name)?.connectionOf(name),
-      use && cache?.store?.connectionOf(use),
-      events?.connectionOf(name),
-    ].filter((connection) => connection !== undefined);
+    [databaseOf.get(name)?.connectionOf(name), use && cache?.connectionOf(use), events?.connectionOf(name)].filter(
+      (connection) => connection !== undefined,
+    );
   const own = new Map(storeClients(model).map((client) => [client.name, connectionsOf(client)]));
   const foreign = new Map(model.workloads.map(({ name, foreignStores = [] }) => [name, foreignStores]));
   // The region's own databases register their hosts themselves.
@@ -56,7 +54,11 @@ export function buildStores(site: Site, extensions: StoreExtensions): RegionStor
     databases,
     cache,
     events,
-    connectionsOf: (client) => [...(own.get(client) ?? []), ...(foreign.get(client) ?? [])],
+    connectionsOf: (client) => {
+      const all = [...(own.get(client) ?? []), ...(foreign.get(client) ?? [])];
+      const runsHere = foreign.has(client);
+      return runsHere ? all.map((store) => withCacheValues(store, model)) : all;
+    },
     requiredBy: (client) =>
       [databaseOf.get(client)?.component ?? [], events?.requiredBy(client) ?? [], hosts.get(client) ?? []].flat(),
   };

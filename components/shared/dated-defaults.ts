@@ -69,6 +69,18 @@ export const datedDefaults = {
     value: true,
     effect: "`drainSeconds` of a service and of the gateway is their longest timeout, if that is over 30 seconds.",
   }),
+  cacheJsonValues: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    effect: "`service.cached` gives each caller its own value, parsed from JSON. A `Date` is always a string.",
+  }),
+  cacheStaleIfError: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    effect: "`cache.tiers.staleIfErrorSeconds` also limits the library's stale copies.",
+  }),
   usersWithBrokers: row<boolean>({
     since: "0.6.0",
     before: false,

@@ -45,7 +45,10 @@ export class CacheMetrics {
       metric("reads_total", "Reads. A miss waits for a load.", ({ hits, misses }) => ({ hit: hits, miss: misses })),
       metric("miss_seconds_total", "Time that misses waited.", ({ missSeconds }) => ({ "": missSeconds })),
       metric("refreshes_total", "Loads of expiring values.", ({ changed, unchanged }) => ({ changed, unchanged })),
-      metric("stale_total", "Reads that got an older copy because of an outage.", (counts) => ({ store_down: counts.storeDown, load_failed: counts.loadFailed })),
+      metric("stale_total", "Reads that got an older copy because of an outage.", (counts) => ({
+        store_down: counts.storeDown,
+        load_failed: counts.loadFailed,
+      })),
       metric("keys", "Keys in this replica's memory.", (counts) => ({ "": keys.get(counts) ?? 0 })),
     ].join("");
   }

@@ -5,7 +5,7 @@ import type { Redis } from "ioredis";
 import { LRUCache } from "lru-cache";
 import type { Log } from "../events";
 import { type CacheCounts, CacheMetrics } from "./cache-metrics";
-import { CacheStore, type Claim, entryText, headOf, isCurrent, type Stamp } from "./cache-store";
+import { CacheStore, type Claim, entryText, type Generations, headOf, isCurrent, type Stamp } from "./cache-store";
 import { type HeldValue, hold, jsonOf, valueOf } from "./cache-values";
 import { messageOf, ServiceError } from "./errors";
 import { missing } from "./missing";
@@ -36,8 +36,14 @@ interface Found {
   copy: Copy | undefined;
   /** Undefined if the store didn't answer. */
   head?: string;
+  generations?: Generations;
   /** Whether the store has lost the copy's value. Then the copy serves only if the load fails. */
   isLost?: boolean;
+}
+
+interface RunningLoad {
+  result: Promise<Copy>;
+  claim: Claim;
 }
 
 interface Answer {
@@ -74,7 +80,7 @@ export class ServiceCache {
   private readonly counted = new CacheMetrics();
   /** Running reads and loads, which the callers in this process share. */
   private readonly asking = new Map<string, { result: Promise<Answer>; began: number }>();
-  private readonly loading = new Map<string, { result: Promise<Copy>; claim: Claim }>();
+  private readonly loading = new Map<string, RunningLoad>();
   /** For how long an answer of the store is trusted. */
   private readonly trustMilliseconds: number;
   private forgotten = 0;
@@ -162,11 +168,11 @@ export class ServiceCache {
 
   private async ask(wanted: Wanted): Promise<Answer> {
     for (let isMiss = false; ; isMiss = true) {
-      const { copy, head, isLost = false } = await this.findAndKeep(wanted);
+      const found = await this.findAndKeep(wanted);
+      const { copy, isLost = false } = found;
       const usable = isLost ? undefined : copy;
       if (usable !== undefined && this.isFresh(usable.stamp)) return { copy: usable, isMiss };
-      const claim = head === undefined ? {} : await this.store.claim(wanted.key, head);
-      const loading = claim === undefined ? undefined : this.loadOnce(wanted, claim, copy);
+      const loading = (await this.joinOrStartLoad(wanted, found))?.result;
       if (usable !== undefined && isWithin(usable, this.settings.CACHE_STALE_SECONDS)) {
         loading?.catch((error: unknown) => this.warn(wanted, error));
         return { copy: usable, isMiss };
@@ -208,21 +214,26 @@ export class ServiceCache {
     // The copy is used until the next check, so its lifetime must reach that far.
     const isHeld = copy !== undefined && asked + this.trustMilliseconds <= copy.heldUntil;
     if (isHeld && (await this.store.has(key, copy.stamp))) {
-      return { copy: { ...copy, asked, isUnchecked: false }, head: headOf(copy.stamp) };
+      return { copy: { ...copy, asked, isUnchecked: false }, head: headOf(copy.stamp), generations: copy.stamp };
     }
     const { entry, head, ...generations } = await this.store.read(key);
-    if (entry !== undefined) return { copy: this.copyOf(wanted, entry.stamp, entry.value, asked), head };
-    if (copy !== undefined && isCurrent(copy.stamp, generations)) return { copy, head, isLost: true };
-    return { copy: undefined, head };
+    if (entry !== undefined) return { copy: this.copyOf(wanted, entry.stamp, entry.value, asked), head, generations };
+    if (copy !== undefined && isCurrent(copy.stamp, generations)) return { copy, head, generations, isLost: true };
+    return { copy: undefined, head, generations };
   }
 
-  /** A load of other generations began before a `forget`, so nobody joins it. */
-  private loadOnce(wanted: Wanted, claim: Claim, expiring: Copy | undefined): Promise<Copy> {
+  /** @returns undefined if another caller has the lock */
+  private async joinOrStartLoad(wanted: Wanted, { copy, head, generations }: Found): Promise<RunningLoad | undefined> {
     const running = this.loading.get(wanted.key);
-    if (running !== undefined && (claim.holder === undefined || isCurrent(running.claim, claim))) return running.result;
-    const result = this.load(wanted, claim, expiring);
-    listWhileRunning(this.loading, wanted.key, { result, claim });
-    return result;
+    // A load of other generations began before a `forget`, so nobody joins it.
+    if (running !== undefined && (generations === undefined || isCurrent(running.claim, generations))) return running;
+    const claim = head === undefined ? {} : await this.store.claim(wanted.key, head);
+    if (claim === undefined) return undefined;
+    // A store that refuses writes has no lock to keep this replica from loading twice.
+    if (running !== undefined && claim.holder === undefined) return running;
+    const started = { result: this.load(wanted, claim, copy), claim };
+    listWhileRunning(this.loading, wanted.key, started);
+    return started;
   }
 
   private async load(wanted: Wanted, claim: Claim, expiring: Copy | undefined): Promise<Copy> {
@@ -284,7 +295,11 @@ const transientStatuses = new Set([408, 429, 499]);
 const isFinalAnswer = (error: unknown): boolean =>
   error instanceof ServiceError && error.status < 500 && !transientStatuses.has(error.status);
 
-function listWhileRunning<Work extends { result: Promise<unknown> }>(all: Map<string, Work>, key: string, work: Work): void {
+function listWhileRunning<Work extends { result: Promise<unknown> }>(
+  all: Map<string, Work>,
+  key: string,
+  work: Work,
+): void {
   all.set(key, work);
   const end = (): void => {
     if (all.get(key) === work) all.delete(key);

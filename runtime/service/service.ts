@@ -246,7 +246,8 @@ export class Service {
   async cached<Value>(key: string, load: () => Promise<Value>, options: { name?: string } = {}): Promise<Value> {
     const scope = scopeOf("A cached value");
     // Uncommitted values must not be stored.
-    if (this.cache === undefined || scope.connection !== undefined) return asIfCached(await load(), this.settings.cache);
+    if (this.cache === undefined || scope.connection !== undefined)
+      return asIfCached(await load(), this.settings.cache);
     // Loading may outlive this request, because others wait for it too.
     return this.cache.get(keyOf(scope, key), () => withScope({ ...scope, signal: neverAborted }, load), options.name);
   }
@@ -300,7 +301,7 @@ export class Service {
     for (const each of [port, healthPort]) if (each !== undefined) await this.listen(each, this.listener(listener));
     if (cache !== undefined) {
       const prefix = `${this.settings.name}:${this.settings.version}`;
-this.cache = new ServiceCache(cache, prefix, await connectStore(cache), this.log);
+      this.cache = new ServiceCache(cache, prefix, await connectStore(cache), this.log);
     }
     if (flagsUrl !== undefined) this.flags = await connectFlags(flagsUrl, flagsToken);
     if (this.events !== undefined) await this.startEvents(this.events);

@@ -37,7 +37,7 @@ export interface Sketch {
     usersWithBrokers?: boolean;
     brokers?: { gibibytes?: number; storageClassName?: string };
   };
-  cache?: { gibibytes?: number; snapshots?: { storageClassName?: string } };
+  cache?: { gibibytes?: number; tiers?: omega.TierSettings; snapshots?: { storageClassName?: string } };
   services: ServiceSketch[];
 }
 

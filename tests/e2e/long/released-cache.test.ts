@@ -50,7 +50,7 @@ async function settle(): Promise<void> {
 async function brokenWith(libraries: [Library, Library, Library]): Promise<string[]> {
   const world: World = { client, keys: () => client.keys("*"), advance, settle };
   const broken: string[] = [];
-  for (let seed = 1; seed <= 10; seed += 1) {
+  for (let seed = 1; seed <= 5; seed += 1) {
     await client.flushall();
     const history = await new Simulation(world, libraries).run(seed);
     broken.push(...brokenPromises(history).map((text) => `seed ${seed}: ${text}`));

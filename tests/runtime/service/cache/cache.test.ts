@@ -1,7 +1,9 @@
+import { setImmediate } from "node:timers/promises";
 import { ServiceCache } from "../../../../runtime/service/cache";
 import { asIfCached } from "../../../../runtime/service/cache-values";
 import { ServiceError } from "../../../../runtime/service/errors";
 import type { CacheSettings } from "../../../../runtime/service/settings";
+import { gate } from "../fixture";
 import { FakeRedis } from "./fake-redis";
 import { cacheSettings, connection, stopClock } from "./fixture";
 
@@ -82,7 +84,10 @@ describe("a stale copy", () => {
 
 describe("a value", () => {
   test.each([
-    [{ at: new Date(0), tags: new Map([[1, 2]]), none: undefined }, { at: "1970-01-01T00:00:00.000Z", tags: {} }],
+    [
+      { at: new Date(0), tags: new Map([[1, 2]]), none: undefined },
+      { at: "1970-01-01T00:00:00.000Z", tags: {} },
+    ],
     [Number.NaN, null],
     [undefined, undefined],
   ])("is the same from a load, from memory, from the store and in a transaction: %p", async (value, expected) => {
@@ -127,12 +132,30 @@ test.each([true, false])("memory is bounded in bytes, and keeps what is used (JS
   expect(cache.metrics).toContain('omega_cache_keys{name="unnamed"} 10\n');
 });
 
+test.each([
+  [false, "Atlas"],
+  [true, "Emma"],
+])("a late caller joins a slow load, unless the key was forgotten since (%p)", async (isForgotten, expected) => {
+  const cache = replica();
+  const { opened, open } = gate();
+  const early = cache.get("book", () => opened.then(atlas));
+  await setImmediate();
+  if (isForgotten) await replica().forget("book");
+  advance(6);
+  const late = cache.get("book", async () => "Emma");
+  await setImmediate();
+  open();
+  expect([await early, await late, await cache.get("book", failing)]).toEqual(["Atlas", expected, expected]);
+});
+
 test("keys and entries keep their stored format", async () => {
   await replica().get("book", atlas);
   const valueKey = "catalog:1.0.0:{:book}:value";
   const generationKeys = ["catalog:1.0.0:{:book}:generation", "catalog:{:book}:generation"];
   expect([...redis.entries.keys()]).toEqual([...generationKeys, valueKey]);
-  expect(redis.entries.get(valueKey)?.text).toMatch(/^{"expires":\d+,"generation":"[\w-]+","took":0,.*"value":"Atlas"}$/);
+  expect(redis.entries.get(valueKey)?.text).toMatch(
+    /^{"expires":\d+,"generation":"[\w-]+","took":0,.*"value":"Atlas"}$/,
+  );
 
   const expires = Date.now() + 1_000;
   redis.entries.set(valueKey, { text: JSON.stringify({ expires, generation: "a", took: 1, value: "Emma" }), expires });

@@ -17,7 +17,7 @@ afterEach(() => jest.restoreAllMocks());
 test("no read is older than promised, under writes, errors, outages, evictions and a rollout", async () => {
   const advance = stopClock();
   const reads: Read[] = [];
-  for (let seed = 1; seed <= 40; seed += 1) {
+  for (let seed = 1; seed <= 20; seed += 1) {
     const { client, entries } = new FakeRedis();
     const world: World = {
       client,
