@@ -23,7 +23,11 @@ export interface TierSettings {
   originSeconds?: number;
   /** Seconds after expiry in which edge and region still return the stale copy while one caller fetches a new one. From 1 to 86,400. @default 60 */
   staleSeconds?: number;
-  /** Seconds after expiry in which the edge still returns the stale copy if the service fails. From 0 to 604,800. @default 86,400 */
+  /**
+   * Seconds after expiry in which the edge still returns the stale copy if the service fails. With defaultsVersion 0.6.0 it also
+   * limits the library's copy if a load fails. From 0 to 604,800.
+   * @default 86,400
+   */
   staleIfErrorSeconds?: number;
   /**
    * TTLs in region and service are shortened at random by up to this percentage, so that copies don't all expire at once. From 0 to 50.
