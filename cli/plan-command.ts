@@ -39,7 +39,7 @@ export async function plan(stack: string, folder: string | undefined): Promise<v
     verdicts,
     policies: rules.policies.length,
     workloads: rules.describeWorkloads(rules.workloadsOf(resources, judged, packConfig)),
-    summary: rules.sumUp(resources, judged),
+    summary: rules.sumUp(resources, judged, packConfig),
     unseen: rules.notChecked(resources),
     production: rules.describeStacks(resources, packConfig),
   };

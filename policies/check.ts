@@ -4,12 +4,22 @@ import { type Excused, type Exempt, shortFingerprintWarnings, staleBaselineWarni
 import type { StackContent } from "./pack/input";
 import { packSettingsIn, uncheckedTypesName, unreadTypesLevel } from "./pack/levels";
 import type { Location, Project } from "./pack/locations";
+import type { StrictSum } from "./pack/next-steps";
 import { isEnforced, packName } from "./pack/pack-settings";
 import type { PrincipleSum } from "./pack/principles";
 import { markAdded, type Production, productionsOf } from "./pack/production";
-import { joinedByCause } from "./pack/shared-causes";
 import { type Unchecked, uncheckedIn } from "./pack/unchecked";
-import { byPrinciple, evaluate, judge, unreadTypes, type Verdict, type WorkloadRow, workloadsOf } from "./rules";
+import {
+  addedByStrict,
+  asReported,
+  byPrinciple,
+  evaluate,
+  judge,
+  unreadTypes,
+  type Verdict,
+  type WorkloadRow,
+  workloadsOf,
+} from "./rules";
 
 export interface LocatedVerdict extends Verdict {
   location?: Location;
@@ -24,6 +34,8 @@ export interface Report {
   workloads: WorkloadRow[];
   violations: LocatedVerdict[];
   principles: PrincipleSum[];
+  /** Only under the preset `recommended`. */
+  strictAdds?: StrictSum[];
   exempt: Exempt[];
   excused: Excused[];
   exceptions: Exception[];
@@ -54,9 +66,7 @@ export function check(stack: StackContent, config: PackConfig, options: CheckOpt
       : markAdded(found, () => evaluate(formerly(from), config, today, { environment })).map((verdict): Verdict =>
           isEnforced(verdict.since, pack) ? verdict : { ...verdict, level: "advisory" },
         );
-  // Violations that differ only in their evidence read the same.
-  const distinct = new Map(judged.map((each) => [`${each.level} ${each.urn} ${each.message}`, each]));
-  const verdicts = joinedByCause([...distinct.values()], pack);
+  const verdicts = asReported(judged, config);
   const all = uncheckedIn(resources, unreadTypes(resources), stack.unchangedResources);
   const level = unreadTypesLevel(config);
   const unchecked = level === "disabled" ? { ...all, unreadTypes: {} } : all;
@@ -73,6 +83,7 @@ export function check(stack: StackContent, config: PackConfig, options: CheckOpt
     workloads: workloadsOf(resources, { verdicts, exempt, excused }, config, { outputs: stack.outputs, environment }),
     violations: verdicts.map((verdict) => ({ ...verdict, location: project?.locate(verdict, stack) })),
     principles: byPrinciple(verdicts),
+    strictAdds: addedByStrict(resources, config, today, { outputs: stack.outputs, environment }),
     exempt,
     excused,
     exceptions: exceptionsIn(stack.inputs),

@@ -1,11 +1,17 @@
-import type { PolicyResource, ReportViolation, ResourceValidationPolicy, StackValidationPolicy } from "@pulumi/policy";
+import type {
+  PolicyPackConfig,
+  PolicyResource,
+  ReportViolation,
+  ResourceValidationPolicy,
+  StackValidationPolicy,
+} from "@pulumi/policy";
 import { AnalyzerService } from "@pulumi/pulumi/proto/analyzer_grpc_pb";
-import { EnforcementLevel } from "@pulumi/pulumi/proto/analyzer_pb";
 import { Charts } from "./helm";
 import { directoriesOfProject } from "./helm/directories";
-import type { PackConfig, Settings } from "./pack/config";
+import type { Level, PackConfig, Settings } from "./pack/config";
+import { configIn, setLevels, unsetLevels } from "./pack/engine-levels";
 import { exemptCollector, staleBaselineWarnings } from "./pack/exemptions";
-import { assertLevels, packSettingsIn, settingsOf, uncheckedTypesName } from "./pack/levels";
+import { assertLevels, levelOf, packSettingsIn, uncheckedTypesName } from "./pack/levels";
 import { advisoryUntil, isDropped, isEnforced, packName, packSettings } from "./pack/pack-settings";
 import { type Policy, type ResourceUnderTest, stackOf, type Violation, withoutRepeats } from "./pack/policy";
 import { nameOf, withGivenNames } from "./pack/preview-names";
@@ -32,12 +38,11 @@ let pack = packSettingsIn(config);
 let charts = new Charts(pack, directoriesOfProject);
 /** By stack. */
 const environments = new Map<string, Environments>();
-const { onExempt, all: unreported } = exemptCollector();
+let { onExempt, all: unreported } = exemptCollector(pack);
 /** For the summary. */
 const reported = new Map<string, Violation>();
-/** Names of the policies whose rule for the stack has run, and of those that the configuration makes mandatory. */
+/** Names of the policies whose rule for the stack has run. */
 const enabled = new Set<string>();
-let mandatory = new Set<string>();
 const configuredEnvironment = readEnvironment();
 
 const productionIn = (stack: string): Production =>
@@ -77,7 +82,7 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
         const subject = toInputs(args);
         const run = runnerFor([stackOf(subject)], () => args.getConfig());
         const subjects = charts.subjectsOf(subject);
-        const found = run((given) => subjects.flatMap((each) => resource(each, given, new Date(), onExempt)));
+        const found = run((given) => subjects.flatMap((each) => resource(each, given, new Date(), onExempt, pack)));
         for (const violation of found) ofResources.add(keyOf(violation));
         reportAll(found, report);
       },
@@ -86,9 +91,11 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
       validateStack: (args, report) => {
         const subjects = toStack(args.resources);
         const run = runnerFor([...new Set(subjects.map(stackOf))], () => args.getConfig());
-        const found = run((given) => stack(subjects, given, new Date(), onExempt));
+        const found = run((given) => stack(subjects, given, new Date(), onExempt, pack));
         const others = (): Violation[] =>
-          mandatory.has(metadata.name) ? [] : [...reported.values(), ...Object.values(unreported()).flat()];
+          levelOf(config, metadata) === "mandatory"
+            ? []
+            : [...reported.values(), ...Object.values(unreported()).flat()];
         const fresh = withoutRepeats(found, metadata, others).filter((violation) => !ofResources.has(keyOf(violation)));
         reportAll(fresh, report);
         ofResources.clear();
@@ -142,14 +149,18 @@ export const packPolicy: StackValidationPolicy = {
   severity: "low",
   configSchema: { properties: packSettings },
   validateStack: ({ resources }) => {
-    const subjects = toStack(resources).map(inputsOf);
+    const outputs = toStack(resources);
+    const subjects = outputs.map(inputsOf);
     const [first] = subjects;
     if (first === undefined) return;
     const name = stackOf(first);
     const violations = [...reported.values()];
     const notes = [
-      ...describeWorkloads(rowsOf(toStack(resources))),
-      ...sumUp(subjects, { verdicts: violations, ...unreported() }),
+      ...describeWorkloads(rowsOf(outputs)),
+      ...sumUp(subjects, { verdicts: violations, ...unreported() }, config, {
+        outputs,
+        environment: configuredEnvironment,
+      }),
       describeProduction(productionIn(name), printable),
       ...staleBaselineWarnings(config, name).map((warning) => `Warning: ${warning}`),
       ...describeUnchecked(uncheckedIn(subjects, unreadTypes(subjects)), printable),
@@ -161,44 +172,42 @@ export const packPolicy: StackValidationPolicy = {
 /**
  * Reads the settings of the whole pack, and makes unknown names in `--policy-pack-config` an error. The SDK gives each policy only its own part, so a misspelt name would have no
  * effect. This reads the engine's request before the SDK does, and throws as the SDK itself would.
+ *
+ * @returns the initial configuration of the pack
  */
-export function readConfiguration(): void {
+export function readConfiguration(): PolicyPackConfig | undefined {
   const { configure } = AnalyzerService;
   if (typeof configure?.requestDeserialize !== "function") {
     console.error(`omega-policies: with this version of Pulumi's SDK the settings under "${packName}" aren't read.`);
-    return;
+    return undefined;
   }
   const { requestDeserialize } = configure;
   configure.requestDeserialize = (bytes) => {
     const request = requestDeserialize(bytes);
-    const map = request.getPolicyconfigMap();
-    const names = [...map.keys()];
-    config = Object.fromEntries(names.map((name) => [name, map.get(name)?.getProperties()?.toJavaScript() ?? {}]));
-    mandatory = new Set(names.filter((name) => map.get(name)?.getEnforcementlevel() === EnforcementLevel.MANDATORY));
-    request.getPolicyconfigMap = new Proxy(request.getPolicyconfigMap, {
-      apply: (method, target, argv) => {
-        assertLevels(Object.fromEntries(names.map((name) => [name, {}])), policies);
-        pack = packSettingsIn(config);
-        charts = new Charts(pack, directoriesOfProject);
-        announcePack(demandsOf(withLevels(config), policies));
-        const groups = names.filter((name) => name.includes(":"));
-        if (groups.length === 0) return Reflect.apply(method, target, argv);
-        throw new Error(
-          `${groups.join(", ")}: the Pulumi CLI doesn't support groups of policies; expand them with omega-policies config`,
-        );
-      },
-    });
+    const sent = request.getPolicyconfigMap();
+    request.getPolicyconfigMap = () => {
+      configureWith(configIn(sent));
+      setLevels(sent, config, policies);
+      return sent;
+    };
     return request;
   };
+  return unsetLevels(policies);
 }
 
-/** The engine sends each policy's level beside its settings. */
-function withLevels(settings: PackConfig): PackConfig {
-  const entries = Object.keys(settings).map((name): [string, PackConfig[string]] => [
-    name,
-    { ...settingsOf(settings, name), enforcementLevel: mandatory.has(name) ? "mandatory" : "advisory" },
-  ]);
-  return Object.fromEntries(entries);
+function configureWith(given: PackConfig): void {
+  assertLevels(given, policies);
+  const groups = Object.keys(given).filter((name) => name.includes(":"));
+  if (groups.length > 0) {
+    throw new Error(
+      `${groups.join(", ")}: the Pulumi CLI doesn't support groups of policies; expand them with omega-policies config`,
+    );
+  }
+  config = given;
+  pack = packSettingsIn(config);
+  charts = new Charts(pack, directoriesOfProject);
+  ({ onExempt, all: unreported } = exemptCollector(pack));
+  announcePack(demandsOf(config, policies));
 }
 
 type Delivered = Pick<PolicyResource, "type" | "name" | "urn" | "props" | "opts" | "provider">;
@@ -277,12 +286,23 @@ function reportAll(violations: readonly Violation[], report: ReportViolation): v
     const { message, urn, since } = violation;
     reported.set(`${urn} ${message}`, violation);
     const owner = violation.release?.urn ?? urn;
-    if (since === undefined || isEnforced(since, pack)) report(message, owner);
-    else advise(report, `${message} ${advisoryUntil(since)}`, owner);
+    if (since !== undefined && !isEnforced(since, pack)) {
+      reportAs(report, { message: `${message} ${advisoryUntil(since)}`, urn: owner, enforcementLevel: "advisory" });
+    } else if (pack.preset === "recommended") reportAs(report, { message: withoutHeading(violation), urn: owner });
+    else report(message, owner);
   }
 }
 
-/** Reports an advisory violation whatever the policy's level. The SDK accepts this form, although its types leave it out. */
-function advise(report: ReportViolation, message: string, urn: string | undefined): void {
-  Reflect.apply(report, undefined, [{ message, urn, enforcementLevel: "advisory" }]);
+/** The engine's own heading names the policy and the resource. For an object of a chart it names only the release. */
+function withoutHeading({ message, policy, resource, type, release }: Violation): string {
+  const text = message.replace(`${policy}: ${resource} (${type}) `, "");
+  return release === undefined ? text : `${resource} ${text}`;
+}
+
+/** Reports without the policy's description, and at any level. The SDK accepts this form, although its types leave it out. */
+function reportAs(
+  report: ReportViolation,
+  violation: { message: string; urn: string; enforcementLevel?: Level },
+): void {
+  Reflect.apply(report, undefined, [violation]);
 }

@@ -1,6 +1,8 @@
 import { policies } from "./rules";
 import { defaultsOf, type Settings } from "./pack/config";
+import { presetsSince } from "./pack/pack-settings";
 import { families, type Policy } from "./pack/policy";
+import { recommendedPolicies } from "./pack/presets";
 import { allPrinciples, principles, titleOf } from "./pack/principles";
 
 /** For each policy the planted defects that it was tested with, and those that it reported. */
@@ -17,11 +19,16 @@ const titles: Record<(typeof families)[number], string> = {
 
 type Columns = Record<string, (policy: Policy) => string>;
 
+function describeLevel({ metadata: { name, level = "mandatory", since } }: Policy): string {
+  if (level === "advisory" && recommendedPolicies.includes(name)) return `mandatory from ${presetsSince}`;
+  return since === undefined ? level : `${level} from ${since}`;
+}
+
 const policyColumns: Columns = {
   Policy: ({ metadata }) => `[\`${metadata.name}\`](${metadata.url})`,
   Family: ({ metadata }) => metadata.family,
   Severity: ({ metadata }) => String(metadata.severity),
-  Level: ({ metadata }) => `${metadata.level ?? "mandatory"}${metadata.since ? ` from ${metadata.since}` : ""}`,
+  Level: describeLevel,
   Requires: ({ metadata }) => metadata.description,
   "Protects from": ({ metadata }) => metadata.protects,
 };

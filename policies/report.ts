@@ -1,6 +1,7 @@
 import type { LocatedVerdict, Report } from "./check";
 import { describeExceptions } from "./pack/exceptions";
 import { describeExempt } from "./pack/exemptions";
+import { describeNextSteps } from "./pack/next-steps";
 import { advisoryUntil } from "./pack/pack-settings";
 import { partsOf } from "./pack/policy";
 import { describePrinciples } from "./pack/principles";
@@ -49,9 +50,9 @@ function headline({ violations, resources }: Report): string {
 
 /** What a reader must know beside the violations: what was let pass, which stack was production, what wasn't seen, and warnings. */
 export function notesOf(report: Report, format = printable, list = firstThree): string[] {
-  const { stacks, unchecked, warnings, notEnforced } = report;
+  const { stacks, unchecked, warnings, notEnforced, violations, strictAdds } = report;
   return [
-    ...describePrinciples(report.principles),
+    ...(strictAdds ? describeNextSteps(violations, strictAdds, format) : describePrinciples(report.principles)),
     ...describeExempt(report),
     ...describeExceptions(report.exceptions, format),
     ...Object.entries(notEnforced).map(
@@ -64,8 +65,9 @@ export function notesOf(report: Report, format = printable, list = firstThree): 
   ];
 }
 
-/** The report for a terminal: one line for each policy, or with details for each violation. */
+/** The report for a terminal: one line for each policy, or for each violation with details or under the preset `recommended`. */
 export function textReport(report: Report, hasDetails: boolean): string {
+  if (report.strictAdds !== undefined && !hasDetails) return programReport(report);
   const { violations } = report;
   const lines = summarize(violations).map(({ policy, severity, level, count, resources }) => {
     const start = `  ${level.padEnd(9)} ${severity.padEnd(8)} ${policy.padEnd(22)} ${String(count).padStart(4)}`;

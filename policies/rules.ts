@@ -14,10 +14,12 @@ import {
 import { needsPolicy } from "./pack/ignored-types";
 import { about, readJson } from "./pack/json-file";
 import { assertLevels, expandedConfig, levelOf, packSettingsIn, settingsOf } from "./pack/levels";
-import { isDropped, isEnforced } from "./pack/pack-settings";
+import { describeNextSteps, type StrictSum } from "./pack/next-steps";
+import { isDropped, isEnforced, packName } from "./pack/pack-settings";
 import { type Policy, type ResourceUnderTest, type Violation, withoutDuplicates, withoutRepeats } from "./pack/policy";
 import { describePrinciples, type PrincipleSum, sumByPrinciple } from "./pack/principles";
 import { describeProduction, inProduction, type Production, productionsOf } from "./pack/production";
+import { joinedByCause } from "./pack/shared-causes";
 import { describeUnchecked, describeUnreadTypes, uncheckedIn } from "./pack/unchecked";
 import { workloadRows } from "./pack/workload-table";
 import * as all from "./policies";
@@ -104,7 +106,7 @@ export function judge(
   if (errors.length > 0) throw new Error(errors.join("\n"));
   const pack = packSettingsIn(config);
   const productions = productionsOf(resources, pack, environment);
-  const { onExempt, all: unreported } = exemptCollector();
+  const { onExempt, all: unreported } = exemptCollector(pack);
   const withLevel = (found: Violation[], level: Verdict["level"]): Verdict[] =>
     found
       .filter((violation) => !isDropped(violation, pack))
@@ -121,8 +123,8 @@ export function judge(
       productions,
       pack,
     )((settings) => [
-      ...(resource ? resources.flatMap((each) => resource(each, settings, today, onExempt)) : []),
-      ...(stack ? stack(whole, settings, today, onExempt) : []),
+      ...(resource ? resources.flatMap((each) => resource(each, settings, today, onExempt, pack)) : []),
+      ...(stack ? stack(whole, settings, today, onExempt, pack) : []),
     ]);
     // Both rules of a policy may report the same violation.
     return withLevel(withoutDuplicates(found), level);
@@ -177,13 +179,41 @@ const principleByPolicy = new Map(policies.map(({ metadata }) => [metadata.name,
 export const byPrinciple = (violations: readonly Violation[]): PrincipleSum[] =>
   sumByPrinciple(violations.map(({ policy }) => principleByPolicy.get(policy)));
 
-/** Sums up the violations by principle, and counts exemptions and exceptions: one line for each. */
+/** The mandatory violations that the preset `strict` would add, by policy. Undefined unless the preset is `recommended`. */
+export function addedByStrict(
+  resources: readonly ResourceUnderTest[],
+  config: PackConfig,
+  today: Date = new Date(),
+  options: EvaluateOptions = {},
+): StrictSum[] | undefined {
+  const pack = packSettingsIn(config);
+  if (pack.preset !== "recommended") return undefined;
+  const strict = evaluate(resources, { ...config, [packName]: { ...pack, preset: "strict" } }, today, options);
+  const mandatory = asReported(strict, config).filter(({ level }) => level === "mandatory");
+  return policies.flatMap(({ metadata }): StrictSum[] => {
+    const isLeftOut = levelOf(config, metadata) === "disabled";
+    const added = mandatory.filter(({ policy, isDetail }) => policy === metadata.name && (isLeftOut || isDetail));
+    return added.length === 0 ? [] : [{ policy: metadata.name, severity: metadata.severity, violations: added.length }];
+  });
+}
+
+/** The violations as a report lists them. */
+export function asReported(verdicts: readonly Verdict[], config: PackConfig): Verdict[] {
+  // Violations that differ only in their evidence read the same.
+  const distinct = new Map(verdicts.map((each) => [`${each.level} ${each.urn} ${each.message}`, each]));
+  return joinedByCause([...distinct.values()], packSettingsIn(config));
+}
+
+/** Sums up the violations by principle, or says what `strict` would add. It also counts exemptions and exceptions: one line for each. */
 export function sumUp(
   resources: readonly ResourceUnderTest[],
   { verdicts, exempt, excused }: Unreported & { verdicts: readonly Violation[] },
+  config: PackConfig = {},
+  options: EvaluateOptions = {},
 ): string[] {
+  const strictAdds = addedByStrict(resources, config, new Date(), options);
   return [
-    ...describePrinciples(byPrinciple(verdicts)),
+    ...(strictAdds ? describeNextSteps(verdicts, strictAdds) : describePrinciples(byPrinciple(verdicts))),
     ...describeExempt({ exempt, excused }),
     ...describeExceptions(exceptionsIn(resources), printable),
     ...shortFingerprintWarnings(exempt).map((warning) => `Warning: ${warning}`),

@@ -14,7 +14,7 @@ export interface PureRules {
   judge(resources: object[], config?: object): { verdicts: { message: string; level: string }[] };
   workloadsOf(resources: object[], judged: object, config?: object): object[];
   describeWorkloads(rows: object[]): string[];
-  sumUp(resources: object[], judged: object): string[];
+  sumUp(resources: object[], judged: object, config?: object): string[];
   readConfig(file: string): object;
   engineConfig(config: object): object;
   describeStacks(resources: object[], config?: object): string[];

@@ -1,7 +1,7 @@
 import { definePolicy, type Finding } from "../pack/policy";
 import { ifPathIsFixed } from "../resources/chart-excuses";
 import { cloudflare } from "../resources/cloudflare";
-import { checkEnvironmentVariables } from "../resources/environment-variables";
+import { checkEnvironmentVariables, unlessNoSecret } from "../resources/environment-variables";
 import { ofKind } from "../resources/kubernetes";
 import { findSecret, isNamedSecret, type NameRule, secretNames, sinceOf } from "../resources/secrets";
 import { at, list, parsedJson, type Value } from "../resources/values";
@@ -18,7 +18,7 @@ export const sealedBindings = definePolicy<BindingConfig>({
   description:
     "No secret is in plain text in a Worker's bindings or in the environment variables of a container, a function or a job.",
   protects: "keys and passwords that everybody with read access to a Worker or a container can see",
-  fix: "bind it as secret_text or from a secrets store",
+  fix: `bind it as secret_text or from a secrets store; ${unlessNoSecret}`,
   url: "https://developers.cloudflare.com/workers/configuration/secrets/",
   settings: {
     secretNames: {
@@ -48,7 +48,7 @@ export const sealedBindings = definePolicy<BindingConfig>({
       }),
     ),
   ],
-  // A value that is written into a chart's template is none of its user's secrets.
+  // A value that is written into a chart's template may be none of its user's secrets.
   excuse: ifPathIsFixed,
 });
 

@@ -16,7 +16,7 @@ const folder = (): string => resolve(process.env.XDG_CACHE_HOME || join(homedir(
  */
 export function cached(identity: readonly string[], download: () => string): string {
   const path = join(folder(), `${createHash("sha256").update(JSON.stringify(identity)).digest("hex")}.tgz`);
-  if (existsSync(path)) return path;
+  if (existsSync(path) && !isOld(path)) return path;
   const archive = download();
   try {
     mkdirSync(folder(), { recursive: true, mode: 0o700 });
@@ -31,9 +31,10 @@ export function cached(identity: readonly string[], download: () => string): str
   return archive;
 }
 
+const isOld = (path: string): boolean => statSync(path).mtimeMs < Date.now() - keptDays * 86_400_000;
+
 function removeOld(): void {
-  const oldest = Date.now() - keptDays * 86_400_000;
   for (const path of readdirSync(folder()).map((file) => join(folder(), file))) {
-    if (statSync(path).mtimeMs < oldest) rmSync(path, { force: true });
+    if (isOld(path)) rmSync(path, { force: true });
   }
 }

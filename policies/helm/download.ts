@@ -34,13 +34,18 @@ const referenceOf = ({ chart, repository: { repo } }: Release): string =>
   repo === "" || chart.includes("/") ? chart : `${repo}/${chart}`;
 
 /** The path of the chart's archive. Only an exact version is cached: a range may mean another chart tomorrow. */
-export function remoteChart(release: Release, workspace: Workspace, beforeDownload: () => void): string {
+export function remoteChart(
+  release: Release,
+  workspace: Workspace,
+  usesCache: boolean,
+  beforeDownload: () => void,
+): string {
   const { chart, version, repository } = release;
   const download = (): string => {
     beforeDownload();
     return pull(release, workspace);
   };
-  if (!exactVersion.test(version)) return download();
+  if (!usesCache || !exactVersion.test(version)) return download();
   // Another project may have another repository of the same name.
   const owner = hostOf(release) === undefined ? (workspace.directories[0] ?? "") : "";
   return cached([withoutCredentials(repository.repo), withoutCredentials(chart), version, owner], download);

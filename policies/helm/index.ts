@@ -3,7 +3,7 @@
 import { providerOf } from "../resources/clusters";
 import { helmDefaults, type HelmSettings } from "../pack/helm-settings";
 import type { Origin, StackContent } from "../pack/input";
-import type { PackSettings } from "../pack/pack-settings";
+import { isEnforced, type PackSettings, presetsSince } from "../pack/pack-settings";
 import { type ResourceUnderTest, toResource } from "../pack/policy";
 import { isRelease, kindOf } from "../resources/kubernetes";
 import { matchesPattern } from "../resources/values";
@@ -41,6 +41,8 @@ const isListed = ({ name, urn }: ResourceUnderTest, patterns: readonly string[])
 /** The charts of one run. Each is rendered once, however many policies ask. */
 export class Charts {
   private readonly settings: HelmSettings;
+  /** A version of a chart can be published again, and the provider would then install the new one. */
+  private readonly usesCache: boolean;
   private readonly rendered = new Map<string, Manifest[] | NotRendered>();
   /** The same objects for each policy, because the rules keep what they have made of them. */
   private readonly objects = new WeakMap<ResourceUnderTest, readonly ResourceUnderTest[]>();
@@ -55,10 +57,11 @@ export class Charts {
 
   /** @param directories where the relative paths of a release may begin, the most likely first */
   constructor(
-    { helm }: Pick<PackSettings, "helm">,
+    pack: PackSettings,
     private readonly directories: (release: ResourceUnderTest) => readonly string[],
   ) {
-    this.settings = { ...helmDefaults, ...helm };
+    this.settings = { ...helmDefaults, ...pack.helm };
+    this.usesCache = !isEnforced(presetsSince, pack);
   }
 
   /** What the rules for single resources check when a resource comes: itself, and the objects of its chart. */
@@ -177,7 +180,7 @@ export class Charts {
       if (timeout !== undefined) throw timeout;
     };
     try {
-      return remoteChart(release, workspace, assertAnswers);
+      return remoteChart(release, workspace, this.usesCache, assertAnswers);
     } catch (error) {
       if (error instanceof TimedOut && host !== undefined) this.silent.set(host, error);
       throw error;

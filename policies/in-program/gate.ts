@@ -25,7 +25,7 @@ export function gateFor(config: PackConfig, environment: string | undefined): Ga
     const today = new Date();
     const found = mandatory.flatMap(({ policy, settings }) => {
       const run = inProduction(policy, settings, [production], pack);
-      return run((given) => policy.resource?.(resource, given, today) ?? []);
+      return run((given) => policy.resource?.(resource, given, today, undefined, pack) ?? []);
     });
     return withoutDuplicates(found).filter((each) => isEnforced(each.since, pack) && !isDropped(each, pack));
   };

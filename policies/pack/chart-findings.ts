@@ -11,8 +11,10 @@ export const chartsSince: Version = "0.5.0";
 const isChartChild = ({ urn }: Resource): boolean => /kubernetes:helm\.sh\/v[34]:Chart\$kubernetes:[^$]*::/.test(urn);
 
 /** Nobody can edit an object of a chart. Its release's values decide. */
-export function fixFor({ resource, path, needsObject, chartFix }: Finding, fix: string): string {
+export function fixFor({ resource, path, needsObject, chartFix }: Finding, ownFix: string): string {
   const { release } = resource;
+  // A chart may have no value for an annotation.
+  const fix = release ? ownFix.replace(/annotation omega-policies\/[a-z-]+$/, "$& or in an exemption") : ownFix;
   if (isChartChild(resource) && !needsObject) return `by the values of its Chart, or else by a transform: ${fix}`;
   if (release === undefined) return fix;
   if (needsObject)

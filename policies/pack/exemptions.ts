@@ -3,6 +3,7 @@ import { count } from "../resources/values";
 import type { Exemption, PackConfig } from "./config";
 import { withoutExtent } from "./fingerprint";
 import { settingsOf } from "./levels";
+import { isOutsidePreset, type PackSettings } from "./pack-settings";
 import { type OnExempt, stackOf, type Violation } from "./policy";
 
 export function exemptionsOf(config: PackConfig, policy: string): Exemption[] {
@@ -45,11 +46,15 @@ export interface Unreported {
 }
 
 /** Collects them. Several rules or runs may find the same one. */
-export function exemptCollector(): { onExempt: OnExempt; all: () => { exempt: Exempt[]; excused: Excused[] } } {
+export function exemptCollector(pack: PackSettings): {
+  onExempt: OnExempt;
+  all: () => { exempt: Exempt[]; excused: Excused[] };
+} {
   const exempt = new Map<string, Exempt>();
   const excused = new Map<string, Excused>();
   return {
     onExempt: (violation, why) => {
+      if (isOutsidePreset(violation, pack)) return;
       const key = `${violation.urn} ${violation.message} ${withoutExtent(violation.fingerprint)}`;
       if (typeof why === "string") excused.set(key, { ...violation, excuse: why });
       else exempt.set(key, { ...violation, exemption: why });

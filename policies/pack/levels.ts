@@ -1,6 +1,7 @@
 import type { Level, PackConfig } from "./config";
 import { packName, type PackSettings, parsePackSettings } from "./pack-settings";
 import { families, type Metadata, type Policy } from "./policy";
+import { presetLevel } from "./presets";
 
 /** The policy that reports types without a policy. */
 export const uncheckedTypesName = "unread-types";
@@ -34,10 +35,13 @@ export function assertLevels(config: object, policies: readonly Policy[]): void 
 
 const wordsOf = (name: string): string[] => name.split(/[-:]/);
 
-/** A policy's level: its own, otherwise that of its family, of its severity, of `all`, or the default. */
-export function levelOf(config: PackConfig, { name, family, severity, level = "mandatory" }: Metadata): Level {
+/** A policy's level: its own, otherwise that of its family, of its severity, of `all`, or of the preset. */
+export const levelOf = (config: PackConfig, metadata: Metadata): Level =>
+  givenLevel(config, metadata) ?? presetLevel(metadata, packSettingsIn(config));
+
+function givenLevel(config: PackConfig, { name, family, severity }: Metadata): Level | undefined {
   const keys = [name, `family:${family}`, `severity:${severity}`, "all"];
-  return keys.map((key) => configuredLevel(config, key)).find((each) => each !== undefined) ?? level;
+  return keys.map((key) => configuredLevel(config, key)).find((each) => each !== undefined);
 }
 
 const isObject = (value: unknown): value is object =>
@@ -62,10 +66,14 @@ export const unreadTypesLevel = (config: PackConfig): Level =>
 /** The same configuration with names of policies only, because the Pulumi CLI doesn't know families and severities. */
 export function expandedConfig(config: PackConfig, policies: readonly Policy[]): PackConfig {
   assertLevels(config, policies);
-  const own = policies.map(({ metadata }): [string, PackConfig[string]] => {
+  const hasPreset = packSettingsIn(config).preset !== undefined;
+  const own = policies.flatMap(({ metadata }): [string, PackConfig[string]][] => {
     const settings = settingsOf(config, metadata.name);
-    const level = levelOf(config, metadata);
-    return [metadata.name, Object.keys(settings).length === 0 ? level : { enforcementLevel: level, ...settings }];
+    const hasSettings = Object.keys(settings).length > 0;
+    // A level that is written out would count as the policy's own.
+    const level = hasPreset ? givenLevel(config, metadata) : levelOf(config, metadata);
+    if (level === undefined) return hasSettings ? [[metadata.name, { ...settings }]] : [];
+    return [[metadata.name, hasSettings ? { enforcementLevel: level, ...settings } : level]];
   });
   const others = Object.entries(config).filter(([name]) => [uncheckedTypesName, packName].includes(name));
   return Object.fromEntries([...own, ...others]);

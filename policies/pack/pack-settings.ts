@@ -1,18 +1,32 @@
-import { isLater, versions, type Version } from "../resources/resource";
+import { type Finding, isLater, versions, type Version } from "../resources/resource";
 import { assertConfig, defaultsOf, type Schema } from "./config";
 import { helmSetting, type HelmSettings } from "./helm-settings";
 
 /** The key of the configuration with the settings of the whole pack. */
 export const packName = "pack";
 
+const presets = ["recommended", "strict"] as const;
+
+/** The first version with presets. From it on, neither a chart nor a failure to render one excuses a promise. */
+export const presetsSince: Version = "0.6.0";
+
+/** With the value `true`, one run takes `strict` in place of `recommended`. */
+export const strictVariable = "OMEGA_STRICT_POLICIES";
+
 /** Settings that apply to all policies. */
 export interface PackSettings {
+  preset?: (typeof presets)[number];
   enforceVersion: Version | "latest";
   production?: string[];
   helm?: Partial<HelmSettings>;
 }
 
 export const packSettings: Record<keyof PackSettings, Schema> = {
+  preset: {
+    type: "string",
+    enum: [...presets],
+    description: `Which policies stop a release. Either preset renders charts, and enforces at least the checks of ${presetsSince}.`,
+  },
   enforceVersion: {
     type: "string",
     enum: [...versions, "latest"],
@@ -32,7 +46,13 @@ export const packSettings: Record<keyof PackSettings, Schema> = {
 export function parsePackSettings(given: object): PackSettings {
   const settings: unknown = { ...defaultsOf(packSettings), ...given };
   assertConfig<PackSettings>(packName, packSettings, settings);
-  return settings;
+  if (settings.preset === undefined) return settings;
+  return {
+    ...settings,
+    preset: process.env[strictVariable] === "true" ? "strict" : settings.preset,
+    enforceVersion: isEnforced(presetsSince, settings) ? settings.enforceVersion : presetsSince,
+    helm: { render: true, ...settings.helm },
+  };
 }
 
 /** Explains the level of a violation whose check isn't enforced yet. */
@@ -43,6 +63,9 @@ export function isEnforced(since: Version | undefined, { enforceVersion }: PackS
   return enforceVersion === "latest" || !isLater(since, enforceVersion);
 }
 
-/** Whether the project has moved to a version that no longer has the violation's check. */
-export const isDropped = ({ until }: { until?: Version }, pack: PackSettings): boolean =>
-  until !== undefined && isEnforced(until, pack);
+export const isOutsidePreset = ({ isDetail }: Pick<Finding, "isDetail">, { preset }: PackSettings): boolean =>
+  isDetail === true && preset === "recommended";
+
+/** Whether the project's preset lacks the violation's check, or the project has moved to a version that no longer has it. */
+export const isDropped = (violation: Pick<Finding, "until" | "isDetail">, pack: PackSettings): boolean =>
+  isOutsidePreset(violation, pack) || (violation.until !== undefined && isEnforced(violation.until, pack));

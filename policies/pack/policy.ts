@@ -26,6 +26,8 @@ import {
 } from "./config";
 import { fingerprintOf, isSameViolation } from "./fingerprint";
 import { markingNewTypes } from "./new-types";
+import type { PackSettings } from "./pack-settings";
+import { isInEachPreset } from "./presets";
 import type { Principle } from "./principles";
 
 export type { Finding, Resource };
@@ -102,6 +104,8 @@ export interface Violation {
   since?: Version;
   /** The version that dropped the check. */
   until?: Version;
+  /** Whether the preset `recommended` leaves it out, although it runs its policy. */
+  isDetail?: boolean;
   /** The violations that this one sums up. Exemptions name their paths and fingerprints. */
   parts?: Violation[];
   /** The same for all violations of a policy that one action ends. */
@@ -134,10 +138,18 @@ export interface Policy {
   settings: Settings;
   /** Throws if the configuration is invalid. */
   validate: (config: object) => void;
-  resource?: (resource: ResourceUnderTest, config: object, today: Date, onExempt?: OnExempt) => Violation[];
-  stack?: (resources: readonly ResourceUnderTest[], config: object, today: Date, onExempt?: OnExempt) => Violation[];
-  table?: (table: Table, config: object, today: Date, onExempt?: OnExempt) => Violation[];
+  resource?: Rule<ResourceUnderTest>;
+  stack?: Rule<readonly ResourceUnderTest[]>;
+  table?: Rule<Table>;
 }
+
+type Rule<Subject> = (
+  subject: Subject,
+  config: object,
+  today: Date,
+  onExempt?: OnExempt,
+  pack?: PackSettings,
+) => Violation[];
 
 /** The table of workloads, with the resources that it was made from. */
 export interface Table {
@@ -147,8 +159,10 @@ export interface Table {
 
 export function definePolicy<C>(definition: PolicyDefinition<C>): Policy {
   const { settings: own, resource, stack, row, excuse, ...metadata } = definition;
-  const withoutExcused = (findings: Finding[], onExempt: OnExempt | undefined): Finding[] =>
+  const withoutExcused = (findings: Finding[], onExempt?: OnExempt, pack?: PackSettings): Finding[] =>
     findings.filter((finding) => {
+      // An excuse is a guess, and no guess lets a broken promise pass.
+      if (pack !== undefined && isInEachPreset(metadata.name, pack) && !finding.isDetail) return true;
       const reason = excuse?.(finding);
       if (reason !== undefined) onExempt?.(violationOf(metadata, finding), reason);
       return reason === undefined;
@@ -169,19 +183,19 @@ export function definePolicy<C>(definition: PolicyDefinition<C>): Policy {
     settings,
     validate: parse,
     ...(resource && {
-      resource: (subject, given, today, onExempt) => {
+      resource: (subject, given, today, onExempt, pack) => {
         const config = parse(given);
         const subjects = isSupported(subject) ? [toResource(subject)] : [];
         const findings = markingNewTypes(subjects, (one) => one.flatMap((each) => resource(each, config)));
-        return toViolations(metadata, withoutExcused(findings, onExempt), config.exemptions, today, onExempt);
+        return toViolations(metadata, withoutExcused(findings, onExempt, pack), config.exemptions, today, onExempt);
       },
     }),
     ...(stack && {
-      stack: (subjects, given, today, onExempt) => {
+      stack: (subjects, given, today, onExempt, pack) => {
         const config = parse(given);
         const rule = (resources: Resource[]): Finding[] => markingNewTypes(resources, (all) => stack(all, config));
         const findings = markingCharts(toResources(subjects), (all) => withinClusters(all, rule));
-        return toViolations(metadata, withoutExcused(findings, onExempt), config.exemptions, today, onExempt);
+        return toViolations(metadata, withoutExcused(findings, onExempt, pack), config.exemptions, today, onExempt);
       },
     }),
     ...(row && {
@@ -240,6 +254,7 @@ export function toResource(subject: ResourceUnderTest): Resource {
     parent: typeof subject.parent === "object" ? subject.parent?.urn : subject.parent,
     isOpened: subject.isOpened,
     whyUnopened: subject.whyUnopened,
+    howToOpen: subject.howToOpen,
     release: subject.release,
     foreignChart: subject.foreignChart,
   };
@@ -283,8 +298,8 @@ function summedUp(metadata: Metadata, members: readonly Reported[]): Violation[]
   const findings = members.map(({ finding }) => finding);
   const [first] = findings;
   if (first?.group === undefined || parts.length === 1) return parts;
-  const { resource, group, since, cause } = first;
-  const sum = { resource, path: group.path, since, cause, ...group.sumUp(findings) };
+  const { resource, group, since, cause, isDetail } = first;
+  const sum = { resource, path: group.path, since, cause, isDetail, ...group.sumUp(findings) };
   const expired = members.flatMap((member) => member.expired);
   return [{ ...violationOf(metadata, sum, expired), parts }];
 }
@@ -310,6 +325,7 @@ function violationOf(metadata: Metadata, finding: Finding, expired: readonly Exe
     // A joined violation would hide the note that its exemption has expired.
     ...(finding.cause !== undefined && expired.length === 0 && { cause: `${finding.cause}: ${reason}` }),
     ...(finding.until && { until: finding.until }),
+    ...(finding.isDetail && { isDetail: true }),
     ...(release && { release }),
   };
 }

@@ -26,13 +26,16 @@ export function checkEnvironmentVariables(resource: Resource, names: readonly st
     if (inside === undefined) return [];
     const since = sinceOf((rule) => findSecretInVariable(variable, names, rule) !== undefined);
     const reason = `contains ${inside}, which everybody with read access can see`;
-    const fix = fixByType[kindOf(resource)] ?? "put it into a Secret, and refer to that in valueFrom.secretKeyRef";
+    const move = fixByType[kindOf(resource)] ?? "put it into a Secret, and refer to that in valueFrom.secretKeyRef";
+    const fix = `${move}; ${unlessNoSecret}`;
     const name = at(variable, "name");
     // One Secret serves all containers of a pod, and one value those of a chart.
     const cause = `${textOf(name)} of ${resource.release?.urn ?? resource.urn}`;
     return [{ resource, path, reason, fix, evidence: name, cause, since }];
   });
 }
+
+export const unlessNoSecret = "if it is no secret, say so in an exemption";
 
 const useSecretsManager = "put it into Secrets Manager, and put its ARN into";
 

@@ -24,6 +24,8 @@ export interface Resource {
   isOpened?: boolean;
   /** Why what it creates isn't among them. */
   whyUnopened?: string;
+  /** What lets the pack see it. */
+  howToOpen?: string;
   release?: ChartOrigin;
   foreignChart?: ForeignChart;
 }
@@ -61,6 +63,8 @@ export interface Finding {
   needsObject?: true;
   /** What the user of a chart can do if no value sets the field itself. */
   chartFix?: string;
+  /** Whether the workload keeps its promise all the same. The preset `recommended` leaves such a finding out. */
+  isDetail?: boolean;
   /** Replaces the policy's general fix. */
   fix?: string;
   /** What could get worse while path and reason stay the same, e.g. a rule's ports. Baselines store its hash. Never a secret. */
@@ -83,7 +87,7 @@ export interface FindingGroup {
 export type Summary = Pick<Finding, "reason" | "fix" | "chartFix">;
 
 /** The versions of the pack that added checks, oldest first. */
-export const versions = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"] as const;
+export const versions = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"] as const;
 
 export type Version = (typeof versions)[number];
 

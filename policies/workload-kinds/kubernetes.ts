@@ -1,4 +1,3 @@
-import { isNodePlugin } from "../resources/chart-roles";
 import {
   borrowsPods,
   hasReason,
@@ -46,7 +45,6 @@ const health: Check = (workload, context) => {
   if (pod === undefined) return notChecked("pods of another stack");
   if (at(pod.spec, "restartPolicy") === unknown) return unknownValue;
   if (runsToItsEnd(workload)) return runsToCompletion();
-  if (isNodePlugin(workload)) return exempt("a chart's driver");
   const probes = containersOf(pod).flatMap(({ container }) =>
     ["startupProbe", "readinessProbe", "livenessProbe"].map((probe) => at(container, probe)),
   );

@@ -61,7 +61,7 @@ export const checkedWorkloads = definePolicy<CheckedConfig>({
       if (isLeftToUpdate(note)) return unknownValues;
       return machines || !notesOfMachines.includes(note);
     };
-    const fix = isRemoteComponent(workload) ? engineFix : fixFor(row);
+    const fix = isRemoteComponent(workload) ? engineFix : fixFor(row, workload);
     const group = {
       path: "workload",
       sumUp: (findings: readonly Finding[]) => ({ reason: sumUp(findings, row), fix }),
@@ -101,10 +101,10 @@ function sumUp(findings: readonly Finding[], row: WorkloadRow): string {
 
 /** A plan, a unit test and the check in the program never get the children of such a component. */
 const engineFix =
-  "run Pulumi with --policy-pack, which checks what it creates once its inputs are known. It needs no exemption there";
+  "run Pulumi with --policy-pack, which checks what it creates once its inputs are known. Any other check needs an exemption from checked-workloads";
 
-function fixFor({ kind, replicas }: WorkloadRow): string | undefined {
-  if (kind !== "helm.sh:Release") return undefined;
-  const render = replicas.note === undefined ? "set pack.helm.render to true" : "let Helm render its chart";
-  return `${render}; or check it yourself, and give it an exemption from checked-workloads`;
+function fixFor({ kind, replicas }: WorkloadRow, { howToOpen }: Resource): string | undefined {
+  const isRenderingOff = kind === "helm.sh:Release" && replicas.note === undefined;
+  const step = isRenderingOff ? "set pack.helm.render to true" : howToOpen;
+  return step && `${step}; or check it yourself, and give it an exemption from checked-workloads`;
 }

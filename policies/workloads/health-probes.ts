@@ -47,8 +47,8 @@ export const healthProbes = definePolicy<ProbesConfig>({
     stacks: stacksSetting("Stacks in which a service of the platform needs a person's reason to have no probes"),
   },
   resource: (resource, { probes, stacks }) => [
-    ...(hasUnprobedReason(resource) === false && !isNodePlugin(resource) ? checkProbes(resource, probes) : []),
-    ...addedIn("0.2.0", [...checkPorts(resource), ...checkEqualProbes(resource)]),
+    ...(hasUnprobedReason(resource) === false ? checkProbes(resource, probes) : []),
+    ...addedIn("0.2.0", [...checkPorts(resource), ...checkEqualProbes(resource)]).map(asDetail),
     ...brokenAlone("health", resource, { isProduction: isInStacks(resource, stacks) }),
   ],
   stack: (resources, { stacks }) => brokenPromises("health", resources, {}, (each) => isInStacks(each, stacks)),
@@ -95,23 +95,45 @@ const probeHandlers = ["exec", "grpc", "httpGet", "tcpSocket"];
 /** A worker without a port may have nothing to probe. Kubernetes restarts it when its process ends. */
 const hasUnprobedReason = ({ props }: Resource): Answer => hasReason(at(props, "metadata", "annotations"), "unprobed");
 
-const checkProbes = (resource: Resource, probes: readonly string[]): Finding[] =>
-  longRunningContainers(resource).flatMap(({ container, path }) => {
-    const hasLiveness = !isMissing(at(container, "livenessProbe"));
-    const results = portsOf(container).length > 0 ? consequences : consequencesWithoutPort;
-    const group = { path, sumUp: (findings: readonly Finding[]) => sumUpProbes(findings, results) };
-    return probes.flatMap((probe): Finding[] => {
-      const problem = problemOfProbe(at(container, probe));
-      if (problem === undefined) return [];
-      if (probe === "readinessProbe" && servesNoRequests(resource, container)) return [];
-      const formerReason = `${problem}, so ${consequences[probe]}`;
-      const isStartAlone = probe === "startupProbe" && !hasLiveness;
-      const reason = isStartAlone
-        ? `${problem}, so it isn't restarted if its start hangs`
-        : `${problem}, so ${results[probe]}`;
-      return [{ resource, path: `${path}.${probe}`, reason, formerReason, group }];
-    });
+const asDetail = (finding: Finding): Finding => ({ ...finding, isDetail: true });
+
+function checkProbes(resource: Resource, probes: readonly string[]): Finding[] {
+  const containers = longRunningContainers(resource);
+  const unchecked = withoutHealthCheck(containers);
+  return containers.flatMap((container) => {
+    const findings = missingProbes(resource, container, probes);
+    const breaksPromise = unchecked.includes(container);
+    if (isNodePlugin(resource)) return breaksPromise ? addedIn("0.6.0", findings) : [];
+    return breaksPromise ? findings : findings.map(asDetail);
   });
+}
+
+/** A pod has a health check if each container with a port has a readiness or a liveness probe. Without ports, one probe is enough. */
+function withoutHealthCheck(containers: readonly Container[]): Container[] {
+  const isProbed = ({ container }: Container): boolean =>
+    ["readinessProbe", "livenessProbe"].some((probe) => problemOfProbe(at(container, probe)) === undefined);
+  const own = containers.filter(({ isInjected }) => isInjected !== true);
+  const serving = own.filter(({ container }) => portsOf(container).length > 0);
+  if (serving.length > 0) return serving.filter((each) => !isProbed(each));
+  return own.some(isProbed) ? [] : own.slice(0, 1);
+}
+
+function missingProbes(resource: Resource, { container, path }: Container, probes: readonly string[]): Finding[] {
+  const hasLiveness = !isMissing(at(container, "livenessProbe"));
+  const results = portsOf(container).length > 0 ? consequences : consequencesWithoutPort;
+  const group = { path, sumUp: (findings: readonly Finding[]) => sumUpProbes(findings, results) };
+  return probes.flatMap((probe): Finding[] => {
+    const problem = problemOfProbe(at(container, probe));
+    if (problem === undefined) return [];
+    if (probe === "readinessProbe" && servesNoRequests(resource, container)) return [];
+    const formerReason = `${problem}, so ${consequences[probe]}`;
+    const isStartAlone = probe === "startupProbe" && !hasLiveness;
+    const reason = isStartAlone
+      ? `${problem}, so it isn't restarted if its start hangs`
+      : `${problem}, so ${results[probe]}`;
+    return [{ resource, path: `${path}.${probe}`, reason, formerReason, group }];
+  });
+}
 
 function sumUpProbes(findings: readonly Finding[], effects: Record<string, string>): { reason: string } {
   const probes = findings.map(({ path }) => path.replace(/.*\./, ""));

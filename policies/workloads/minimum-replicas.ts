@@ -90,7 +90,7 @@ function checkResource(resource: Resource, { minReplicas, stacks }: ReplicasConf
               resource,
               path,
               reason: `lets it scale down to ${minimum}, must be at least ${minReplicas} to survive the loss of a pod`,
-              fix: `set ${path}: ${minReplicas}`,
+              fix: autoscalerFix(autoscaler, path, minReplicas),
             },
           ]
         : [];
@@ -110,6 +110,14 @@ function checkResource(resource: Resource, { minReplicas, stacks }: ReplicasConf
         ),
       ),
   ];
+}
+
+function autoscalerFix(autoscaler: Resource, path: string, minReplicas: number): string {
+  const exception =
+    kindOf(autoscaler) === "keda.sh:ScaledObject"
+      ? "if its work can wait, let it scale to 0 and say why in its annotation omega-policies/idle"
+      : "if fewer pods are meant, say why in an exemption";
+  return `set ${path}: ${minReplicas}, with a maximum above it; ${exception}`;
 }
 
 function checkUnscaled(workload: Resource, resources: readonly Resource[], minReplicas: number): Finding[] {

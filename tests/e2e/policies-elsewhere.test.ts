@@ -152,16 +152,12 @@ async function grownStack(isOpened: boolean): Promise<void> {
   if (isOpened) new aws.ec2.SecurityGroup("shell", { vpcId, ingress }, cloud);
 }
 
-/** What policies/README.md has a user write and type for such a stack. */
-function adoption(): { config: string; commands: string[] } {
+/** What policies/README.md has a user type for such a stack. */
+function baselineCommands(): string[] {
   const page = readFileSync(join(pack, "README.md"), "utf8");
   const [, section = ""] = page.split("\n## Add it to an existing stack\n");
-  const blocks = (language: string) =>
-    [...(section.split("\n## ")[0] ?? "").matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, "gs"))].map(
-      ([, text = ""]) => text,
-    );
-  const commands = blocks("sh").flatMap((text) => text.split("\n").map((line) => line.trim()));
-  return { config: blocks("json")[0] ?? "", commands: commands.filter((line) => line !== "") };
+  const [, block = ""] = /```sh\n(.*?)```/s.exec(section) ?? [];
+  return block.trim().split(/\n */);
 }
 
 test("on a stack that has grown only new violations stop the engine, once its baseline is written", async () => {
@@ -186,22 +182,20 @@ test("on a stack that has grown only new violations stop the engine, once its ba
   };
   await stack.up();
 
-  const { config, commands } = adoption();
-  writeFileSync(join(project, "omega-policies.json"), config);
+  const config = { pack: { preset: "recommended" }, "closed-networks": "mandatory", "private-buckets": "mandatory" };
+  writeFileSync(join(project, "omega-policies.json"), JSON.stringify(config));
   const before = await preview();
   expect(before.found.filter((each) => each.startsWith("mandatory")).length).toBeGreaterThanOrEqual(50);
   expect(before.error).toContain("preview failed");
 
-  const last = commands.pop();
-  expect(last).toBe("pulumi preview --policy-pack node_modules/omega-policies --policy-pack-config expanded.json");
-  for (const command of commands) {
+  for (const command of baselineCommands()) {
     const lasting = command.replace(/--until \S+/, "--until 2999-12-31");
     await succeeded(run("sh", ["-c", lasting], { cwd: project, env: environment }));
   }
-  expect(await preview("expanded.json")).toEqual({ found: [], error: "" });
+  expect(await preview("omega-policies.json")).toEqual({ found: [], error: "" });
 
   isOpened = true;
-  const after = await preview("expanded.json");
+  const after = await preview("omega-policies.json");
   expect(after.found).toEqual(["mandatory closed-networks shell"]);
   expect(after.error).toContain("preview failed");
 });

@@ -3,7 +3,7 @@
  * The provider and the pods are simulated.
  */
 
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { projectRoot } from "../../cli/shared/paths";
 import { provideTools } from "../harness/tools";
@@ -51,67 +51,76 @@ beforeAll(async () => {
   await rehearsal.startClusters(["local"]);
   compile(join(__dirname, "ways-past-program.ts"), join(project, "index.js"));
   compile(join(__dirname, "ways-past-automation.ts"), join(project, "automation.js"));
-  cpSync(join(projectRoot, "templates/service/omega-policies.json"), join(project, "omega-policies.json"));
   writeChart();
-  await succeeded(pulumi(["stack", "init", "prod"]));
 });
 afterAll(() => rehearsal.remove());
 
 const configuredPack = ["--policy-pack", "pack", "--policy-pack-config", "omega-policies.json"];
 
-test.each<[way: string, flags: string[], policy: string]>([
-  ["confirmed", [], "minimum-replicas"],
-  ["awaited", [], "minimum-replicas"],
-  ["secret", [], "minimum-replicas"],
-  ["targeted", ["--target", `urn:pulumi:prod::shop::${type}::targeted`], "minimum-replicas"],
-  ["unknown-variable", [], "minimum-replicas"],
-  ["applied", [], "minimum-replicas"],
-  ["no-preview", ["--skip-preview"], "minimum-replicas"],
-  ["unknown-spec", [], "minimum-replicas"],
-  ["transformed", ["--skip-preview"], "minimum-replicas"],
-  ["release", ["--skip-preview"], "minimum-replicas"],
-  ["weaker-pack", ["--policy-pack", "pack"], "bulkhead-limits"],
-])("the way %s with the flags %j is refused by %s before the workload exists", async (way, flags, policy) => {
-  const { code, output } = await up(way, flags);
-  expect(output).toContain(`[mandatory] ${policy}: ${way}`);
-  expect(code).not.toBe(0);
-  expect(await storedInputs(way)).toBeUndefined();
-});
+const template = join(projectRoot, "templates/service/omega-policies.json");
+const { pack } = JSON.parse(readFileSync(template, "utf8")) as { pack: object };
 
-test("--policy-pack with the project's configuration takes over, and refuses one replica without a preview", async () => {
-  const { code, output } = await up("with-pack", ["--skip-preview", ...configuredPack]);
-  expect(output).toContain("minimum-replicas: with-pack");
-  expect(output).not.toMatch(/checks itself too|The policies refuse/);
-  expect(code).not.toBe(0);
-  expect(await storedInputs("with-pack")).toBeUndefined();
-});
+describe.each(["recommended", "strict"])("under the preset %s", (preset) => {
+  beforeAll(async () => {
+    writeFileSync(join(project, "omega-policies.json"), JSON.stringify({ pack: { ...pack, preset } }));
+    await succeeded(pulumi(["stack", "init", "prod"]));
+  });
+  afterAll(() => succeeded(pulumi(["destroy", "--yes", "--skip-preview", "--remove"])));
 
-test("the Automation API doesn't create a Deployment with one replica", async () => {
-  const { code, output } = await automate("automation");
-  expect(output).toContain("[mandatory] minimum-replicas: automation");
-  expect(code).toBe(1);
-  expect(await storedInputs("automation")).toBeUndefined();
-});
-
-test("the Automation API creates a Deployment that a LimitRange could still limit, and then fails", async () => {
-  const { code, output } = await automate("automation-unlimited");
-  expect(output).toContain("[mandatory] bulkhead-limits: automation-unlimited");
-  expect(code).toBe(1);
-  expect(await storedInputs("automation-unlimited")).toBeDefined();
-});
-
-test("a Deployment whose autoscaler and LimitRange come after it passes without a preview", async () => {
-  await succeeded(up("completed", ["--skip-preview"]));
-  expect(await storedInputs("completed")).toBeDefined();
-});
-
-test("a deployed Deployment keeps its two replicas when the program drops the number, or sets 1 without a preview", async () => {
-  await succeeded(up("changed", ["--skip-preview"], { REPLICAS: "2" }));
-  const dropped = await up("changed");
-  const lowered = await up("changed", ["--skip-preview", "--continue-on-error"], { REPLICAS: "1" });
-  for (const { code, output } of [dropped, lowered]) {
-    expect(output).toContain("[mandatory] minimum-replicas: changed");
+  test.each<[way: string, flags: string[], policy: string]>([
+    ["confirmed", [], "minimum-replicas"],
+    ["awaited", [], "minimum-replicas"],
+    ["secret", [], "minimum-replicas"],
+    ["targeted", ["--target", `urn:pulumi:prod::shop::${type}::targeted`], "minimum-replicas"],
+    ["unknown-variable", [], "minimum-replicas"],
+    ["applied", [], "minimum-replicas"],
+    ["no-preview", ["--skip-preview"], "minimum-replicas"],
+    ["unknown-spec", [], "minimum-replicas"],
+    ["transformed", ["--skip-preview"], "minimum-replicas"],
+    ["release", ["--skip-preview"], "minimum-replicas"],
+    ["weaker-pack", ["--policy-pack", "pack"], "bulkhead-limits"],
+  ])("the way %s with the flags %j is refused by %s before the workload exists", async (way, flags, policy) => {
+    const { code, output } = await up(way, flags);
+    expect(output).toContain(`[mandatory] ${policy}: ${way}`);
     expect(code).not.toBe(0);
-  }
-  expect(await storedInputs("changed")).toMatchObject({ spec: { replicas: 2 } });
+    expect(await storedInputs(way)).toBeUndefined();
+  });
+
+  test("--policy-pack with the project's configuration takes over, and refuses one replica without a preview", async () => {
+    const { code, output } = await up("with-pack", ["--skip-preview", ...configuredPack]);
+    expect(output).toMatch(/\[mandatory\].* minimum-replicas .*with-pack/);
+    expect(output).not.toMatch(/checks itself too|The policies refuse/);
+    expect(code).not.toBe(0);
+    expect(await storedInputs("with-pack")).toBeUndefined();
+  });
+
+  test("the Automation API doesn't create a Deployment with one replica", async () => {
+    const { code, output } = await automate("automation");
+    expect(output).toContain("[mandatory] minimum-replicas: automation");
+    expect(code).toBe(1);
+    expect(await storedInputs("automation")).toBeUndefined();
+  });
+
+  test("the Automation API creates a Deployment that a LimitRange could still limit, and then fails", async () => {
+    const { code, output } = await automate("automation-unlimited");
+    expect(output).toContain("[mandatory] bulkhead-limits: automation-unlimited");
+    expect(code).toBe(1);
+    expect(await storedInputs("automation-unlimited")).toBeDefined();
+  });
+
+  test("a Deployment whose autoscaler and LimitRange come after it passes without a preview", async () => {
+    await succeeded(up("completed", ["--skip-preview"]));
+    expect(await storedInputs("completed")).toBeDefined();
+  });
+
+  test("a deployed Deployment keeps its two replicas when the program drops the number, or sets 1 without a preview", async () => {
+    await succeeded(up("changed", ["--skip-preview"], { REPLICAS: "2" }));
+    const dropped = await up("changed");
+    const lowered = await up("changed", ["--skip-preview", "--continue-on-error"], { REPLICAS: "1" });
+    for (const { code, output } of [dropped, lowered]) {
+      expect(output).toContain("[mandatory] minimum-replicas: changed");
+      expect(code).not.toBe(0);
+    }
+    expect(await storedInputs("changed")).toMatchObject({ spec: { replicas: 2 } });
+  });
 });

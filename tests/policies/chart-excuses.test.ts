@@ -1,4 +1,4 @@
-/** What the user of somebody else's chart can't put right is exempt, and listed. */
+/** What the user of somebody else's chart can't put right is excused, and listed. From 0.6.0 on no promise is: see presets.test.ts. */
 
 import { stringify } from "yaml";
 import { check } from "../../policies/check";
@@ -31,7 +31,7 @@ const labels = { app: "web" };
 const withPod = (spec: object, replicas = 1): ResourceUnderTest =>
   deployment({ replicas, template: { metadata: { labels }, spec } });
 
-const enforced = (policy: string): PackConfig => ({ ...alone(policy), pack: { enforceVersion: "latest" } });
+const enforced = (policy: string): PackConfig => ({ ...alone(policy), pack: { enforceVersion: "0.5.0" } });
 
 /** The excuses, and "reported" if a violation remains. */
 function resultOf(policy: string, resource: ResourceUnderTest): unknown[] {
@@ -118,9 +118,9 @@ test("a privileged service is reported although it is fixed", () => {
   expect(resultOf("hardened-containers", foreign(own))).toEqual(["reported"]);
 });
 
-test("a driver needs no probes", () => {
+test("a driver without probes is only advisory", () => {
   const driver = agent("/var/lib/kubelet/device-plugins");
-  expect(resultOf("health-probes", ofChart(driver))).toEqual([]);
+  expect(judge([ofChart(driver)], enforced("health-probes")).verdicts).toMatchObject([{ level: "advisory" }]);
   expect(resultOf("health-probes", driver)).toEqual(["reported"]);
 });
 

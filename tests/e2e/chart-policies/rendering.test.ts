@@ -59,7 +59,7 @@ const release = (props: object, name = "blog"): rules.ResourceUnderTest => ({
 
 const configWith = (settings: Partial<HelmSettings> = {}): rules.PackConfig => ({
   ...promises,
-  pack: { enforceVersion: "latest", helm: { render: true, ...settings } },
+  pack: { enforceVersion: "0.5.0", helm: { render: true, ...settings } },
 });
 
 const rendered = (props: object, settings?: Partial<HelmSettings>): Promise<rules.ResourceUnderTest[]> =>
@@ -220,7 +220,7 @@ describe("what installs a chart", () => {
       [source, helmRelease],
       [helmRelease, source],
     ]) {
-      const charts = new Charts({ helm: { render: true } }, () => [project]);
+      const charts = new Charts({ enforceVersion: "latest", helm: { render: true } }, () => [project]);
       const names = order.flatMap((each) => charts.subjectsOf(each)).map(({ name }) => name);
       expect(names.filter((name) => name === "blog/blog-web")).toHaveLength(1);
     }
@@ -270,6 +270,17 @@ describe("a repository", () => {
     expect(await web({ ...exact, version: undefined })).toMatchObject(ofVersion("1.1.0"));
     expect(fs.readdirSync(cache)).toHaveLength(1);
   });
+
+  test.each([{ preset: "recommended" }, { enforceVersion: "0.6.0", helm: { render: true } }])(
+    "is asked with %j, although the cache has the chart",
+    async (pack) => {
+      const exact = { chart: "blog", version: "1.0.0", repositoryOpts };
+      await web(exact);
+      server.requests();
+      await rules.withCharts([release(exact)], { pack }, project);
+      expect(server.requests()).toEqual(["/index.yaml", "/blog-1.0.0.tgz"]);
+    },
+  );
 
   test("leaves the cache after 30 days", async () => {
     await web({ chart: "blog", version: "1.0.0", repositoryOpts });

@@ -24,7 +24,8 @@ const mandatory = (settings: object = {}): PackConfig => ({
 const reportOf = (stack: ResourceUnderTest[], config: PackConfig): Report => check(stackIn(stack), config);
 
 test.each<[config: PackConfig, level: string]>([
-  [{ pack: { enforceVersion: "latest" } }, "advisory"],
+  [{ pack: { enforceVersion: "0.5.0" } }, "advisory"],
+  [{ pack: { enforceVersion: "0.6.0" } }, "mandatory"],
   [{ all: "mandatory" }, "advisory"],
   [{ all: "mandatory", pack: { enforceVersion: "0.4.0" } }, "advisory"],
   [{ all: "mandatory", pack: { enforceVersion: "0.5.0" } }, "mandatory"],
@@ -72,7 +73,7 @@ test("an unknown spec fails only with unknownValues", () => {
 test.each(["04da6b54-80e4-46f7-96ec-b56ff0331ba9", "[secret]"])(
   "a release with the value %s fails only with unknownValues",
   (host) => {
-    const charts = new Charts({ helm: { render: true } }, () => []);
+    const charts = new Charts({ enforceVersion: "latest", helm: { render: true } }, () => []);
     const { inputs } = charts.addTo(stackIn([{ ...release, props: { chart: "blog", values: { host } } }]));
     expect(evaluate(inputs, mandatory())).toEqual([]);
     expect(evaluate(inputs, mandatory({ unknownValues: true }))).toMatchObject([{ policy, level: "mandatory" }]);

@@ -1,0 +1,159 @@
+import { ConfigureAnalyzerRequest, EnforcementLevel, PolicyConfig } from "@pulumi/pulumi/proto/analyzer_pb";
+import { check, type Report } from "../../policies/check";
+import { gateFor } from "../../policies/in-program/gate";
+import { configIn, setLevels } from "../../policies/pack/engine-levels";
+import { stackIn } from "../../policies/pack/input";
+import { textReport } from "../../policies/report";
+import { engineConfig, evaluate, type PackConfig, policies, type ResourceUnderTest } from "../../policies/rules";
+import { agent, ofChart } from "./chart-objects";
+import { one } from "./defects";
+import { allBroken, brokenPromises, type Changes, probe, promisedDeployment } from "./promised-deployment";
+
+const recommended = { pack: { preset: "recommended" } };
+const strict = { pack: { preset: "strict" } };
+const released = { pack: { enforceVersion: "0.5.0" } };
+const current = { pack: { enforceVersion: "0.6.0" } };
+
+const web = (changes?: Changes): ResourceUnderTest =>
+  one("kubernetes:apps/v1:Deployment", "web", promisedDeployment("web", changes));
+const bucket = one("aws:s3/bucket:Bucket", "files", { bucket: "files" });
+const unrendered = {
+  ...one("kubernetes:helm.sh/v3:Release", "blog", { chart: "blog" }),
+  whyUnopened: "the command helm isn't installed",
+  howToOpen: "put Helm 3 or 4 on the PATH",
+};
+
+function stopping(resources: ResourceUnderTest[], config: PackConfig): string[] {
+  const mandatory = evaluate(resources, config).filter(({ level }) => level === "mandatory");
+  return [...new Set(mandatory.map(({ policy }) => policy))];
+}
+
+function reportOf(stack: ResourceUnderTest[], config: PackConfig): Report {
+  const resources = stack.map(({ urn, type, props }) => ({ urn, type, custom: true, inputs: props, outputs: props }));
+  return check(stackIn({ deployment: { resources } }), config);
+}
+
+describe("recommended", () => {
+  test("reports nothing for a bucket, and for a Deployment that only keeps the promises", () => {
+    expect(evaluate([web(), bucket], recommended)).toEqual([]);
+    expect([web(), bucket].flatMap(gateFor(recommended, undefined))).toEqual([]);
+  });
+
+  test.each(brokenPromises)("stops for %s, until the exception that its fix names", (policy, changes) => {
+    const found = evaluate([web(changes)], recommended);
+    expect(found).toMatchObject([{ policy, level: "mandatory" }]);
+    const [exception = ""] = /omega-policies\/[a-z-]+/.exec(found[0]?.fix ?? "") ?? [];
+    expect(evaluate([web({ ...changes, annotations: { [exception]: "it is meant" } })], recommended)).toEqual([]);
+  });
+
+  test("stops for a secret in plain text, until the exemption that the report shows", () => {
+    const stack = [web({ container: { env: [{ name: "DB_PASSWORD", value: "x7Kq2mVw9" }] } })];
+    expect(stopping(stack, recommended)).toEqual(["sealed-bindings"]);
+    const [, entry = ""] = /configuration: (.*)/.exec(textReport(reportOf(stack, recommended), false)) ?? [];
+    const exempting = JSON.parse(`{${entry.replace("YYYY-MM-DD", "2999-01-01")}}`) as PackConfig;
+    expect(stopping(stack, { ...recommended, ...exempting })).toEqual([]);
+  });
+
+  const sidecar = { name: "side", resources: { limits: { memory: "64Mi" } } };
+
+  test.each<[string, Changes]>([
+    ["a second probe", {}],
+    ["equal probes", { container: { livenessProbe: probe } }],
+    ["an undeclared port", { container: { livenessProbe: { tcpSocket: { port: 9000 } } } }],
+    ["a sidecar without a port", { container: { livenessProbe: { tcpSocket: { port: 8080 } } }, sidecars: [sidecar] }],
+  ])("leaves %s to strict", (_, changes) => {
+    expect(stopping([web(changes)], recommended)).toEqual([]);
+    expect(stopping([web(changes)], strict)).toContain("health-probes");
+  });
+
+  test.each<[string, Changes]>([
+    ["neither a port nor a probe", { container: { ports: undefined, readinessProbe: undefined } }],
+    ["only a startup probe", { container: { readinessProbe: undefined, startupProbe: probe } }],
+    ["a probe that checks nothing", { container: { readinessProbe: { periodSeconds: 5 } } }],
+    [
+      "only a sidecar's probe",
+      { container: { readinessProbe: undefined }, sidecars: [{ ...sidecar, livenessProbe: probe }] },
+    ],
+  ])("stops a pod with %s", (_, changes) => {
+    expect(stopping([web(changes)], recommended)).toEqual(["health-probes"]);
+  });
+
+  test("isn't weakened by an older enforceVersion", () => {
+    const config = { pack: { preset: "recommended", enforceVersion: "0.1.0" } };
+    expect(stopping([web(allBroken)], config)).toEqual(["bulkhead-limits", "health-probes", "minimum-replicas"]);
+  });
+});
+
+describe("a policy's own level", () => {
+  test("wins over the preset, also in an expanded configuration", () => {
+    const config: PackConfig = { ...recommended, "private-buckets": "mandatory", "minimum-replicas": "advisory" };
+    expect(stopping([web({ replicas: 1 }), bucket], config)).toEqual(["private-buckets"]);
+    expect(engineConfig(config)).toEqual(config);
+  });
+
+  const { ADVISORY, DISABLED, MANDATORY, REMEDIATE } = EnforcementLevel;
+
+  test.each([
+    ["private-buckets", recommended, REMEDIATE, DISABLED],
+    ["private-buckets", recommended, MANDATORY, MANDATORY],
+    ["private-buckets", {}, REMEDIATE, MANDATORY],
+    ["checked-workloads", recommended, REMEDIATE, MANDATORY],
+    ["checked-workloads", recommended, ADVISORY, ADVISORY],
+    ["checked-workloads", {}, REMEDIATE, ADVISORY],
+  ])("of %s is told from the engine's default, with %j", (name, pack, given, expected) => {
+    const sent = new ConfigureAnalyzerRequest().getPolicyconfigMap();
+    sent.set(name, new PolicyConfig().setEnforcementlevel(given));
+    setLevels(sent, { ...configIn(sent), ...pack }, policies);
+    expect(sent.get(name)?.getEnforcementlevel()).toBe(expected);
+  });
+});
+
+test("an unknown preset is refused", () => {
+  expect(() => evaluate([], { pack: { preset: "gentle" } })).toThrow("preset must be one of recommended, strict");
+});
+
+test("strict is the pack without a preset", () => {
+  const stack = [web(allBroken), bucket, unrendered];
+  expect(evaluate(stack, strict)).toEqual(evaluate(stack, current));
+});
+
+const foreignChart = { isOperator: true, isNetworkPlugin: false, outlines: [] };
+const controller = {
+  ...ofChart(web({ replicas: 1, container: { ports: [], readinessProbe: undefined } })),
+  foreignChart,
+};
+
+test.each([
+  ["checked-workloads", "a chart that wasn't rendered", unrendered],
+  ["minimum-replicas", "a chart's controller", controller],
+  ["health-probes", "a chart's controller", controller],
+  ["health-probes", "a chart's driver", ofChart(agent("/var/lib/kubelet/plugins"))],
+])("%s stops %s, unless the configuration is a released one", (policy, _, resource) => {
+  for (const config of [recommended, strict, current]) expect(stopping([resource], config)).toContain(policy);
+  for (const config of [released, {}]) expect(stopping([resource], config)).not.toContain(policy);
+});
+
+test("the fix of a chart that wasn't rendered says what is missing", () => {
+  expect(evaluate([unrendered], recommended)[0]?.fix).toMatch(/^put Helm 3 or 4 on the PATH; or .* exemption/);
+});
+
+describe("the first report", () => {
+  const stack = [web(allBroken), bucket];
+  afterEach(() => delete process.env.OMEGA_STRICT_POLICIES);
+
+  test("has the table, each fix, and the number of violations that its command adds", () => {
+    const text = textReport(reportOf(stack, recommended), false);
+    expect(text).toMatch(/^workload .*\nweb +Deployment +failed +failed +failed\n/);
+    expect(text.match(/\[mandatory\] .* Fix: /g)).toHaveLength(3);
+
+    process.env.OMEGA_STRICT_POLICIES = "true";
+    const all = reportOf(stack, recommended).violations.filter(({ level }) => level === "mandatory");
+    expect(text).toContain(`The preset strict would add ${all.length - 3} mandatory violations. Critical: `);
+    expect(text).toMatch(/Critical: .*private-buckets \(\d\).* OMEGA_STRICT_POLICIES=true/);
+  });
+
+  test("doesn't count a policy that the user has disabled", () => {
+    const text = textReport(reportOf(stack, { ...recommended, "private-buckets": "disabled" }), false);
+    expect(text).not.toContain("private-buckets");
+  });
+});
