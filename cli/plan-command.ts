@@ -47,7 +47,7 @@ export async function plan(stack: string, folder: string | undefined): Promise<v
   console.log(planReport(stack, planned, configurationLines(written), judgement, hint));
   const unbuilt = Object.keys(madeUpImages(written.images));
   if (unbuilt.length > 0) {
-    const registry = unbuilt.every(hasRegistry) ? {} : { registry: "<your registry>" };
+    const registry: Record<string, string> = unbuilt.every(hasRegistry) ? {} : { registry: "<your registry>" };
     const build = commandLine("build", { stack: stackWithImages(written), ...registry });
     console.log(`\nNot built yet: ${unbuilt.join(", ")}. Before pulumi up: ${build}`);
   }
