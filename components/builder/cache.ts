@@ -6,7 +6,6 @@ import { type CacheUse, RegionalCache } from "../cache/regional-cache";
 import type { RegionalCacheArgs } from "../cache/settings";
 import { CacheProfile, defaultTiers } from "../cache/tiers";
 import { DataNamespace } from "../data/data-namespace";
-import type { InternalAuthority } from "../data/internal-authority";
 import type { RegionCloud } from "../foundation/region-cloud";
 import { limiterName, type RedisAddress, redisConnections, redisPort } from "../gateway/rate-limiter-pod";
 import { ExternalStore } from "../mesh/external-store";
@@ -15,6 +14,7 @@ import { TcpBoundary } from "../mesh/tcp-boundary";
 import type { Replicas } from "../service/autoscaling";
 import type { ArgumentProblem } from "../shared/arguments";
 import type { StoreConnection } from "../shared/store-connection";
+import { hiddenChildren, hideFromParent } from "../updates/resource-tree";
 import { type CacheModel, namespacesElsewhere, type RegionModel, storeClients } from "./model";
 import { inCluster, type Place, type Placement } from "./placement";
 import type { StoreSite } from "./site";
@@ -102,8 +102,14 @@ export function buildCache(cache: CacheModel, site: StoreSite): RegionCache {
       gibibytes: 1,
       evictionPolicy: isInCluster ? EvictionPolicy.Never : undefined,
     };
-    const address = createStore(countersName, counters, [limiter.namespace]).rateLimitAddress();
-    reachCounters(address, limiter, cache, authority);
+    // These wait for the gateway's namespace, and the gateway may depend on their parents: the mesh and the cache.
+    const trust = isInCluster
+      ? hiddenChildren(authority, () => authority.trustIn(limiter.name, limiter.namespace.namespaceName))
+      : [];
+    const ofCounters = createStore(countersName, counters, [limiter.namespace, ...trust]);
+    hideFromParent(ofCounters, options.parent);
+    const address = ofCounters.rateLimitAddress();
+    reachCounters(address, limiter, cache);
     return address;
   };
   const users = storeClients(model).filter((client) => client.cache !== undefined);
@@ -153,16 +159,9 @@ function placementOf(
 }
 
 /** The rate limiter's end of its connection. */
-function reachCounters(
-  address: RedisAddress,
-  place: LimiterPlace,
-  { settings, countersName }: CacheModel,
-  authority: InternalAuthority,
-): void {
+function reachCounters(address: RedisAddress, place: LimiterPlace, { settings, countersName }: CacheModel): void {
   const namespace = place.namespace.namespaceName;
-  if (settings.engine === CacheEngine.Dragonfly) {
-    authority.trustIn(place.name, namespace);
-  } else {
+  if (settings.engine !== CacheEngine.Dragonfly) {
     const endpoint = { host: address.host, port: redisPort(address), startsWithTls: true };
     new ExternalStore(countersName, { namespace, endpoint }, place.options);
   }

@@ -8,7 +8,7 @@ import { isOpen } from "../gateway/internet";
 import { defaultGatewayName, gatewayWorkload } from "../gateway/proxy";
 import { RateLimiter } from "../gateway/rate-limiter";
 import { isLabel } from "../gateway/route-problems";
-import type { GatewayRoute } from "../gateway/routes";
+import { allBackends, type GatewayRoute } from "../gateway/routes";
 import { MeshNamespace } from "../mesh/mesh-namespace";
 import { textDigest } from "../service/configuration-digest";
 import type { ArgumentProblem } from "../shared/arguments";
@@ -97,7 +97,8 @@ export function buildGuestRoutes(
   if (ofRegion === undefined || routes.length === 0) return;
   const place = placement.of("routes");
   const gateway = { ...ofRegion, hosts: model.routeHosts ?? ofRegion.hosts };
-  const options = inCluster(placement, place, [shared, ...services.values()]);
+  const backends = routes.flatMap(allBackends).flatMap(({ service }) => services.get(service) ?? []);
+  const options = inCluster(placement, place, [shared, ...backends]);
   new GuestRoutes(place.name, { namespace: shared.namespaceName, gateway, routes }, options);
 }
 

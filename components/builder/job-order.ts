@@ -58,6 +58,18 @@ export class JobOrder {
     return this.followed.get(job);
   }
 
+  /** The services that a job calls or follows. */
+  servicesNeededBy(job: string): string[] {
+    const followed = this.followed.get(job) ?? [];
+    return [...reachable(job, this.parts), ...followed.map(({ name }) => name)];
+  }
+
+  /** Whether they have their image, a database or a callee in common. */
+  areOneApplication(job: string, service: string): boolean {
+    const basisOf = (name: string): Part["basis"] => this.parts.get(name)?.basis ?? [];
+    return basisOf(job).some((base) => basisOf(service).includes(base));
+  }
+
   /** Undefined for a service that no job follows, because a new label would restart it. */
   revisionOf(service: Workload): pulumi.Input<string> | undefined {
     return [...this.followed.values()].some((services) => services.includes(service)) ? service.revision() : undefined;

@@ -30,6 +30,8 @@ type Optional = "cache" | "events" | "gateway" | "edge" | "observability" | "rou
 
 export interface Placement {
   cluster: Host;
+  /** By name, the workloads that a program's `dependsOn` puts before each one. @default none */
+  ownOrder?: ReadonlyMap<string, readonly string[]>;
   /** It is asked only for parts that the model has. The prefix of `namespace` is for the external hosts in it. */
   of(part: Single | Optional): Place;
   ofDatabase(database: DatabaseModel): Place;

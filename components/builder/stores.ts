@@ -4,6 +4,7 @@ import { podRole } from "../foundation/region-cloud";
 import { ExternalStore } from "../mesh/external-store";
 import { append } from "../shared/grouping";
 import type { StoreConnection } from "../shared/store-connection";
+import { hiddenChildren, hideFromParent } from "../updates/resource-tree";
 import { buildCache, type RegionCache, withCacheValues } from "./cache";
 import { buildDatabase, type RegionDatabase } from "./database";
 import { buildEvents, type RegionArchive, type RegionEvents } from "./events";
@@ -84,8 +85,13 @@ function buildAuthority(
   const dependsOn = [...operators.certManager, ...(beforeAuthority?.(place.name) ?? [])];
   const authority = new InternalAuthority(place.name, {}, inCluster(placement, place, dependsOn));
   const inhabited = new Set([model.namespace, ...storeClients(model).map(({ namespace }) => namespace)]);
-  for (const [name, { namespaceName }] of namespaces.all) {
-    if (inhabited.has(name)) authority.trustIn(name, namespaceName);
+  for (const [name, namespace] of namespaces.all) {
+    if (!inhabited.has(name)) continue;
+    const trust = (): string => authority.trustIn(name, namespace.namespaceName);
+    const isOfTeam = namespaces.homes.every((home) => home.namespace !== namespace);
+    // A team may depend on the mesh, which is the authority's parent.
+    if (isOfTeam) hiddenChildren(authority, trust);
+    else trust();
   }
   return authority;
 }
@@ -108,6 +114,8 @@ function registerHosts(
           { namespace: home.namespaceName, endpoint },
           options,
         );
+        // The host waits for its store, which may depend on the mesh.
+        hideFromParent(host, options.parent);
         append(byStore, name, host);
       });
     }

@@ -16,6 +16,7 @@ import { libraryConnection, withAcceptedPool } from "./library";
 import type { JobModel, Workload } from "./model";
 import { isAutoscaled, scalesByRequests } from "./operator-needs";
 import type { UpdateOrder } from "./order/update-order";
+import { workloadOrder } from "./order/workload-order";
 import { cloudAt, inCluster } from "./placement";
 import type { Site } from "./site";
 import type { RegionStores } from "./stores";
@@ -56,17 +57,23 @@ export function buildWorkloads(
   const { model, operators, namespaces } = base;
   const site = { ...base, stores, extensions, calls: new Calls(model), jobOrder: new JobOrder(model) };
   // A pod must start after its namespace's policies, or it would be outside the mesh.
-  const ready = [
-    ...namespaces.resources,
+  const common = [
     ...operators.priorities,
     ...operators.keda,
     ...(model.workloads.some(({ settings }) => scalesByRequests(settings)) ? operators.prometheus : []),
     ...buildReleaseAnalysis(site),
     ...(extensions.dependsOn ?? []),
   ];
-  const hosts = buildExternalHosts(site, ready);
+  const ready = [...namespaces.resources, ...common];
+  // A mesh's own children don't wait for a team's namespace, because the team may depend on the mesh.
+  const readyInHomes = [...namespaces.homes.map(({ namespace }) => namespace), ...common];
+  const hosts = buildExternalHosts(site, readyInHomes);
+  const earlier = workloadOrder(model.workloads, site.jobOrder, base.placement.ownOrder);
+  const awaitedAmong = (others: ReadonlyMap<string, pulumi.Resource>, name: string): pulumi.Resource[] =>
+    (earlier.get(name) ?? []).flatMap((other) => others.get(other) ?? []);
   const services = new Map<string, AgenticService>();
-  const buildServices = (precedeJobs: boolean, dependsOn: pulumi.Resource[]): void => {
+  const jobs = new Map<string, ServiceJob>();
+  const buildServices = (precedeJobs: boolean): void => {
     const batch = model.workloads.filter(
       ({ name, job }) => job === undefined && site.jobOrder.beforeJobs.has(name) === precedeJobs,
     );
@@ -75,28 +82,29 @@ export function buildWorkloads(
       const service = waiting.get(name);
       if (service !== undefined) {
         waiting.delete(name);
-        const callees = order.newCalleesOf(service).flatMap(built);
+        const callees = order.newCalleesOf(service).filter((callee) => earlier.get(name)?.includes(callee));
         const cache = order.isRunning && service.cache !== undefined ? (stores.cache?.store ?? []) : [];
         const outside = (service.contract.externalHosts ?? []).length === 0 ? [] : hosts;
-        services.set(name, buildService(service, site, [dependsOn, callees, cache, outside].flat()));
+        order.startAfter(name, [callees.flatMap(built), cache].flat());
+        services.set(name, buildService(service, site, [...ready, ...awaitedAmong(jobs, name), ...outside]));
       }
       return [services.get(name) ?? []].flat();
     };
     for (const { name } of batch) built(name);
   };
   // A job without its hosts, stores and services would fail, and stop the update.
-  const jobs = new Map<string, ServiceJob>();
   const buildJobs = (areBeforeUpdate: boolean): void => {
     for (const { job, ...workload } of model.workloads) {
       if (job === undefined || job.isSuspended === true || isBeforeUpdate(job) !== areBeforeUpdate) continue;
-      jobs.set(workload.name, buildJob(workload, job, site, [...ready, ...hosts, ...services.values()]));
+      const dependsOn = [...ready, ...hosts, ...awaitedAmong(services, workload.name)];
+      jobs.set(workload.name, buildJob(workload, job, site, dependsOn));
     }
   };
-  buildServices(true, ready);
+  buildServices(true);
   buildJobs(true);
-  buildServices(false, [...ready, ...jobs.values()]);
+  buildServices(false);
   buildJobs(false);
-  buildContracts(site, ready);
+  buildContracts(site, readyInHomes);
   return { services, jobs };
 }
 

@@ -10,6 +10,7 @@ import type { StoredState } from "../shared/stored-state";
 import { transformLast } from "../updates/resource-tree";
 import type { Declarations, Declared } from "./declarations";
 import { clusterProviderOf } from "./member";
+import { ownOrder } from "./own-order";
 import { present } from "./present";
 
 export interface ProgramPlacement extends Placement {
@@ -44,6 +45,7 @@ export function programPlacement(declared: Declarations, { parentOf, state, char
     type === "kubernetes:helm.sh/v3:Release" ? { props: charts.applyTo(props), opts } : undefined,
   );
   return {
+    ownOrder: ownOrder(declared),
     cluster: clusterOf(declared),
     intercept: (transformation) => {
       interceptor = transformation;

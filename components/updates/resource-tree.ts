@@ -17,6 +17,32 @@ export function typesBelow(parent: pulumi.Resource | undefined, type: string): s
   return above === "" ? type : `${above}$${type}`;
 }
 
+/** The resource, its parent, and so on up to the stack. */
+export function withAncestors(resource: pulumi.Resource): pulumi.Resource[] {
+  const parent: pulumi.Resource | undefined = Reflect.get(resource, "__parentResource");
+  return parent === undefined ? [resource] : [resource, ...withAncestors(parent)];
+}
+
+/** What `dependsOn` finds in a resource: the resource, and all that is below it if it is a component. */
+export function withDescendants(resource: pulumi.Resource): pulumi.Resource[] {
+  if (!pulumi.ComponentResource.isInstance(resource)) return [resource];
+  return [resource, ...childrenOf(resource).flatMap(withDescendants)];
+}
+
+function childrenOf(parent: pulumi.Resource): pulumi.Resource[] {
+  const children: Set<pulumi.Resource> | undefined = Reflect.get(parent, "__childResources");
+  return [...(children ?? [])];
+}
+
+/** `hideFromParent` for the children that a function creates. Returns those children. */
+export function hiddenChildren(parent: pulumi.Resource, create: () => unknown): pulumi.Resource[] {
+  const earlier = childrenOf(parent);
+  create();
+  const created = childrenOf(parent).filter((child) => !earlier.includes(child));
+  for (const child of created) hideFromParent(child, parent);
+  return created;
+}
+
 /** Takes a new resource out of what `dependsOn` finds in its parent. Its URN stays. */
 export function hideFromParent(resource: pulumi.Resource, parent: pulumi.Resource | undefined): void {
   if (parent === undefined) return;

@@ -4,6 +4,8 @@
  * - If it only grants, it comes before the pods.
  * - If it only revokes, it comes after them.
  * - If it does both, it comes before the pods and keeps its old rules. The next update revokes them.
+ *
+ * So the order of such an object and the pods changes between updates, and the state has no dependency between them.
  */
 
 import { setTimeout as sleep } from "node:timers/promises";
@@ -15,6 +17,7 @@ import { kindOf, revealed, type StoredResource, textAt, valueAt } from "../../sh
 import { ClusterAccess, providerOf } from "../../updates/cluster-access";
 import { valuesOf } from "../../updates/engine";
 import { hideFromParent } from "../../updates/resource-tree";
+import { waitingFor } from "../../updates/waits";
 import type { History } from "../history/history";
 import type { RegionModel } from "../model";
 import { untilOldPodsAreGone } from "./old-pods";
@@ -76,7 +79,7 @@ export class Revocations {
   /** Gets each resource that the builder creates, with the one that it was in the last update. */
   apply(registration: Registration, stored: StoredResource | undefined): Changed {
     const { resource, type, props } = registration;
-    const opts = { ...registration.opts, dependsOn: this.withoutLateGrants(registration.opts.dependsOn) };
+    const opts = this.afterEarlyGrants(registration);
     const owner = this.ownerOf(registration);
     if (owner === undefined) return { props, opts };
     this.owners.set(resource, owner);
@@ -86,7 +89,13 @@ export class Revocations {
       this.rollouts.set(owner, { deployment: resource, cluster: new ClusterAccess(providerOf(opts)), stored });
     }
     const lists = listsOf(kind, owner);
-    if (lists === undefined || stored === undefined) return { props, opts };
+    if (lists === undefined) return { props, opts };
+    // Whatever waits for the object's component may come before the pods. The pods wait for the object itself, unless it is late.
+    hideFromParent(resource, opts.parent);
+    if (stored === undefined) {
+      this.decisions.set(resource, Promise.resolve({ timing: "before", users: [] }));
+      return { props, opts };
+    }
     const isMoved =
       kind === "KafkaUser" &&
       textAt(props, "metadata", "namespace") !== textAt(stored.outputs, "metadata", "namespace");
@@ -125,8 +134,6 @@ export class Revocations {
     const given: unknown = props[field];
     const decision = this.decide(grant, given);
     this.decisions.set(resource, decision);
-    // Whatever waits for the object's component may come before the pods. The pods wait for the object itself, unless it is late.
-    hideFromParent(resource, opts.parent);
     const merged = (wanted: unknown): unknown => {
       const all = withStoredRules(lists, storedRules(grant), parsed(field, wanted));
       const value = field === "policy" ? JSON.stringify(all) : all;
@@ -142,7 +149,7 @@ export class Revocations {
       await this.untilDone(users);
       return users.flatMap((user) => this.releaseOf(user));
     });
-    return { props: { ...props, ...changed }, opts: pulumi.mergeOptions(opts, { dependsOn: late }) };
+    return { props: { ...props, ...changed }, opts: waitingFor({ resource, opts }, late) };
   }
 
   private async decide(grant: Grant, given: unknown): Promise<Decision> {
@@ -180,16 +187,20 @@ export class Revocations {
     });
   }
 
-  /** A resource that waited for a late object would wait for its own release. */
-  private withoutLateGrants(dependsOn: pulumi.ResourceOptions["dependsOn"]): pulumi.ResourceOptions["dependsOn"] {
-    if (dependsOn === undefined || this.decisions.size === 0) return dependsOn;
-    const isDecided = (each: unknown): boolean => !pulumi.Resource.isInstance(each) || this.decisions.has(each);
-    if (![dependsOn].flat().some(isDecided)) return dependsOn;
-    return pulumi.output(dependsOn).apply(async (known) => {
-      const all = [known].flat();
-      const decisions = await Promise.all(all.map(async (each) => this.decisions.get(each)));
-      return all.filter((_, index) => decisions[index]?.timing !== "after");
+  /** Turns a `dependsOn` of objects with rules into a wait. A resource that waited for a late one would wait for its own release. */
+  private afterEarlyGrants({ resource, opts }: Registration): pulumi.ResourceOptions {
+    const { dependsOn } = opts;
+    if (dependsOn === undefined || this.decisions.size === 0) return opts;
+    const mayBeGrant = (each: unknown): boolean => !pulumi.Resource.isInstance(each) || this.decisions.has(each);
+    if (![dependsOn].flat().some(mayBeGrant)) return opts;
+    const named = pulumi.output(dependsOn).apply((known): pulumi.Resource[] => [known].flat());
+    const others = named.apply((all) => all.filter((each) => !this.decisions.has(each)));
+    const early = knownValue(named).then(async (all = []) => {
+      const grants = all.filter((each) => this.decisions.has(each));
+      const decisions = await Promise.all(grants.map(async (each) => this.decisions.get(each)));
+      return grants.filter((_, index) => decisions[index]?.timing !== "after");
     });
+    return waitingFor({ resource, opts: { ...opts, dependsOn: others } }, early);
   }
 
   private releaseOf(user: string): pulumi.Resource[] {

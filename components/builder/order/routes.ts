@@ -6,6 +6,7 @@ import type { Gateway } from "../../gateway/gateway";
 import { allBackends, type GatewayRoute } from "../../gateway/routes";
 import { disposable } from "../../shared/protection";
 import { kindOf, listAt, type StoredResource, textAt } from "../../shared/stored-state";
+import { waitingFor } from "../../updates/waits";
 import type { History } from "../history/history";
 import type { RegionModel } from "../model";
 
@@ -47,12 +48,15 @@ export function afterBackends(
   const ofNewRoutes = stored.size === 0 ? [] : routes.filter(({ name }) => !stored.has(name)).flatMap(componentsOf);
   const paths: pulumi.Resource[] = [];
   return ({ resource, type, name, props, opts }) => {
-    const after = (dependsOn: pulumi.Resource[]) => ({ props, opts: pulumi.mergeOptions(opts, { dependsOn }) });
     const kind = kindOf(type);
     if (kind === "NetworkPolicy") paths.push(resource);
-    if (kind === "AuthorizationPolicy" && ofNewRoutes.length > 0) return after(ofNewRoutes);
+    if (kind === "AuthorizationPolicy" && ofNewRoutes.length > 0) {
+      return { props, opts: waitingFor({ resource, opts }, ofNewRoutes) };
+    }
     const route = kind === "HTTPRoute" ? byName.get(name) : undefined;
-    return route && after([...componentsOf(route), ...paths]);
+    if (route === undefined) return undefined;
+    const dependsOn = [...componentsOf(route), ...paths];
+    return { props, opts: pulumi.mergeOptions(opts, { dependsOn }) };
   };
 }
 

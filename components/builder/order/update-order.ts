@@ -5,7 +5,8 @@ import type { Gateway } from "../../gateway/gateway";
 import { defaultGatewayName } from "../../gateway/proxy";
 import { calledServices } from "../../service/contract-graph";
 import { textAt } from "../../shared/stored-state";
-import { typesBelow } from "../../updates/resource-tree";
+import { hideFromParent, typesBelow } from "../../updates/resource-tree";
+import { waitingFor, withOutcome } from "../../updates/waits";
 import { type Reporter, riskyChange } from "../guards/guards";
 import type { History } from "../history/history";
 import { namespacesOf, type RegionModel, type Workload } from "../model";
@@ -15,12 +16,19 @@ import { RenamedObjects } from "./renamed-objects";
 import { Revocations } from "./revocations";
 import { afterBackends, detachFormerRoutes } from "./routes";
 
+const serviceType = "omega:index:AgenticService";
+
 export class UpdateOrder {
   /** The wanted model, with the clients that leave its stores. */
   readonly model: RegionModel;
   /** What stays until the next update. */
   private readonly kept: string[] = [];
-  private readonly revocations: Revocations | undefined;
+  private readonly revocations: Revocations;
+  private readonly renamed: RenamedObjects;
+  /** Whether anything is revoked only after the pods. */
+  private readonly revokesLate: boolean;
+  /** What services wait for in this update alone, by the names of their components. */
+  private readonly starts = new Map<string, pulumi.Resource[]>();
   /** Names of the mesh's policies that admit one caller each. */
   private readonly admissions: Set<string | undefined>;
   private isBuilding = true;
@@ -28,30 +36,51 @@ export class UpdateOrder {
   constructor(
     wanted: RegionModel,
     private readonly history: History,
-    placement: Placement,
+    private readonly placement: Placement,
     private readonly reporter: Reporter,
   ) {
     this.model = wanted;
     this.admissions = new Set(
       history.workloads.ofKind("AuthorizationPolicy").map(({ outputs }) => textAt(outputs, "metadata", "name")),
     );
-    if (history.stack.resources.length === 0) return;
-    if (wanted.revokeAfterRollout !== false) {
-      const services = wanted.workloads.filter(({ job }) => job === undefined);
-      const byComponent = new Map(services.map(({ name }) => [placement.ofWorkload(name).name, name]));
+    this.revokesLate = history.stack.resources.length > 0 && wanted.revokeAfterRollout !== false;
+    if (this.revokesLate) {
       const former = withFormerClients(wanted, history);
       this.model = former.model;
       this.kept.push(...former.kept);
-      this.revocations = new Revocations(this.model, history, (component) => byComponent.get(component));
     }
-    const renamed = new RenamedObjects(history, namespacesOf(wanted));
-    placement.intercept((registration) => {
-      const types = typesBelow(registration.opts.parent, registration.type);
-      const stored = history.stack.get(types, registration.name);
-      const opts = renamed.apply(registration, types, stored !== undefined);
-      const ordered = this.isBuilding ? this.revocations?.apply({ ...registration, opts }, stored) : undefined;
-      return ordered ?? { props: registration.props, opts };
-    });
+    const services = wanted.workloads.filter(({ job }) => job === undefined);
+    const byComponent = new Map(services.map(({ name }) => [placement.ofWorkload(name).name, name]));
+    this.revocations = new Revocations(this.model, history, (component) => byComponent.get(component));
+    this.renamed = new RenamedObjects(history, namespacesOf(wanted));
+    placement.intercept((registration) => this.ordered(registration));
+  }
+
+  private ordered(registration: pulumi.ResourceTransformationArgs): pulumi.ResourceTransformationResult {
+    const { resource, type, name } = registration;
+    const types = typesBelow(registration.opts.parent, type);
+    const stored = this.history.stack.get(types, name);
+    const aliased = this.renamed.apply(registration, types, stored !== undefined);
+    if (!this.isBuilding) {
+      // A service creates the copies of its configuration later, so `dependsOn` would find them in some updates only.
+      const isCopy = ["ConfigMap", "Secret"].some((kind) =>
+        types.endsWith(`${serviceType}$kubernetes:core/v1:${kind}`),
+      );
+      if (isCopy) hideFromParent(resource, aliased.parent);
+      return { props: registration.props, opts: aliased };
+    }
+    const compared = this.revokesLate ? stored : undefined;
+    const { props, opts } = this.revocations.apply({ ...registration, opts: aliased }, compared);
+    const awaited = type === serviceType ? this.starts.get(name) : undefined;
+    return {
+      props: type.startsWith("omega:") ? props : withOutcome(props),
+      opts: awaited === undefined ? opts : waitingFor({ resource, opts }, awaited),
+    };
+  }
+
+  /** Has a service that isn't created yet wait for these resources, in this update alone. */
+  startAfter(service: string, resources: pulumi.Resource[]): void {
+    if (resources.length > 0) this.starts.set(this.placement.ofWorkload(service).name, resources);
   }
 
   /** The services that it calls from this update on. They must admit it, and run, before its new pods start. */
@@ -71,7 +100,7 @@ export class UpdateOrder {
   }
 
   afterGateway(name: string, gateway: Gateway): void {
-    if (this.revocations === undefined) return;
+    if (!this.revokesLate) return;
     const detached = detachFormerRoutes(name, gateway, this.model, this.history);
     if (detached.length > 0) this.revocations.delayDeletions([defaultGatewayName]);
     this.kept.push(...detached);
@@ -82,7 +111,7 @@ export class UpdateOrder {
     this.isBuilding = false;
     const moved = movedAccounts(this.model, this.history);
     if (moved.length > 0) this.reporter.warn(moved, riskyChange);
-    if (this.revocations === undefined) return;
+    if (!this.revokesLate) return;
     const done = pulumi.runtime.rpcKeepAlive();
     void this.revocations
       .keptObjects()

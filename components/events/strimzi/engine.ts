@@ -5,6 +5,7 @@ import { dataOptions, disposable, keptForEverAnnotations, type ProtectionArgs } 
 import { recoveryAnnotations, type RecoveryObjectives } from "../../data/recovery";
 import { charts } from "../../foundation/operators/charts";
 import { PodMonitor } from "../../observability/prometheus-operator";
+import { waitingFor } from "../../updates/waits";
 import type { BrokerSettings } from "../brokers";
 import type { EventClientPlan } from "../event-plan";
 import {
@@ -155,7 +156,11 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
     const users = new StrimziUsers(args, () => this.kafka);
     this.users = users;
     const prerequisites: pulumi.Resource[] = [certificate, ...pools, rebalance, ...policies];
-    const withMovingUsers = async (): Promise<pulumi.Resource[]> => [...prerequisites, ...(await users.moving())];
+    // In all other updates the users come after Kafka.
+    const afterMovingUsers: pulumi.ResourceTransformation = (registration) => ({
+      props: registration.props,
+      opts: waitingFor(registration, users.moving()),
+    });
     this.kafka = new Kafka(
       `${name}-kafka`,
       {
@@ -181,7 +186,8 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
       // The first start pulls images and creates volumes, one broker after the other.
       {
         ...data,
-        dependsOn: users.areWithBrokers ? withMovingUsers() : prerequisites,
+        dependsOn: prerequisites,
+        transformations: users.areWithBrokers ? [afterMovingUsers] : [],
         customTimeouts: { create: "20m", update: "60m" },
       },
     );

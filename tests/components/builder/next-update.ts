@@ -7,6 +7,9 @@ import { type Plan, planProgram, type PlannedResource } from "../../../cli/plan/
 import { structOf } from "../../../cli/plan/quick-mocks";
 import { projectRoot } from "../../../cli/shared/paths";
 import * as classes from "../../../components";
+import { reachedFrom } from "../../../components/shared/reached";
+import { rawValueOf } from "../../../components/updates/engine";
+import { waitsOf } from "../../../components/updates/waits";
 import { platform } from "../../../stacks";
 import { quietly } from "../../stacks/planned";
 import { declare, sectionsOf, type Sketch } from "./front-ends";
@@ -25,6 +28,8 @@ interface Monitor {
 export interface Update extends Plan {
   state: Record<string, object>;
   warnings: string;
+  /** By URN, the parent and the dependencies that the state would have. */
+  dependencies: ReadonlyMap<string, string[]>;
   /** Names in the stack of all that the resource of this name waits for, directly or not. */
   awaitedBy(name: string): string[];
   named(name: string): PlannedResource | undefined;
@@ -45,7 +50,9 @@ export async function updateOf(
   const dependencies = new Map<string, string[]>();
   const ofComponents: Record<string, object> = {};
   const warnings: string[] = [];
+  const created: pulumi.Resource[] = [];
   const program = async () => {
+    pulumi.runtime.registerStackTransformation(({ resource }) => void created.push(resource));
     console.warn = (text: string) => warnings.push(text);
     const monitor = pulumi.runtime.getMonitor() as unknown as Monitor;
     const { invoke, registerResource, registerResourceOutputs } = monitor;
@@ -70,9 +77,9 @@ export async function updateOf(
     quietly(() => planProgram(program, "dev", { config, secrets: [] }, isPreview, outputsOf)),
   );
   const named = (name: string) => plan.resources.find((each) => each.name === name && !each.isComponent);
+  const waits = await waitsByUrn(created);
   const awaitedBy = (name: string): string[] => {
-    const found = new Set(dependencies.get(named(name)!.urn));
-    for (const urn of found) for (const further of dependencies.get(urn) ?? []) found.add(further);
+    const found = reachedFrom(named(name)!.urn, (urn) => [...(dependencies.get(urn) ?? []), ...(waits.get(urn) ?? [])]);
     return plan.resources.filter(({ urn }) => found.has(urn)).map((each) => each.name);
   };
   const stored = plan.resources.map(({ urn, isComponent, props }) => [
@@ -83,9 +90,17 @@ export async function updateOf(
     ...plan,
     state: JSON.parse(JSON.stringify(Object.fromEntries(stored))),
     warnings: warnings.join("\n"),
+    dependencies,
     awaitedBy,
     named,
   };
+}
+
+async function waitsByUrn(resources: readonly pulumi.Resource[]): Promise<Map<string, string[]>> {
+  const urnOf = async ({ urn }: pulumi.Resource): Promise<string> => String(await rawValueOf(urn));
+  const waits = new Map<string, string[]>();
+  for (const resource of resources) waits.set(await urnOf(resource), await Promise.all(waitsOf(resource).map(urnOf)));
+  return waits;
 }
 
 /** A mesh refuses by failing its outputs, which nothing awaits. Jest's own listener would fail the test for that. */

@@ -30,6 +30,13 @@ function swapped(sketch: Sketch, wanted: typeof topics): Sketch {
 }
 const twoUpdates = "Run pulumi up again";
 
+/** The stored dependencies between the resources that another update has too. */
+function sharedDependencies({ dependencies }: Update, other: Update): string[] {
+  const pairs = [...dependencies].flatMap(([urn, all]) => all.map((each) => [urn, each]));
+  const shared = pairs.filter((pair) => pair.every((urn) => other.dependencies.has(urn)));
+  return shared.map((pair) => pair.join(" after ")).sort();
+}
+
 describe.each(frontEnds)("in a %s", (frontEnd) => {
   const userOf = (service: string) => `${frontEnd === "program" ? "events-" : ""}${service}-user`;
   let first: Update;
@@ -51,6 +58,7 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
   test("an update without a change plans the same, in the same order, without a warning", async () => {
     const second = await next(shop);
     expect(second.state).toEqual(first.state);
+    expect(sharedDependencies(second, first)).toEqual(sharedDependencies(first, second));
     expect(second.awaitedBy("web-deployment")).toEqual(
       expect.arrayContaining(["web-network-policy", "web-sidecar", userOf("web")]),
     );
@@ -78,6 +86,7 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
       const fresh = await sketchUpdate(frontEnd, sketch);
       expect(textOf(update, userOf("mail"))).toMatch(/"refunds".*"orders"/);
       expect(update.warnings).toContain("the old rules of KafkaUser mail");
+      expect(sharedDependencies(update, fresh)).toEqual(sharedDependencies(fresh, update));
       expect(findingsOf(update.resources)).toEqual(findingsOf(fresh.resources));
       expect((await next(sketch, update)).state).toEqual(fresh.state);
     },
@@ -94,6 +103,15 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
     const update = await next(withService(shop, "mail", { calls: ["stock"] }));
     const ofCallee = ["stock-deployment", "stock-network-policy", "stock-from-mail"];
     expect(update.awaitedBy("mail-deployment")).toEqual(expect.arrayContaining(ofCallee));
+  });
+
+  test("calls, routes and subscriptions that come and go store the dependencies of a first update", async () => {
+    const withoutCall = withService(shop, "web", { calls: [], publishes: ["order.*"] });
+    const { services } = withService(withoutCall, "mail", { calls: ["api"], consumes: ["order.created"] });
+    const sketch = { ...shop, services: [{ name: "api", paths: ["/api"] }, ...services] };
+    const update = await next(sketch);
+    const fresh = await sketchUpdate(frontEnd, sketch);
+    expect(sharedDependencies(update, fresh)).toEqual(sharedDependencies(fresh, update));
   });
 
   test("a new public path isn't opened before its service runs", async () => {
