@@ -1,13 +1,14 @@
-/** Pulumi's own CLI and language host, and a real API server. The provider and the pods are simulated. */
+/** Pulumi's own CLI and SDK, and a real API server. The provider and the pods are simulated. */
 
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { compile } from "../plain-project";
 import { type Outcome, ProjectCopy, run, succeeded } from "../support";
 
 jest.setTimeout(900_000);
 
 const project = new ProjectCopy();
-const folder = join(project.root, "tests/e2e/edits");
+const folder = join(project.root, "shop");
 const onlyWeb = ["--target", "**:Deployment::web-deployment"];
 let variables: string;
 let releases = 0;
@@ -37,9 +38,9 @@ async function expectHotfix(edits: string): Promise<void> {
 
 beforeAll(async () => {
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, "index.ts"), readFileSync(join(__dirname, "targets-program.ts")));
-  const runtime = { name: "nodejs", options: { typescript: false, nodeargs: "--require tsx/cjs" } };
-  writeFileSync(join(folder, "Pulumi.yaml"), JSON.stringify({ name: "shop", runtime, main: "index.ts" }));
+  compile(join(__dirname, "targets-program.ts"), join(folder, "index.js"));
+  const runtime = { name: "nodejs", options: { typescript: false } };
+  writeFileSync(join(folder, "Pulumi.yaml"), JSON.stringify({ name: "shop", runtime, main: "index.js" }));
   writeFileSync(join(folder, "package.json"), "{}");
   variables = await project.exports("hello");
   expect(variables).toContain("KUBECONFIG");
