@@ -108,27 +108,10 @@ export function databaseErrors(
       return placed({ ...places, ...engine.placesOf?.(name) }, problems);
     });
   });
-  errors.push(...(engine.errors?.(database, sections) ?? []), ...replicationErrors(database, sections, previous));
+  errors.push(...(engine.errors?.(database, sections) ?? []));
   errors.push(...ownClusterErrors(database, sections));
   const words = errors.map((error) => JSON.stringify(error));
   return errors.filter((_, index) => words.indexOf(words[index] ?? "") === index);
-}
-
-/** The update would create an empty Global Database beside the cluster that has the rows. */
-function replicationErrors(
-  database: DatabaseSection,
-  sections: DatabaseSections,
-  { singleRegion = [] }: DataLayout,
-): ConfigurationError[] {
-  const engine = stackEngineOf(database);
-  return databaseParts(database, sections)
-    .filter(({ name, section }) => singleRegion.includes(name) && engine.isGlobal?.(section.keyspaces, sections))
-    .map(({ name, section }) => ({
-      path: "database.keyspaces",
-      reason:
-        `"${name}" was created for one region, and an update can't make it a Global Database: set spansRegions: false in ` +
-        `${section.keyspaces.map((keyspace) => keyspace.name).join(", ")}, so that each region has its own rows, or move the rows to a new stack`,
-    }));
 }
 
 /** Warns of pools that are too small for the services, or too large for the database. */

@@ -11,6 +11,7 @@ import type { CacheModel, EventsModel, RegionModel } from "../model";
 import { brokerVolumeProblems, partitionProblems, shardChangeProblems, snapshotVolumeProblems } from "./layout";
 import { losses } from "./losses";
 import { type Rename, renames } from "./renames";
+import { replicationProblems } from "./replication";
 
 /** Tells the user, in a front end's own terms. Paths begin at the model, e.g. `databases[0].keyspaces[1].shards`. */
 export interface Reporter {
@@ -33,6 +34,9 @@ export function guarded(model: RegionModel, history: History, reporter: Reporter
   const problems = model.databases.flatMap((database, index) =>
     placed(`databases[${index}]`, shardChangeProblems(formerLayout(database, history), databaseShape(database))),
   );
+  for (const [index, database] of model.databases.entries()) {
+    problems.push(...placed(`databases[${index}]`, replicationProblems(database, history)));
+  }
   let isReported = false;
   const report = (found: ArgumentProblem[]): void => {
     if (isReported && found.length > 0) throw reporter.refusal(found);

@@ -13,7 +13,7 @@ export interface History {
   /** The services' namespace. Undefined before the region's first update. */
   namespace: string | undefined;
   /** How all databases and topics were divided, if the front end keeps a record of that. @default as their resources say */
-  layout?: ShardLayout & { partitions: Record<string, number> };
+  layout?: ShardLayout & { partitions: Record<string, number>; singleRegion?: string[] };
 }
 
 export { lastState } from "../../updates/last-state";

@@ -1,13 +1,11 @@
 import { DatabaseEngine, Durability, ExternalProduct } from "../../../components";
 import { type PlannedResource, planProgram } from "../../../cli/plan/plan";
-import { databaseLayout } from "../../../stacks/database/database";
 import { emptyLayout } from "../../../stacks/configuration/previous";
 import { ClusterSource } from "../../../stacks/schema";
 import { databaseSchema, serviceDatabaseSchema } from "../../../stacks/schema/database";
 import { shardLayout } from "../../../components/database/shard-layout";
 import { validate } from "../../../stacks/validation";
 import type { VitessClusterArgs } from "../../../components/database/vitess/vitess-cluster";
-import { firstConfig } from "../first-config";
 import { buildDatabase } from "../../../components/builder/database";
 import { siteOf } from "../site";
 
@@ -191,7 +189,6 @@ test("errors of form and of rules come together, and the database's namespace is
 });
 
 interface Built {
-  layout: { singleRegion?: string[] };
   resources: PlannedResource[];
   connections: (string | undefined)[];
 }
@@ -200,13 +197,11 @@ interface Built {
 async function build(input: object): Promise<Built> {
   const { sections, errors } = validate({ ...input }, []);
   if (sections?.database === undefined) throw new Error(JSON.stringify(errors));
-  let layout: Built["layout"] = {};
   let connections: Built["connections"] = [];
   const { resources } = await planProgram(
     () => {
       const site = siteOf(sections, sections.cluster.source === ClusterSource.Eks);
       const built = site.model.databases.map((database) => buildDatabase(database, site));
-      layout = { singleRegion: databaseLayout(firstConfig(sections), built).singleRegion };
       connections = sections.services.map(
         ({ name }) =>
           built.find(({ model }) => model.users.some((user) => user.name === name))?.connectionOf(name).name,
@@ -216,30 +211,13 @@ async function build(input: object): Promise<Built> {
     "test",
     { config: {}, secrets: [] },
   );
-  return { resources, connections, layout };
+  return { resources, connections };
 }
 
 const single = { ...platform, services: [service({})] };
 const production = { ...platform, ...eks, services: [service({})] };
 const typesOf = ({ resources }: Built) => new Set(resources.map(({ type }) => type));
 const propsOf = ({ resources }: Built, type: string) => resources.find((each) => each.type.endsWith(type))?.props;
-
-test("a second region is refused for an Aurora cluster of one region, unless each region keeps its own rows", async () => {
-  const one = { ...production, regions: eks.regions.slice(0, 1), database: aurora };
-  const global = { ...aurora, aurora: { primaryRegion: "us-east", failoverOrder: ["eu-west"] } };
-  const apart = { ...global, keyspaces: [{ ...keyspace, spansRegions: false }] };
-  const after = async (before: object, database: object) => {
-    const previous = { ...emptyLayout, ...(await build(before)).layout };
-    return validate({ ...production, database }, [], previous).errors.map(({ reason }) => reason);
-  };
-  const refused = [
-    expect.stringContaining("an update can't make it a Global Database: set spansRegions: false in orders"),
-  ];
-  expect(await after(one, global)).toEqual(refused);
-  expect(await after({ ...production, database: apart }, global)).toEqual(refused);
-  expect(await after(one, apart)).toEqual([]);
-  expect(await after({ ...production, database: global }, global)).toEqual([]);
-});
 
 test("vitess: in the cluster alone, and deletable where everything is in one stack", async () => {
   const built = await build({ ...single, database: vitess });

@@ -1,0 +1,52 @@
+import { Database, EventStream, Mesh, Service } from "../../../components";
+import { type FrontEnd, frontEnds, updateOf } from "./next-update";
+
+const image = "registry.example.com/app:1.0.0";
+const home = { name: "home", aws: "eu-west-1", cidrBlock: "10.0.0.0/16" };
+const far = { name: "far", aws: "us-east-1", cidrBlock: "10.1.0.0/16" };
+
+function withAurora(frontEnd: FrontEnd, regions: (typeof home)[], spansRegions = true): object {
+  const aurora = regions.length === 1 ? {} : { primaryRegion: "home" };
+  const database = { engine: "aurora" as const, keyspaces: [{ name: "books", spansRegions }], aurora };
+  if (frontEnd === "stack file") {
+    const services = [{ name: "web", image, database: { keyspace: "books" } }];
+    return {
+      scope: "region",
+      environment: "dev",
+      region: "home",
+      regions,
+      cluster: { source: "eks" },
+      database,
+      services,
+    };
+  }
+  return () => {
+    const mesh = new Mesh("books", { region: "home", aws: { environment: "dev", regions } });
+    new Database("database", { mesh, ...database });
+  };
+}
+
+test.each(frontEnds)(
+  "in a %s, Aurora gets a second region only if each region keeps its own rows",
+  async (frontEnd) => {
+    const refusal = /keyspaces: "database" was created for one region.*set spansRegions: false in books/;
+    const global = withAurora(frontEnd, [home, far]);
+    const inOne = await updateOf(withAurora(frontEnd, [home]));
+    await expect(updateOf(global, inOne)).rejects.toThrow(refusal);
+    const apart = await updateOf(withAurora(frontEnd, [home, far], false), inOne);
+    await expect(updateOf(global, apart)).rejects.toThrow(refusal);
+    const again = await updateOf(global, await updateOf(global));
+    expect(again.named("database-global")).toBeDefined();
+  },
+);
+
+test("a rename that deletes data is refused only while data is protected", async () => {
+  const program = (consumer: string, protectData: boolean) => () => {
+    const mesh = new Mesh("shop", { protectData, operators: { install: false } });
+    const events = new EventStream("events", { mesh, topics: [{ name: "orders", events: ["order.*"] }] });
+    new Service(consumer, { mesh, image, uses: [events.with({ publishes: ["order.*"], consumes: ["order.paid"] })] });
+  };
+  const first = await updateOf(program("mail", true));
+  await expect(updateOf(program("post", true), first)).rejects.toThrow("orders.mail.dead-letter");
+  expect((await updateOf(program("post", false), first)).warnings).toContain("orders.mail.dead-letter");
+});
