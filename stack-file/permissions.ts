@@ -93,6 +93,23 @@ function ownFiles(layers: readonly Layer[], { scope, environment }: Settings): n
   return other === -1 ? files.length : Math.max(1, other);
 }
 
+/** Whether the policy pack takes a stack or an environment of this name for production. */
+export function hasProductionName(name: string): boolean {
+  const words = name.toLowerCase().replace(/[^a-z]+/g, " ");
+  return /^prod(?!uc)|(?<!\b(non|pre) )\b(prod|production|prd|live)\b/.test(words);
+}
+
+/** The policies go by the environment. It is inherited all the same, because resources are named after it. */
+function environmentWarnings({ environment, preview }: Settings, layers: readonly Layer[]): WrittenProblem[] {
+  const distance = layers.findIndex((layer) => "environment" in layer.sections);
+  if (distance < 1 || preview === true || typeof environment !== "string") return [];
+  if (!hasProductionName(layers[0]?.stack ?? "") || hasProductionName(environment)) return [];
+  const fact = `comes from the stack ${String(layers[distance]?.stack)}, so the policies take this stack for "${environment}", and not for production`;
+  const fix =
+    "Set omega:environment in this stack's own file. Another value renames its resources at AWS and Cloudflare";
+  return [{ path: "environment", reason: `${fact}. ${fix}`, distance }];
+}
+
 /**
  * A stack's sections without the permissions of other stacks, if it has `strictInheritance`. Otherwise each gets a warning.
  *
@@ -108,7 +125,7 @@ export function withOwnPermissions(
   const isStrict = strictInheritance === true;
   const changed = { ...sections };
   const errors: WrittenProblem[] = [];
-  const warnings: WrittenProblem[] = [];
+  const warnings = environmentWarnings(sections, layers);
   for (const { key, effect, applies = () => true, instead, reachesPreviews = false } of permissions) {
     const steps = key.split(/\.|(?=\[\])/);
     const [section = ""] = steps;

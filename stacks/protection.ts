@@ -1,4 +1,5 @@
 import type { ForceDestroyArgs } from "../components/shared/protection";
+import { hasProductionName } from "../stack-file/permissions";
 import { type PlatformSections, Scope } from "./schema";
 
 /** Whether data is protected from deletion. By default it is if the stack is one of several, which means production. */
@@ -15,5 +16,4 @@ export const deletionArgs = (config: Pick<PlatformSections, "allowDataDeletion" 
 
 /** Whether a stack is production: it is one of several regions, or its environment has a name that the policy pack takes for it. */
 export const isProduction = ({ scope, environment }: Pick<PlatformSections, "scope" | "environment">): boolean =>
-  scope === Scope.Region ||
-  /^prod(?!uc)|(?<!\b(non|pre) )\b(prod|production|prd|live)\b/.test(environment.replace(/[^a-z]+/g, " "));
+  scope === Scope.Region || hasProductionName(environment);

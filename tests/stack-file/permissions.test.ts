@@ -116,3 +116,19 @@ test.each(["service", "region", "team"])("the template %s is strict", (template)
   const stacks = { "": String(files.get("Pulumi.yaml")), dev: { allowDataDeletion: true }, prod };
   expect(prodOf(stacks).sections.allowDataDeletion).toBe(false);
 });
+
+test.each([
+  ["prod", {}, "dev", ["environment"]],
+  ["prod-eu", { strictInheritance: true }, "dev", ["environment"]],
+  ["prod", { environment: "dev" }, "dev", []],
+  ["prod-eu", {}, "production", []],
+  ["staging", {}, "dev", []],
+])("the stack %s with %j, whose parent's environment is %s, is warned of %j", (stack, own, environment, paths) => {
+  const layers = [
+    { stack, sections: own },
+    { stack: "parent", sections: { environment } },
+  ];
+  const { sections, warnings } = withOwnPermissions(mergeChain([own, { environment }]), layers);
+  expect(warnings.map(({ path }) => path)).toEqual(paths);
+  expect(sections.environment).toBe(environment);
+});
