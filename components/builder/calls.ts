@@ -4,6 +4,7 @@ import { Protocol } from "../mesh/bulkheads";
 import type { Caller } from "../mesh/routing";
 import { calledServices, callersOf } from "../service/contract-graph";
 import { noPort } from "../service/ports";
+import { isAddress } from "../service/startup-wait";
 import { append } from "../shared/grouping";
 import type { StoreConnection } from "../shared/store-connection";
 import type { Callee, RegionModel, Workload } from "./model";
@@ -78,7 +79,7 @@ export class Calls {
   /** The stores and addresses that its pods wait for. A store that it doesn't use is left out, because a job may have copied the name. */
   awaitedBy({ name: own, settings }: Workload, stores: readonly StoreConnection[]): string[] | undefined {
     return settings.dependsOn?.flatMap((name) => {
-      if (stores.some((store) => store.name === name)) return name;
+      if (isAddress(name) || stores.some((store) => store.name === name)) return name;
       const service = this.model.workloads.find((each) => each.name === name && name !== own && each.port !== noPort);
       return service === undefined ? [] : `${name}.${service.namespace}.svc.cluster.local:${service.port}`;
     });

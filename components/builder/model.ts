@@ -150,7 +150,7 @@ export interface WorkloadContract extends Omit<ServiceContract, "externalHosts">
 /** A service, or a job. To stores and networks a job is a service that nobody calls. */
 export interface Workload extends StoreClient, Callee, ServiceNode {
   contract: WorkloadContract;
-  /** Arguments that its component gets as they are. `dependsOn` may name its stores, and services. */
+  /** Arguments that its component gets as they are. `dependsOn` may name its stores, services and addresses. */
   settings: Omit<AgenticServiceArgs, Derived>;
   /** As it was given. `concurrencyOf` adds the default. */
   containerConcurrency?: number;

@@ -118,7 +118,12 @@ export class ApiGateway extends MeshComponent {
   constructor(name: string, args: WithLiterals<ApiGatewayArgs>, options?: pulumi.ComponentResourceOptions);
   constructor(name: string, given: ApiGatewayArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `ApiGateway "${name}"`;
-    assertPlain(title, given, ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds"]);
+    assertPlain(
+      title,
+      given,
+      ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds"],
+      ["routes.cors.origins"],
+    );
     super("omega:index:ApiGateway", name, {}, inMesh(given.mesh, options));
     const args = ownArguments(title, given);
     const relations = relationsOf(args.mesh);

@@ -11,11 +11,12 @@ import { assertPlain } from "./plain";
 import { present } from "./present";
 import { inMesh, relationsOf } from "./relations";
 import type { ServiceArgs, WorkloadKey } from "./service";
+import { startupProblems } from "./startup-wait";
 import { declareWorkload, plainWorkloadKeys, relationProblems } from "./workload";
 
 export interface JobArgs
   extends
-    Pick<ServiceArgs, "mesh" | "uses" | "externalHosts" | "awsPolicies" | WorkloadKey>,
+    Pick<ServiceArgs, "mesh" | "uses" | "dependsOn" | "externalHosts" | "awsPolicies" | WorkloadKey>,
     Pick<ServiceJobArgs, "timeoutSeconds" | "retries"> {
   /** Its name in Kubernetes, at most 40 characters. @default the component's name */
   nameOverride?: string;
@@ -60,7 +61,11 @@ export class Job extends MeshComponent {
     const output = relations.join(this, {
       title,
       claims: [`the name ${name}`],
-      problems: () => [...relationProblems(name, args), ...ownProblems(workload)],
+      problems: () => [
+        ...relationProblems(name, args),
+        ...startupProblems(declared, relations),
+        ...ownProblems(workload),
+      ],
     });
     relations.services.push({ ...declared, workload, resource: this, resourceName });
     this.serviceJob = output(({ jobs }) => present(jobs[name]));
@@ -70,7 +75,8 @@ export class Job extends MeshComponent {
 
 function ownProblems(workload: Workload & Required<Pick<Workload, "job">>): ArgumentProblem[] {
   const { name: jobName, settings, contract, job } = workload;
-  const args = { ...settings, ...job, jobName, schedule: scheduleOf(job), runsOnce: job.runs === "once" };
+  const { dependsOn: _dependsOn, ...own } = settings;
+  const args = { ...own, ...job, jobName, schedule: scheduleOf(job), runsOnce: job.runs === "once" };
   const problems = jobRuns.pattern.test(job.runs)
     ? placed({ jobName: "name", schedule: "runs", runsOnce: "runs" }, jobProblems(args))
     : [{ path: "runs", reason: jobRuns.reason }];

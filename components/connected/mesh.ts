@@ -159,9 +159,12 @@ export class Mesh extends MeshComponent {
   constructor(name: string, args?: WithLiterals<MeshArgs>, options?: pulumi.ComponentResourceOptions);
   constructor(name: string, args: MeshArgs = {}, options?: pulumi.ComponentResourceOptions) {
     const title = `Mesh "${name}"`;
-    const region = args.platform && regionOf(title, args.platform);
+    const region = args.platform === undefined ? undefined : regionOf(title, args.platform);
     assertPlain(title, args, plainKeys);
-    if (args.aws !== undefined && region === undefined) refuseSecondAws(title);
+    if (args.aws !== undefined && region === undefined) {
+      assertAwsShape(title, args.aws);
+      refuseSecondAws(title);
+    }
     const { defaultsVersion } = args;
     // A plan reads the version from the inputs.
     super("omega:index:Mesh", name, { defaultsVersion }, options);
@@ -176,7 +179,7 @@ export class Mesh extends MeshComponent {
         ...nameProblems({ namespace }),
         ...versionProblems(defaultsVersion),
         ...awsProblems(own),
-        ...joiningProblems(args),
+        ...(region === undefined ? [] : joiningProblems(args)),
         ...observabilityProblems(relations),
         ...callProblems(model),
       ],
@@ -223,6 +226,11 @@ export class Mesh extends MeshComponent {
     };
   }
 
+  // A subclass may have a field of this name.
+  set outputs(value: MeshOutputs) {
+    Object.defineProperty(this, "outputs", { value, writable: true, enumerable: true, configurable: true });
+  }
+
   /** With `connect: "manual"`: connects the components, after the last one. A program that ends without this call fails. */
   connect(): void {
     relationsOf(this).connect();
@@ -230,6 +238,13 @@ export class Mesh extends MeshComponent {
 }
 
 const builtParts = new WeakMap<Mesh, PartOutput>();
+
+/** A spread object may have a key `aws` of its own. Ignoring it could delete the cluster of a program that has only misspelt a key. */
+function assertAwsShape(title: string, aws: MeshArgs["aws"]): void {
+  if (Array.isArray(aws?.regions)) return;
+  const fix = "If the mesh should create no cluster on AWS, leave aws out of its arguments";
+  throw runError(`${title}: aws.regions: must be a list of regions. ${fix}.`);
+}
 
 /** The title of the first mesh with `aws` in each run of a program. */
 const meshesWithAws = new WeakMap<object, string>();
@@ -354,7 +369,6 @@ function versionProblems(version: string | undefined): ArgumentProblem[] {
 }
 
 function joiningProblems(args: MeshArgs): ArgumentProblem[] {
-  if (args.platform === undefined) return [];
   const foreign = Object.entries(args).filter(
     ([key, value]) => value !== undefined && !ownKeys.some((own) => own === key),
   );

@@ -1,17 +1,19 @@
 import * as pulumi from "@pulumi/pulumi";
-import { copied, hasParts } from "../shared/inputs";
+import { copied, hasParts, isPending } from "../shared/inputs";
 
 /**
- * A copy of a constructor's arguments. What the program adds to them before its next `await` gets a warning, because programs written
+ * A copy of a constructor's arguments. What the program changes in them before its next `await` gets a warning, because programs written
  * for 0.4.0 may rely on it.
  */
 export function ownArguments<Args extends object>(title: string, given: Args): Args {
   const copy = copied({ ...inheritedBy(given), ...given });
   queueMicrotask(() => {
-    const added = addedPaths(copy, given, "");
-    if (added.length === 0) return;
+    const changed = changedPaths(copy, given, "");
+    if (changed.length === 0) return;
     const fix = "complete the arguments first, or give each component an object of its own";
-    void pulumi.log.warn(`${title}: ${added.join(", ")}: was added after the constructor, and has no effect: ${fix}`);
+    void pulumi.log.warn(
+      `${title}: ${changed.join(", ")}: was changed after the constructor, which has no effect: ${fix}`,
+    );
   });
   return copy;
 }
@@ -29,11 +31,15 @@ function inheritedKeys(value: object): string[] {
   return [...keys, ...inheritedKeys(prototype)];
 }
 
-function addedPaths(copy: unknown, given: unknown, at: string): string[] {
+function changedPaths(copy: unknown, given: unknown, at: string): string[] {
   // What wasn't copied is the same object.
-  if (copy === given || !hasParts(copy) || !hasParts(given)) return [];
-  return Object.entries(given).flatMap(([key, value]) => {
+  if (Object.is(copy, given)) return [];
+  if (!hasParts(copy) || !hasParts(given) || isPending(copy) || isPending(given)) return [at];
+  const keys = new Set([...Object.keys(copy), ...Object.keys(given)]);
+  return [...keys].flatMap((key) => {
     const path = Array.isArray(given) ? `${at}[${key}]` : [at, key].filter(Boolean).join(".");
-    return key in copy ? addedPaths(Reflect.get(copy, key), value, path) : path;
+    // A getter may give another value each time.
+    const isComputed = key in given && !("value" in (Object.getOwnPropertyDescriptor(given, key) ?? {}));
+    return isComputed ? [] : changedPaths(Reflect.get(copy, key), Reflect.get(given, key), path);
   });
 }

@@ -1,8 +1,11 @@
 /** What an application's stack knows of the platform's stack that it joins. */
 
+import * as pulumi from "@pulumi/pulumi";
 import { findRegion, type FoundRegion, relatedToTeam } from "../builder/teams/related-stacks";
 import { stackName } from "../shared/other-stacks";
+import { isPending } from "../shared/inputs";
 import { runError } from "../shared/run-error";
+import { valueAt } from "../shared/stored-state";
 import { type OtherService, ServiceOfOtherStack } from "./other-service";
 import { unprefixedError } from "./reporter";
 import type { PlatformStore } from "./uses";
@@ -60,9 +63,22 @@ export async function readPlatform(stack: string): Promise<JoinedPlatform> {
   return platform;
 }
 
-/** @throws pulumi.RunError if it isn't a result of `readPlatform` */
-export function regionOf(title: string, platform: JoinedPlatform): FoundRegion {
+/**
+ * Undefined for a program's own key of that name, such as `platform: "gke"` in a spread object, which 0.4.0 ignored.
+ *
+ * @throws pulumi.RunError if it is meant to be a result of `readPlatform`, but is none
+ */
+export function regionOf(title: string, platform: JoinedPlatform): FoundRegion | undefined {
   const region = regions.get(platform);
   if (region !== undefined) return region;
-  throw runError(`${title}: platform: must be the result of await readPlatform("<project>/<stack>")`);
+  const rule = 'must be the result of await readPlatform("<project>/<stack>")';
+  if (isMeantToJoin(platform)) throw runError(`${title}: platform: ${rule}`);
+  void pulumi.log.warn(`${title}: platform: has no effect. To join another stack's mesh, it ${rule}`);
+  return undefined;
+}
+
+/** A stack's name with its project, a result that wasn't awaited, or a copy of a result. */
+function isMeantToJoin(platform: unknown): boolean {
+  if (typeof platform === "string") return platform.includes("/");
+  return isPending(platform) || typeof valueAt(platform, "service") === "function";
 }

@@ -25,7 +25,7 @@ export function programReporter(declared: Declarations): Reporter {
   const linesOf = (problems: readonly ArgumentProblem[]): string[] => problems.map((each) => lineOf(each, declared));
   return {
     callsKey: "uses",
-    refusal: (problems) => unprefixedError("This update isn't safe. Nothing has changed yet.", linesOf(problems)),
+    refusal: (problems) => unprefixedError("This update isn't safe, so it stops:", linesOf(problems)),
     warn: (problems, headline) => {
       const lines = linesOf(problems);
       void pulumi.log.warn(headline === undefined ? lines.join("\n") : [headline, ...lines].join("\n  "));

@@ -23,6 +23,7 @@ import type { OtherService } from "./other-service";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
 import { inMesh, relationsOf } from "./relations";
+import { startupProblems } from "./startup-wait";
 import type { TieredCache } from "./tiered-cache";
 import { type CallSettings, dependencyOn, type PlatformStore, type ServiceCaller, type Use } from "./uses";
 import { assertPlain } from "./plain";
@@ -43,7 +44,6 @@ export type WorkloadKey =
   | "tmpMebibytes"
   | "runAsUser"
   | "podSecurity"
-  | "dependsOn"
   | "awsRole"
   | "egress"
   | "clusterCidrs"
@@ -78,6 +78,12 @@ export interface ServiceArgs
    * @default nothing
    */
   uses?: (Service | OtherService | Database | TieredCache | PlatformStore | Use)[];
+  /**
+   * What a new pod waits for before its program starts, for 30 s at most: names of stores and services in `uses`, or addresses such as db:3306.
+   * [] switches the wait off.
+   * @default its PostgreSQL and its cache, if they run in the cluster
+   */
+  dependsOn?: string[];
   /** Services of other stacks that may call it, with the class and the timeout that it accepts from each. @default none */
   callers?: ServiceCaller[];
   /**
@@ -162,6 +168,7 @@ export class Service extends MeshComponent {
       claims: [`the name ${name}`],
       problems: (_, calls) => [
         ...relationProblems(name, args),
+        ...startupProblems(service, relations),
         ...ownProblems(workload, calls),
         ...(args.targetConcurrency === undefined ? [] : relations.needsIstio("targetConcurrency")),
         ...measuredProblems(workload, relations.mesh),
@@ -190,7 +197,8 @@ function ownProblems(workload: Workload, calls: Calls): ArgumentProblem[] {
   // The brokers don't exist yet, and the checks read only the settings.
   const consumerLag = wanted && { ...wanted, bootstrapServers: "", subscriptions: [{ topic: "", group: "" }] };
   const derived = { namespace, contract, replicas, consumerLag, callers: calls.admittedBy(workload) };
-  const problems = argumentProblems({ ...settings, ...derived, isAutoscaled: isAutoscaled(workload) }, name);
+  const { dependsOn: _dependsOn, ...own } = settings;
+  const problems = argumentProblems({ ...own, ...derived, isAutoscaled: isAutoscaled(workload) }, name);
   return problems.map(({ path, reason }) => ({ path: path.replace(/^contract\./, ""), reason }));
 }
 

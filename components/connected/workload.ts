@@ -16,6 +16,7 @@ import { type Texts, unwrapped } from "../shared/inputs";
 import type { Declarations, Declared, DeclaredService } from "./declarations";
 import { clientOf, storeRefusal } from "./granted-stores";
 import { relationsOf } from "./relations";
+import { connectionNames } from "./startup-wait";
 import type { AnyUse, ServiceCaller, Use } from "./uses";
 import type { ServiceContract } from "../service/contract";
 import type { MemberArgs } from "./mesh";
@@ -93,6 +94,8 @@ export function declareWorkload(name: string, args: WorkloadDeclaration): Omit<D
     name: entity,
     publishes: commonTypes(entityEvents(entity), described.publishes),
   }));
+  const connections = connectionNames(uses, relationsOf(mesh));
+  const dependsOn = args.dependsOn?.map((entry) => connections.get(entry) ?? entry);
   const workload: Workload = {
     name,
     namespace: relationsOf(mesh).mesh.namespace,
@@ -106,7 +109,7 @@ export function declareWorkload(name: string, args: WorkloadDeclaration): Omit<D
     replicas: replicasOf(name, args, stores),
     cache: uses.find((use) => use.kind === "cache")?.settings,
     consumerLag: events?.consumerLag,
-    settings: { ...settings, bulkhead },
+    settings: { ...settings, bulkhead, dependsOn },
     revision: () => releaseDigest({ ...settings, configuration: withoutSecrets(settings.configuration ?? {}) }),
     hasVolumes: volumes.length > 0,
     awsPolicies,

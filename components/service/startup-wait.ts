@@ -45,7 +45,7 @@ interface Waiting extends StartupWaitArgs {
   inMesh?: boolean;
 }
 
-const isAddress = (entry: string): boolean => /^[a-z0-9.-]+:\d{1,5}$/i.test(entry);
+export const isAddress = (entry: string): boolean => /^[a-z0-9.-]+:\d{1,5}$/i.test(entry);
 
 /**
  * Undefined if the pod waits for nothing.

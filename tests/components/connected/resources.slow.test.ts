@@ -8,7 +8,7 @@ import { findingsOf, objectsOf } from "./planned";
 
 const image = "registry.example.com/app:1.0.0";
 
-test("arguments that change after the constructor change nothing, and additions get a warning", async () => {
+test("arguments that change after the constructor change nothing, and get a warning", async () => {
   const program = (isChanged: boolean) => () => {
     const labels = { team: "books" };
     const mesh = new Mesh("shop", { labels });
@@ -31,8 +31,14 @@ test("arguments that change after the constructor change nothing, and additions 
   const changed = await updateOf(program(true));
   const unchanged = await updateOf(program(false));
   expect(changed.state).toEqual(unchanged.state);
-  const late = /\w+ "\w+": \S+(?=: was added after the constructor)/g;
-  expect(changed.warnings.match(late)).toEqual(['EventStream "events": topics[1]', 'ApiGateway "gateway": routes[1]']);
+  const late = /\w+ "\w+": .+(?=: was changed after the constructor)/g;
+  expect(changed.warnings.match(late)).toEqual([
+    'Mesh "shop": labels.team',
+    'Database "database": keyspaces[0].name',
+    'EventStream "events": topics[1]',
+    'Service "web": image, configuration.MODE',
+    'ApiGateway "gateway": routes[1]',
+  ]);
   expect(unchanged.warnings).not.toMatch(late);
 });
 
@@ -54,7 +60,7 @@ test("arguments from getters and from a prototype plan what plain ones do", asyn
     new Service("web", { mesh, image, uses, port: 9898 });
   });
   expect(inheriting.state).toEqual(plain.state);
-  expect(inheriting.warnings).not.toContain("was added after the constructor");
+  expect(inheriting.warnings).not.toContain("was changed after the constructor");
 });
 
 test("a name among spread arguments renames no store and no service", async () => {
