@@ -1,7 +1,9 @@
 import { Database, EventStream, Mesh, Service } from "../../../components";
 import { type FrontEnd, frontEnds, updateOf } from "./next-update";
 
-const image = "registry.example.com/app:1.0.0";
+jest.setTimeout(300_000);
+
+const image = `registry.example.com/app:1.0.0@sha256:${"a".repeat(64)}`;
 const home = { name: "home", aws: "eu-west-1", cidrBlock: "10.0.0.0/16" };
 const far = { name: "far", aws: "us-east-1", cidrBlock: "10.1.0.0/16" };
 

@@ -12,6 +12,8 @@ import {
 import { listAt } from "../../../components/shared/stored-state";
 import { updateOf } from "../builder/next-update";
 
+jest.setTimeout(300_000);
+
 const image = "registry.example.com/app:1.0.0";
 const smallMesh = (further: object = {}): Mesh => new Mesh("shop", { operators: { install: false }, ...further });
 
@@ -21,9 +23,9 @@ test("the pods of a Service and of a Job wait for the stores, services and addre
     const database = new Database("books", { mesh, engine: "postgres", keyspaces: [{ name: "app" }] });
     const uses = [database, new TieredCache("pages", { mesh }), new Service("stock", { mesh, image })];
     new Service("web", { mesh, image, uses, replicas: 2, dependsOn: ["database", "pages", "stock", "db:3306"] });
-    new Job("seed", { mesh, image, uses, runs: "once", dependsOn: ["books", "cache", "stock", "db:3306"] });
+    new Job("seed", { mesh, image, uses, runs: "before-update", dependsOn: ["books", "cache", "stock", "db:3306"] });
   });
-  for (const name of ["web-deployment", "seed-job"]) {
+  for (const name of ["web-deployment", "seed-run"]) {
     const awaited = listAt(update.named(name)?.props, "spec", "template", "spec", "initContainers", 0, "args");
     expect(awaited.join(" ")).toMatch(/^books\S+:5432 .*pages\S+:6379 stock\.shop\S+ db:3306$/);
   }

@@ -29,7 +29,8 @@ interface Ending {
 /** Runs a program until it registers nothing more. Then it gets two rounds of `beforeExit`, as before Pulumi deletes. */
 async function runToStandstill(program: () => void): Promise<Ending> {
   const others = process.listeners("beforeExit");
-  let unregistered = 0;
+  // The stack itself is the first.
+  let unregistered = 1;
   let idleTurns = 0;
   const newResource = ({ name, inputs }: pulumi.runtime.MockResourceArgs) => {
     unregistered -= 1;
@@ -87,12 +88,14 @@ test("applications in a row keep the order of their own jobs, and other services
     application("orders", [application("accounts", [])]);
     new Service("mail", { mesh, image: imageOf("mail") });
   });
+  const seedOf = (name: string): string =>
+    update.resources.find((each) => each.name.startsWith(`${name}-seed-run`))!.name;
   for (const name of ["accounts", "orders"]) {
-    expect(update.awaitedBy(`${name}-deployment`)).toContain(`${name}-migrate-job`);
-    expect(update.awaitedBy(`${name}-seed-job`)).toContain(`${name}-deployment`);
-    expect(update.awaitedBy("mail-deployment")).toContain(`${name}-migrate-job`);
+    expect(update.awaitedBy(`${name}-deployment`)).toContain(`${name}-migrate-run`);
+    expect(update.awaitedBy(seedOf(name))).toContain(`${name}-deployment`);
+    expect(update.awaitedBy("mail-deployment")).toContain(`${name}-migrate-run`);
   }
-  expect(update.awaitedBy("orders-migrate-job")).toContain("accounts-seed-job");
+  expect(update.awaitedBy("orders-migrate-run")).toContain(seedOf("accounts"));
 });
 
 test("a cycle is named without the components that only wait for it", async () => {

@@ -8,7 +8,8 @@ import { type Outcome, ProjectCopy, run, succeeded } from "../support";
 jest.setTimeout(900_000);
 
 const project = new ProjectCopy();
-const folder = join(project.root, "shop");
+/** A bundle finds the components' files two folders above itself. */
+const folder = join(project.root, "programs/shop");
 const onlyWeb = ["--target", "**:Deployment::web-deployment"];
 let variables: string;
 let releases = 0;
