@@ -10,6 +10,7 @@ import {
   kubernetesProgram,
   pulumi,
   pythonVersion,
+  vitessVersion,
 } from "../../cli/rehearsal/toolchain/catalog";
 import { condaProgram } from "../../cli/rehearsal/toolchain/conda";
 import { debianPackages } from "../../cli/rehearsal/toolchain/debian";
@@ -182,6 +183,15 @@ export const catalog = {
     sources: [condaProgram("seaweedfs", ["bin/weed"])],
     program: "bin/weed",
     diskMegabytes: 200,
+  },
+  vtorc: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/vtorc", 65),
+  // The restore drill runs these two.
+  mysqlctld: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/mysqlctld", 50),
+  "mysql-client": {
+    version: ofRehearsals.mysqld.version,
+    sources: [condaProgram("mysql-client", ["bin/mysql", "lib"])],
+    program: "bin/mysql",
+    diskMegabytes: 150,
   },
   // For the jobs that read Vitess' bucket.
   awscli: {

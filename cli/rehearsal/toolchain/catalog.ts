@@ -77,7 +77,7 @@ export const istioVersion = "0.0.0-20260827124520-eed52ebb66ad";
 // renovate: datasource=go depName=github.com/cert-manager/cert-manager
 export const certManagerVersion = "1.21.2";
 /** That of the stacks' image. Its release 24.0.4 is the Go module 0.24.4. */
-const vitessVersion = images.vitess.replace(/^.*:v(\d+)\.0\./, "0.$1.");
+export const vitessVersion = images.vitess.replace(/^.*:v(\d+)\.0\./, "0.$1.");
 const cloudNativePg = "github.com/cloudnative-pg/cloudnative-pg";
 // renovate: datasource=go depName=github.com/cloudnative-pg/cloudnative-pg
 const cloudNativePgVersion = "1.30.2";
