@@ -4,9 +4,9 @@ export const images = {
   /** Statically linked. `omega-platform run` copies it into its pod. */
   busybox: "docker.io/library/busybox:1.38.0-musl",
   /** Of each major version of PostgreSQL. */
-  cloudNativePg16: "ghcr.io/cloudnative-pg/postgresql:16.14-standard-trixie",
-  cloudNativePg17: "ghcr.io/cloudnative-pg/postgresql:17.10-standard-trixie",
-  cloudNativePg18: "ghcr.io/cloudnative-pg/postgresql:18.6-standard-trixie",
+  cloudNativePg16: "ghcr.io/cloudnative-pg/postgresql:16.16-standard-trixie",
+  cloudNativePg17: "ghcr.io/cloudnative-pg/postgresql:17.12-standard-trixie",
+  cloudNativePg18: "ghcr.io/cloudnative-pg/postgresql:18.7-standard-trixie",
   collector: "ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-k8s:0.154.0",
   curl: "docker.io/curlimages/curl:8.17.0",
   /** The version that the operator's release was made for. */
@@ -14,15 +14,15 @@ export const images = {
   envoy: "docker.io/envoyproxy/envoy:v1.40.0",
   fortio: "docker.io/fortio/fortio:1.75.3",
   kafkaExporter: "docker.io/danielqsj/kafka-exporter:v1.9.0",
-  mysql: "docker.io/library/mysql:8.4.6",
-  node: "docker.io/library/node:24.11.1-alpine3.22",
+  mysql: "docker.io/library/mysql:8.4.13",
+  node: "docker.io/library/node:24.22.3-alpine3.24",
   /** Clients of each major version. The first is for the default one. */
-  postgres: "docker.io/library/postgres:17.6-alpine3.22",
-  postgres16: "docker.io/library/postgres:16.10-alpine3.22",
-  postgres18: "docker.io/library/postgres:18.0-alpine3.22",
+  postgres: "docker.io/library/postgres:17.12-alpine3.24",
+  postgres16: "docker.io/library/postgres:16.16-alpine3.24",
+  postgres18: "docker.io/library/postgres:18.7-alpine3.24",
   /** Its project tags images by commit. */
   rateLimiter: "docker.io/envoyproxy/ratelimit:3fb70258",
   schemaRegistry: "quay.io/apicurio/apicurio-registry:3.3.3",
-  valkey: "docker.io/valkey/valkey:9.0.4-alpine3.23",
+  valkey: "docker.io/valkey/valkey:9.0.8-alpine3.24",
   vitess: "docker.io/vitess/lite:v24.0.4",
 };

@@ -71,11 +71,13 @@ export async function pythonWith(packages: string): Promise<Built> {
   };
 }
 
-/** The tag's version, unless the toolchain has the same major one. */
+/** One for each major version. conda-forge gets a minor version later than the images do. */
+const packagedVersions = ["16.14", catalog.postgres.version, "18.6"];
+
+/** The version from conda-forge that stands in for an image's. */
 function versionOf(image: string): string {
-  const { version } = catalog.postgres;
-  const [, tagged = version] = /:([\d.]+)/.exec(image) ?? [];
-  return Number.parseInt(tagged) === Number.parseInt(version) ? version : tagged;
+  const [, tagged = catalog.postgres.version] = /:([\d.]+)/.exec(image) ?? [];
+  return packagedVersions.find((version) => Number.parseInt(version) === Number.parseInt(tagged)) ?? tagged;
 }
 
 /** Images of PostgreSQL and of its operator, by name without a tag. */
