@@ -10,6 +10,7 @@ import { mockResource } from "../../../cli/plan/tables/mocks";
 import { checkResource, diffResource, typeOf } from "../../../cli/plan/tables/resource";
 import { AwsProvider } from "../../harness/terraform/aws-provider";
 import { planned, plannedFile } from "../../stacks/planned";
+import { shardedPlan } from "../../stacks/sharded-production";
 import { changed, leavesOf } from "../../upgrades/changed-inputs";
 import { twoRegionsPlan } from "../../components/connected/two-regions";
 
@@ -52,6 +53,7 @@ beforeAll(async () => {
   const plans = [
     await planned("prod-us-east", {}, false),
     await planned("prod-eu-west", {}, false),
+    await shardedPlan("prod-sharded-us-east"),
     await plannedFile("dev", readStackFile(join(projectRoot, "templates/region"), "dev"), false),
     await twoRegionsPlan("prod-us-east"),
     await twoRegionsPlan("prod-eu-west"),

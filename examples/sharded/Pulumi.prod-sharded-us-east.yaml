@@ -1,0 +1,5 @@
+config:
+  pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
+  omega:inherits: prod-sharded
+  omega:scope: region
+  omega:region: us-east
