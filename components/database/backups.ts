@@ -40,6 +40,9 @@ export function unusualPort({ endpoint }: Pick<BackupArgs, "endpoint">): number 
   return httpsPorts.includes(Number(port)) ? undefined : Number(port);
 }
 
+/** A self-hosted store, such as MinIO, has no DNS name for each bucket. */
+export const needsPathStyle = (backups: Pick<BackupArgs, "endpoint">): boolean => unusualPort(backups) !== undefined;
+
 export const backupDefaults = { intervalHours: 6, retentionDays: 30 };
 export const backupRetentionBounds = [7, 365] as const;
 const backupIntervals = [1, 2, 3, 4, 6, 8, 12];

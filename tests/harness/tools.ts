@@ -184,14 +184,14 @@ export const catalog = {
     program: "bin/weed",
     diskMegabytes: 200,
   },
-  vtorc: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/vtorc", 65),
+  vtorc: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/vtorc", 40),
   // The restore drill runs these two.
-  mysqlctld: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/mysqlctld", 50),
+  mysqlctld: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/mysqlctld", 37),
   "mysql-client": {
     version: ofRehearsals.mysqld.version,
     sources: [condaProgram("mysql-client", ["bin/mysql", "lib"])],
     program: "bin/mysql",
-    diskMegabytes: 150,
+    diskMegabytes: 46,
   },
   // For the jobs that read Vitess' bucket.
   awscli: {

@@ -16,7 +16,7 @@ import { type ManagedMySql, startManagedMySql } from "./vitess-replica";
 const cell = "cell";
 const accounts = ["app", "dba", "allprivs", "filtered", "repl"] as const;
 /** What the operator 2.17 gives each gateway: it holds statements back while a shard has no primary. */
-const buffering = [
+export const buffering = [
   "--enable-buffer",
   "--buffer-min-time-between-failovers=20s",
   "--buffer-max-failover-duration=10s",
@@ -297,11 +297,11 @@ export class Vitess {
   }
 }
 
-function loopback(web: number, grpc: number): string[] {
+export function loopback(web: number, grpc: number): string[] {
   const address = ["--bind-address=127.0.0.1", "--grpc-bind-address=127.0.0.1"];
   return [`--port=${web}`, `--grpc-port=${grpc}`, ...address];
 }
 
-function flags(given: Record<string, string>): string[] {
+export function flags(given: Record<string, string>): string[] {
   return Object.entries(given).map(([flag, value]) => `--${flag}=${value}`);
 }

@@ -1,17 +1,21 @@
 #!/bin/sh -eu
 # Runs between ../drill-rows.sh and ../run-drill.sh. targetScript has set KEYSPACE, SHARD, TABLET and TABLET_ID.
 control() { vtctldclient --server "$CONTROL" "$@"; }
-query() { mysql --socket "$SOCKETS/mysql.sock" --user vt_dba --batch --skip-column-names --execute "$1" "$KEYSPACE"; }
+ask() { mysql --socket "$SOCKETS/mysql.sock" --user vt_dba --batch --skip-column-names --execute "$@"; }
+query() { ask "$1" "$KEYSPACE"; }
+# The topology wouldn't tell: the operator deletes tablets that it didn't make.
+is_restored() {
+  # The empty server that runs before the restore has no transaction. Even a backup without a database has one.
+  [ -n "$(ask "SELECT @@global.gtid_executed" 2> /dev/null)" ] &&
+    [ ! -e "$VTDATAROOT/$(printf 'vt_%010d' "$TABLET_ID")/restore_in_progress" ]
+}
 work() {
   echo "Restoring the newest backup of $KEYSPACE/$SHARD"
-  # Without one the tablet would copy its primary, which proves nothing.
   if [ -z "$(control GetBackups --limit 1 "$KEYSPACE/$SHARD")" ]; then echo "There is no backup"; exit 1; fi
-  # Vitess has this file until the restore has ended. Its topology wouldn't do: the operator deletes tablets that it didn't make.
-  until [ ! -e "$VTDATAROOT/$(printf 'vt_%010d' "$TABLET_ID")/restore_in_progress" ] && query "SELECT 1" > /dev/null 2>&1; do
-    sleep 10
-  done
+  until is_restored; do sleep 10; done
   live="$(control GetTablets --keyspace "$KEYSPACE" --shard "$SHARD" --tablet-type replica | head -n 1 | cut -d ' ' -f 1)"
   for table in $TABLES; do
+    if ! query "SELECT 1 FROM \`$table\` LIMIT 0" > /dev/null; then echo "$table is missing, or can't be read"; exit 1; fi
     if ! query "CHECK TABLE \`$table\`" | grep -q 'OK$'; then echo "$table is damaged"; exit 1; fi
     restored="$(query "SELECT COUNT(*) FROM \`$table\`")"
     there="$(control ExecuteFetchAsDBA "$live" "SELECT COUNT(*) AS there FROM \`$table\`" | grep -Eo '[0-9]+' | tail -n 1)"

@@ -2,6 +2,7 @@ import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { createHash } from "node:crypto";
 import { restricted } from "../../service/pod";
+import { needsPathStyle } from "../backups";
 import { backupRoot } from "./bucket";
 import type { VitessEngineArgs } from "./engine-args";
 import { topologyAddress, topologyRoot } from "./objects";
@@ -158,11 +159,16 @@ export function scratchSidecars(
           port: "15000",
           "grpc-port": "15999",
           "restore-from-backup": "true",
+          // The drill counts the backup's rows, so the tablet must not catch up with its primary.
+          "disable-active-reparents": "true",
+          // VTOrc or a failover would start its replication anyway. No server has this account.
+          "db-repl-user": "drill_never_replicates",
           "backup-storage-implementation": "s3",
           "s3-backup-aws-region": backups.region,
           "s3-backup-storage-bucket": backups.bucket,
           "s3-backup-storage-root": backupRoot(cluster, backups),
           ...(backups.endpoint === undefined ? {} : { "s3-backup-aws-endpoint": backups.endpoint }),
+          ...(needsPathStyle(backups) ? { "s3-backup-force-path-style": "true" } : {}),
         },
         { tcpSocket: { port: 15_999 } },
       ),

@@ -47,7 +47,7 @@ describe("Vitess' restore drill", () => {
   *ExecuteFetchAsDBA*) printf '+-------+\\n| there |\\n+-------+\\n| %s |\\n+-------+\\n' "${there}" ;;
 esac`;
   const mysql = (rows: number, check = "OK") =>
-    `case "$*" in *CHECK*) echo "orders.orders check status ${check}" ;; *COUNT*) echo ${rows} ;; esac`;
+    `case "$*" in *CHECK*) echo "orders.orders check status ${check}" ;; *COUNT*) echo ${rows} ;; *gtid*) echo a:1 ;; esac`;
 
   test.each([
     [1000, "1000", "OK", 0],
@@ -73,7 +73,7 @@ esac`;
   test("forgets its tablet when its pod is stopped, before what runs has ended", () => {
     const commands = {
       vtctldclient: `${vtctldclient()}\ncase "$*" in *DeleteTablets*) ${noteWhetherAtOnce} ;; esac`,
-      mysql: `case "$*" in *CHECK*) ${stopped} ;; esac`,
+      mysql: `case "$*" in *CHECK*) ${stopped} ;; *gtid*) echo a:1 ;; esac`,
     };
     const { status, calls } = run(`echo $$ > "$STATE/pid"\n${vitessDrill}`, commands, {}, env);
     expect(status).toBe(143);
@@ -81,7 +81,7 @@ esac`;
     expect(existsSync(join(folder, "at-once"))).toBe(true);
   });
 
-  test("fails where there is no backup, though the tablet then copies its primary", () => {
+  test("fails where there is no backup", () => {
     const { status, output } = run(vitessDrill, { vtctldclient: "", mysql: mysql(1000) }, {}, env);
     expect(status).toBe(1);
     expect(output).toContain("There is no backup");
@@ -95,7 +95,8 @@ esac`;
     const commands = { vtctldclient: vtctldclient(), mysql: mysql(1000), sleep: ends };
     const { status, calls } = run(vitessDrill, commands, {}, { ...env, VTDATAROOT: folder });
     expect(status).toBe(0);
-    expect(calls.indexOf("waited")).toBeLessThan(calls.findIndex((call) => call.startsWith("mysql")));
+    expect(calls).toContain("waited");
+    expect(calls.indexOf("waited")).toBeLessThan(calls.findIndex((call) => call.includes("`orders`")));
     expect(calls.some((call) => call.includes("GetTablet "))).toBe(false);
   });
 

@@ -69,6 +69,7 @@ const program =
 
 export interface Container {
   command: [string, ...string[]];
+  args?: string[];
   env: { name: string; value: string }[];
 }
 
