@@ -237,6 +237,12 @@ export const longParts: Record<string, LongPart> = {
     tools: [...kafka, ...vitess, "weed", "awscli", "python"],
     isSerial: true,
   },
+  "vitess-recovery": {
+    covers: "Vitess' restore drill, its flags, or how it reaches etcd. The zone of a primary falls silent under writes",
+    files: ["long/vitess-zones", "long/vitess-drill"],
+    tools: [...vitess, "vtorc", "mysqlctld", "mysql-client", "weed", "awscli", "python"],
+    isSerial: true,
+  },
   pods: {
     covers: "a service's pod or rollout, links, egress, or image builds",
     files: ["nodes/", "long/links", "long/rollback", "long/images"],

@@ -74,7 +74,7 @@ function withVitessDefaults(database: DatabaseModel, at: string, context: Contex
   const etcdAcrossZones = decide(context, {
     path: `${at}.vitess.etcdAcrossZones`,
     given: vitess.etcdAcrossZones,
-    isDefault: defaults.etcdAcrossZones && hasEnoughZones,
+    isDefault: defaults.etcdAcrossZones && (hasEnoughZones || settings.takesZonesOfVpc === true),
     deployed: wasAcrossZones,
     risk: "stops a member of etcd whose volume shares a zone with another",
     page: "docs/components/vitess.md#zones-of-etcd",

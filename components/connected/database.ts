@@ -70,7 +70,9 @@ export interface DatabaseKeyspace extends Pick<
   tables?: TableDefinition[];
 }
 
-export interface DatabaseVitess extends Omit<VitessSettings, "backups" | "etcdAcrossZones"> {
+export interface DatabaseVitess extends Omit<VitessSettings, "zones" | "backups" | "etcdAcrossZones"> {
+  /** Zones of the cluster, each with gateways and replicas of its own. Required unless the Mesh creates a VPC. @default the three zones of that VPC */
+  zones?: pulumi.Input<pulumi.Input<string>[]>;
   /** Whether each of etcd's three members must have a zone of its own. @default true with three zones or more, unless the whole list is an Output */
   etcdAcrossZones?: boolean;
   /** A bucket that must exist. New replicas start from it. */
@@ -195,7 +197,8 @@ function databaseModel(chosen: ChosenArgs, services: readonly DeclaredService[])
     return [keyspace.name, entities.map((entity) => entityTable({ name: entity }))] as const;
   });
   const ofRegions = site && { region: site.region, regions: site.regions.map((region) => region.name) };
-  const vitess = args.vitess && vitessOf(args.vitess, relationsOf(mesh).mesh.defaults);
+  const takesZonesOfVpc = site !== undefined && createsVpc(site) && args.vitess?.zones === undefined;
+  const vitess = args.vitess && vitessOf(args.vitess, relationsOf(mesh).mesh.defaults, takesZonesOfVpc);
   return {
     name,
     namespace,
@@ -205,6 +208,7 @@ function databaseModel(chosen: ChosenArgs, services: readonly DeclaredService[])
       size: args.size,
       instanceClass: aurora?.instanceClass,
       isOnAws: site !== undefined,
+      takesZonesOfVpc,
     },
     ...(site && settingsOnAws(chosen, site)),
     users,
@@ -213,6 +217,9 @@ function databaseModel(chosen: ChosenArgs, services: readonly DeclaredService[])
     bucketKey: args.vitess?.backups.key,
   };
 }
+
+const createsVpc = ({ region, regions }: RegionOfStore): boolean =>
+  regions.find(({ name }) => name === region)?.network === undefined;
 
 const isGlobal = ({ engine, keyspaces }: ChosenArgs, { regions }: RegionOfStore): boolean =>
   engine === DatabaseEngine.Aurora && regions.length > 1 && keyspaces.some(({ spansRegions = true }) => spansRegions);
@@ -252,17 +259,19 @@ function engineProblems(args: ChosenArgs): ArgumentProblem[] {
 }
 
 function vitessOf(
-  { backups: { key: _key, ...backups }, ...vitess }: DatabaseVitess,
+  { backups: { key: _key, ...backups }, zones = [], ...vitess }: DatabaseVitess,
   defaults: Defaults,
+  takesZonesOfVpc: boolean,
 ): VitessSettings {
   // Two stacks that shared a folder would restore each other's rows.
   const folder = `${pulumi.getProject()}-${pulumi.getStack()}`;
-  const hasEnoughZones = !isPending(vitess.zones) && vitess.zones.length >= etcdMembers;
+  const hasEnoughZones = takesZonesOfVpc || (!isPending(zones) && zones.length >= etcdMembers);
   // The class has both switches on in every version. As dated defaults they are left to the builder, which spares a deployed store.
   const etcdAcrossZones = defaults.etcdAcrossZones ? undefined : hasEnoughZones;
   const deleteExpired = defaults.deleteExpired ? undefined : true;
   return {
     ...vitess,
+    zones,
     etcdAcrossZones: vitess.etcdAcrossZones ?? etcdAcrossZones,
     backups: applyDefaults({ ...backupDefaults, folder, deleteExpired }, backups),
   };

@@ -96,7 +96,7 @@ const engineCapabilities: Record<Exclude<DatabaseEngine, DatabaseEngine.External
     // Gateways don't use replicas that lag by more than 30 s.
     consistency: consistency(Strong, BoundedStaleness),
     tenantIsolations: [TenantIsolation.SharedDatabase, TenantIsolation.DatabasePerTenant],
-    recoveryInRegion: { pointSeconds: 0, timeSeconds: 30 },
+    recoveryInRegion: { pointSeconds: 0, timeSeconds: 60 },
   },
   [DatabaseEngine.Aurora]: {
     name: "aurora",

@@ -23,6 +23,8 @@ export type DatabaseShape = Omit<
 > & {
   /** Whether it will get `aurora` or `rds`. */
   isOnAws?: boolean;
+  /** Whether `vitess.zones` is still empty, because it will get the three zones of the VPC that the stack creates. */
+  takesZonesOfVpc?: boolean;
 };
 
 /** All problems of a database's arguments, in their order. */

@@ -36,6 +36,8 @@ export class Network extends pulumi.ComponentResource {
   readonly privateSubnetIds: pulumi.Output<string>[];
   /** Without a route to the internet. */
   readonly dataSubnetIds: pulumi.Output<string>[];
+  /** Zones of the private subnets, and so of the nodes. */
+  readonly zones: pulumi.Output<string>[];
   readonly vpc: aws.ec2.Vpc;
 
   constructor(name: string, args: NetworkArgs, options?: pulumi.ComponentResourceOptions) {
@@ -106,9 +108,11 @@ export class Network extends pulumi.ComponentResource {
         { ...child, dependsOn: [internetGateway] },
       );
       const privateRoutes = routeTable(`private-${zone}`, { natGatewayId: nat.id });
+      const privateSubnet = subnet("private", zone, privateRoutes, { "kubernetes.io/role/internal-elb": "1" });
       return {
+        name: privateSubnet.availabilityZone,
         public: publicSubnet.id,
-        private: subnet("private", zone, privateRoutes, { "kubernetes.io/role/internal-elb": "1" }).id,
+        private: privateSubnet.id,
         data: subnet("data", zone, dataRoutes).id,
         privateRoutes: privateRoutes.id,
       };
@@ -142,12 +146,14 @@ export class Network extends pulumi.ComponentResource {
     this.publicSubnetIds = subnets.map((zone) => zone.public);
     this.privateSubnetIds = subnets.map((zone) => zone.private);
     this.dataSubnetIds = subnets.map((zone) => zone.data);
+    this.zones = subnets.map((zone) => zone.name);
     this.vpc = vpc;
     this.registerOutputs({
       vpcId: this.vpcId,
       publicSubnetIds: this.publicSubnetIds,
       privateSubnetIds: this.privateSubnetIds,
       dataSubnetIds: this.dataSubnetIds,
+      zones: this.zones,
     });
   }
 }

@@ -16,6 +16,8 @@ export interface RegionCloud {
   vpcId: pulumi.Output<string>;
   /** One in each zone, without a route to the internet. */
   dataSubnetIds: pulumi.Output<string>[];
+  /** Zones of the nodes. Undefined in a VPC that the stack doesn't create. */
+  zones?: pulumi.Output<string>[];
   /** Name of the EKS cluster. */
   clusterName: pulumi.Output<string>;
   /** Settings of each dedicated service's nodes, by its name. */

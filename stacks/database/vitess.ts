@@ -2,11 +2,18 @@ import { DatabaseEngine } from "../../components";
 import type { DatabaseShape } from "../../components/database/problems";
 import { defaultsOf } from "../../components/shared/dated-defaults";
 import type { DataLayout } from "../configuration/previous";
-import type { DatabaseSection, PlatformSections } from "../schema";
+import { ClusterSource, type DatabaseSection, type PlatformSections } from "../schema";
 import type { StackEngine } from "./engine";
 
 export const vitessInStack: StackEngine = {
-  argsOf: ({ vitess }, _, region) => ({ vitess: vitess && vitessIn(region, vitess) }),
+  argsOf: ({ vitess }, { cluster, regions }, region) => {
+    const network = regions.find(({ name }) => name === region)?.network;
+    const createsVpc = cluster.source === ClusterSource.Eks && network === undefined;
+    return {
+      vitess: vitess && vitessIn(region, vitess),
+      takesZonesOfVpc: createsVpc && vitess?.zones[region] === undefined,
+    };
+  },
   placesOf: (region) => ({
     "vitess.zones": `database.vitess.zones.${region}`,
     "vitess.backups.bucket": `database.vitess.backups.buckets.${region}`,

@@ -109,7 +109,10 @@ const keyspaceSchema = argumentsOf("Keyspace", {
 const vitessSchema = argumentsOf("VitessSettings", {
   zones: z
     .record(dnsLabel, z.array(z.string().refine(isLabelValue, "must be a zone such as us-east-1a")).min(1))
-    .describe("Zones of each region's cluster, e.g. us-east: [us-east-1a, us-east-1b, us-east-1c]"),
+    .default({})
+    .describe(
+      "Zones of each region's cluster, e.g. us-east: [us-east-1a, us-east-1b, us-east-1c]. Leave out a region whose VPC the stack creates: Vitess takes that VPC's zones",
+    ),
   durability: z.enum(Durability).default(vitessDefaults.durability),
   batchReplicas: whole(vitessBounds.batchReplicas).default(vitessDefaults.batchReplicas),
   gatewayReplicas: whole(vitessBounds.gatewayReplicas).default(vitessDefaults.gatewayReplicas),

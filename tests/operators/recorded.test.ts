@@ -49,9 +49,11 @@ const pods = names.flatMap((name) =>
 const isReplica = (labels: Labels) => labels["planetscale.com/tablet-type"] === "replica";
 const portsOf = ({ containers }: Pod) => containers.flatMap(({ ports = {} }) => Object.entries(ports));
 
-/** The tablets' tag has a digest of their image, which may change without a new recording. */
-const withoutRevision = (value: unknown): unknown =>
-  JSON.parse(JSON.stringify(value).replaceAll(/(?<=omega_revision:)\w+/g, ""));
+/** The tablets' tag and etcd's address are only values of flags, which may change without a new recording. */
+function withoutFlagValues(input: unknown): unknown {
+  const text = JSON.stringify(input, (key, value: unknown) => (key === "cellInfoAddress" ? undefined : value));
+  return JSON.parse(text.replaceAll(/(?<=omega_revision:)\w+/g, ""));
+}
 
 let plan: Plan;
 beforeAll(async () => {
@@ -86,7 +88,7 @@ describe("the recordings are current", () => {
   });
 
   test.each(names)("%s was given what the platform plans today", (name) => {
-    expect(withoutRevision(inputOf(name, plan))).toEqual(withoutRevision(recorded[name].input));
+    expect(withoutFlagValues(inputOf(name, plan))).toEqual(withoutFlagValues(recorded[name].input));
   });
 
   test.each(names)("the pods of %s were admitted under the planned Pod Security Standard", (name) => {

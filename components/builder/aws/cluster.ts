@@ -50,7 +50,7 @@ export function eksCluster(model: AwsModel, transformations: pulumi.ResourceTran
   const providers = [provider];
   const options = { providers, transformations, deletedWith: cluster.cluster };
   const defaults = new AutoModeDefaults("auto-mode", { volumeTags: awsTags(model, region), nodePools }, options);
-  const { vpcId, dataSubnetIds } = network;
+  const { vpcId, dataSubnetIds, zones } = network;
   return {
     name: clusterName,
     providers: { kubernetes: provider, aws: awsProvider },
@@ -64,6 +64,7 @@ export function eksCluster(model: AwsModel, transformations: pulumi.ResourceTran
       cidrBlock,
       vpcId,
       dataSubnetIds,
+      zones,
       clusterName,
       dedicatedNodes: cluster.dedicatedNodes,
       logs,

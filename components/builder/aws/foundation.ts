@@ -35,6 +35,8 @@ export interface RegionNetwork {
   vpcId: pulumi.Output<string>;
   privateSubnetIds: pulumi.Output<string>[];
   dataSubnetIds: pulumi.Output<string>[];
+  /** Zones of the nodes. Undefined in a VPC that the stack doesn't create. */
+  zones?: pulumi.Output<string>[];
 }
 
 /** Keys, which must exist before the network and the cluster. Undefined if no class of data has one. */

@@ -4,7 +4,7 @@ import { textDigest } from "../../service/configuration-digest";
 import { gracePeriodSeconds, terminationDrainSeconds, undisturbed } from "../../service/pod";
 import { Size } from "../../service/size";
 import { derived, type FieldInputs, text } from "../../shared/inputs";
-import type { BackupArgs } from "../backups";
+import { type BackupArgs, needsPathStyle } from "../backups";
 import { movingSteps, partitionings, type Partitions, shardRanges } from "../shards";
 import { transactionSeconds } from "../transactions";
 import { accessFiles, accessFolder, type DatabaseAccessRules } from "./access";
@@ -12,7 +12,6 @@ import { memoryOptions, storeResources, vitessSize } from "./sizes";
 import { cellName, type Durability, replicasPerShard, spreadOverZones } from "./topology";
 import type { SecretSource, TabletPool, VitessCell, VitessClusterArgs, VitessKeyspace } from "./vitess-cluster";
 import { revisionTag } from "./programs/names";
-import { unusualPort } from "../backups";
 
 /** A keyspace, with the name that it has in Vitess. */
 export interface VitessKeyspacePlan extends Partitions {
@@ -25,6 +24,8 @@ export interface ClusterSpecArgs {
   /** Labels of etcd's pods. */
   etcdLabels: Record<string, string>;
   etcdAcrossZones: boolean;
+  /** Undefined: that of the operator's own Service. */
+  etcdAddress?: string;
   zones: string[];
   keyspaces: VitessKeyspacePlan[];
   durability: Durability;
@@ -71,8 +72,7 @@ export function vitessClusterSpec(args: ClusterSpecArgs): FieldInputs<VitessClus
             keyPrefix: backups.folder,
             region: backups.region,
             endpoint: backups.endpoint,
-            // A self-hosted store, such as MinIO, has no DNS name for each bucket.
-            forcePathStyle: unusualPort(backups) === undefined ? undefined : true,
+            forcePathStyle: needsPathStyle(backups) ? true : undefined,
             authSecret: backups.credentials,
           },
         },
@@ -103,6 +103,7 @@ export function vitessClusterSpec(args: ClusterSpecArgs): FieldInputs<VitessClus
       subcontroller: { serviceAccountName: args.backupStorageAccount },
     },
     globalLockserver: {
+      cellInfoAddress: args.etcdAddress,
       etcd: {
         createPDB: true,
         resources: storeResources({ cpu: "200m", memory: "512Mi" }),
@@ -142,12 +143,18 @@ function etcdAffinity({ etcdLabels, etcdAcrossZones }: ClusterSpecArgs): types.i
 }
 
 /** Digest of the settings that an update waits for. */
-export const tabletRevision = ({
+export function tabletRevision({
   image,
   size,
+  etcdAcrossZones,
   backups: { bucket, folder, endpoint },
-}: Pick<ClusterSpecArgs, "image" | "backups"> & { size: pulumi.Input<Size> }): pulumi.Input<string> =>
-  derived([image, size, bucket, folder, endpoint], (known) => textDigest(JSON.stringify(known)));
+}: Pick<ClusterSpecArgs, "image" | "backups" | "etcdAcrossZones"> & {
+  size: pulumi.Input<Size>;
+}): pulumi.Input<string> {
+  // With it the tablets get another address of etcd.
+  const ofEtcd = etcdAcrossZones ? ["nearest etcd"] : [];
+  return derived([image, size, bucket, folder, endpoint, ...ofEtcd], (known) => textDigest(JSON.stringify(known)));
+}
 
 /** Tablets of all shards of one database. */
 export const tabletsOf = (keyspace: Omit<Partitions, "name">, batchReplicas: number): number =>

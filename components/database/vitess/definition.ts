@@ -11,7 +11,7 @@ import { vitessBudget } from "./sizes";
 import { type Durability, durabilityProblems, etcdMembers } from "./topology";
 import { derived } from "../../shared/inputs";
 
-export const vitessDefinition: EngineDefinition<{ vitess?: VitessSettings }> = {
+export const vitessDefinition: EngineDefinition<{ vitess?: VitessSettings; takesZonesOfVpc?: boolean }> = {
   facts: ({ size }) => ({
     dialect: Dialect.MySql,
     connectionBudget: vitessBudget(size),
@@ -23,11 +23,11 @@ export const vitessDefinition: EngineDefinition<{ vitess?: VitessSettings }> = {
     needsShardingColumns: true,
     tenantJobObstacle: "can't be done by a Job on vitess",
   }),
-  problems: ({ vitess }) => {
+  problems: ({ vitess, takesZonesOfVpc = false }) => {
     if (vitess === undefined) return [missingFor("vitess", "vitess")];
     const { zones, durability, etcdAcrossZones, backups } = applyDefaults(vitessDefaults, vitess);
     return [
-      ...ifKnown(zones, (known) => zoneProblems(known, durability, etcdAcrossZones)),
+      ...(takesZonesOfVpc ? [] : ifKnown(zones, (known) => zoneProblems(known, durability, etcdAcrossZones))),
       ...boundsProblems("vitess.", vitess, vitessBounds),
       ...backupProblems("vitess.backups", backups),
     ];

@@ -26,6 +26,10 @@ import {
   gatewayHost,
   gatewayPolicySpec,
   monitorSpec,
+  nearestEtcdAddress,
+  nearestEtcdHost,
+  nearestEtcdService,
+  nearestEtcdSpec,
   operatorPolicySpec,
   serviceSpecs,
 } from "./objects";
@@ -143,6 +147,7 @@ export class VitessEngine implements DatabaseEngineAccess {
       { metadata: { name: `${name}-operator`, namespace }, spec: operatorPolicySpec(name, args.operatorNamespace) },
       { ...options, ...disposable },
     );
+    const nearestEtcd = args.etcdAcrossZones ? [this.createNearestEtcd()] : [];
     const backupStorageAccount = this.createBackupStorageAccount();
     const keyspaces = this.keyspacePlans();
     const waitFor = JSON.stringify([
@@ -166,6 +171,7 @@ export class VitessEngine implements DatabaseEngineAccess {
             ...known,
             keyspaces,
             etcdLabels: componentLabels(name, "etcd"),
+            etcdAddress: known.etcdAcrossZones ? nearestEtcdAddress(known.namespace) : undefined,
             usersSecret: users.secret,
             backupStorageAccount,
             initScriptSecret: { name: initScript.metadata.name, key: "init_db.sql" },
@@ -177,7 +183,7 @@ export class VitessEngine implements DatabaseEngineAccess {
       {
         ...options,
         ...dataOptions(args),
-        dependsOn: [certificate, networkPolicy, ...dependsOn],
+        dependsOn: [certificate, networkPolicy, ...nearestEtcd, ...dependsOn],
         customTimeouts: { create: "30m", update: "60m" },
       },
     );
@@ -240,14 +246,7 @@ export class VitessEngine implements DatabaseEngineAccess {
   private createEntrances(): void {
     const { name, args, options } = this;
     const { namespace } = args;
-    for (const { service, spec } of serviceSpecs(name)) {
-      new kubernetes.core.v1.Service(
-        `${name}-${service}`,
-        // The operator starts the pods later, so Pulumi must not wait for them here.
-        { metadata: { name: service, namespace, annotations: { "pulumi.com/skipAwait": "true" } }, spec },
-        options,
-      );
-    }
+    for (const { service, spec } of serviceSpecs(name)) this.createService(service, spec);
     for (const { suffix, spec } of disruptionBudgets(name, args)) {
       new kubernetes.policy.v1.PodDisruptionBudget(
         `${name}-${suffix}`,
@@ -278,6 +277,22 @@ export class VitessEngine implements DatabaseEngineAccess {
       },
       { ...options, ...disposable },
     );
+  }
+
+  private createNearestEtcd(): kubernetes.core.v1.Service {
+    const { name, options } = this;
+    const { namespace } = this.args;
+    // Each Service with a cluster IP has a limit. It holds only for a client with a sidecar, and Vitess' pods have none.
+    const boundary = { namespace, host: derived(namespace, nearestEtcdHost), connectionsPerProxy: 100 };
+    new TcpBoundary(`${name}-nearest-etcd`, boundary, options);
+    return this.createService(nearestEtcdService, nearestEtcdSpec(name));
+  }
+
+  private createService(service: string, spec: kubernetes.types.input.core.v1.ServiceSpec): kubernetes.core.v1.Service {
+    // The operator starts the pods later, so Pulumi must not wait for them here.
+    const annotations = { "pulumi.com/skipAwait": "true" };
+    const metadata = { name: service, namespace: this.args.namespace, annotations };
+    return new kubernetes.core.v1.Service(`${this.name}-${service}`, { metadata, spec }, this.options);
   }
 
   private createWatch(options: pulumi.CustomResourceOptions): void {

@@ -21,11 +21,14 @@ export const componentLabels = (cluster: string, component: Component): Record<s
 
 const gatewayService = "database";
 const topologyService = "database-topology";
+export const nearestEtcdService = "database-nearest-etcd";
 
 const host = (service: string, namespace: string) => `${service}.${namespace}.svc.cluster.local`;
 export const gatewayHost = (namespace: string): string => host(gatewayService, namespace);
 export const controlAddress = (namespace: string): string => `${host(controlService, namespace)}:${controlPort}`;
 export const topologyAddress = (namespace: string): string => `${host(topologyService, namespace)}:2379`;
+export const nearestEtcdHost = (namespace: string): string => host(nearestEtcdService, namespace);
+export const nearestEtcdAddress = (namespace: string): string => `${nearestEtcdHost(namespace)}:2379`;
 /** The operator's prefix of a cluster's keys in etcd. */
 export const topologyRoot = (cluster: string): string => `/vitess/${cluster}/global`;
 
@@ -43,6 +46,16 @@ export function serviceSpecs(cluster: string): { service: string; spec: types.in
     { service: topologyService, spec: { ...toPort("etcd", "tcp-client", 2379), clusterIP: "None" } },
   ];
 }
+
+/**
+ * Leads each process to the member of etcd in its own zone. Vitess' connections to etcd have no keepalive. One that leads to a
+ * silent zone hangs for about 15 minutes, and the failover waits for it.
+ */
+export const nearestEtcdSpec = (cluster: string): types.input.core.v1.ServiceSpec => ({
+  selector: componentLabels(cluster, "etcd"),
+  ports: [{ name: "tcp-client", port: 2379, targetPort: 2379, appProtocol: "tcp" }],
+  trafficDistribution: "PreferClose",
+});
 
 /** The operator makes one only for etcd. Tablets are pods without a workload, whose budget must be a number, not a percentage. */
 export function disruptionBudgets(

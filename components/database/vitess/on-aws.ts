@@ -1,14 +1,15 @@
 import * as kubernetes from "@pulumi/kubernetes";
-import type * as pulumi from "@pulumi/pulumi";
+import * as pulumi from "@pulumi/pulumi";
 import { autoModeVolumes } from "../../foundation/auto-mode-defaults";
 import { PodRole } from "../../foundation/pod-role";
 import type { RegionCloud } from "../../foundation/region-cloud";
-import { text } from "../../shared/inputs";
+import { derived, text } from "../../shared/inputs";
+import { unknownIfMissing } from "../../shared/missing-values";
 import type { BackupArgs } from "../backups";
 import { backupStorageName } from "./objects";
 import type { VitessSettings } from "./settings";
 
-/** Creates what Vitess' backups need on EKS. Returns the settings with that. */
+/** Creates what Vitess' backups need on EKS. Returns the settings with that, and with the zones. */
 export function buildVitessOnAws(
   name: string,
   vitess: VitessSettings,
@@ -18,13 +19,40 @@ export function buildVitessOnAws(
   const { backups } = vitess;
   allowBackups(name, backups, namespace.name, cloud);
   const storageClassName = backups.storageClassName ?? createBackupVolumes(name, namespace.component);
-  return { ...vitess, backups: { ...backups, storageClassName } };
+  return { ...vitess, zones: zonesOf(name, vitess, cloud), backups: { ...backups, storageClassName } };
+}
+
+/** The zones of the nodes, unless some are given. Given ones stay, because a deployed database has its volumes there. */
+function zonesOf(database: string, { zones }: VitessSettings, cloud: RegionCloud): VitessSettings["zones"] {
+  const ofNodes = cloud.zones?.map(unknownIfMissing);
+  if (ofNodes !== undefined && Array.isArray(zones) && zones.length === 0) return ofNodes;
+  void derived([zones, ofNodes], ([given, known]) => warnOfZonesWithoutNodes(database, given, known, cloud.region));
+  return zones;
+}
+
+/** No refusal, because a plan can only guess which zones an account has. */
+function warnOfZonesWithoutNodes(
+  database: string,
+  zones: string[],
+  ofNodes: string[] | undefined,
+  region: string,
+): void {
+  const hasNodes = (zone: string): boolean => ofNodes?.includes(zone) ?? zone.startsWith(region);
+  const empty = zones.filter((zone) => !hasNodes(zone));
+  if (empty.length === 0) return;
+  const fix =
+    ofNodes === undefined
+      ? `Name the zones of the private subnets in ${region}`
+      : `Leave the zones out, and Vitess takes those of the stack's VPC: ${ofNodes.join(", ")}`;
+  const reason = `the cluster has no nodes in ${empty.join(", ")}, so pods there would stay pending`;
+  void pulumi.log.warn(`Database "${database}": vitess.zones: ${reason}. ${fix}`);
 }
 
 /** StorageClass for the volumes on which Vitess makes backups. It deletes released volumes, which the default one keeps. */
 function createBackupVolumes(database: string, parent: pulumi.ComponentResource): pulumi.Output<string> {
   const name = `${database}-backups`;
-  const args = { metadata: { name }, ...autoModeVolumes(), reclaimPolicy: "Delete" };
+  const annotations = { "omega-policies/deletable": "a backup needs its volume only until it is uploaded" };
+  const args = { metadata: { name, annotations }, ...autoModeVolumes(), reclaimPolicy: "Delete" };
   return new kubernetes.storage.v1.StorageClass(name, args, { parent }).metadata.name;
 }
 

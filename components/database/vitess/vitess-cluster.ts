@@ -103,6 +103,8 @@ export interface VitessClusterArgs {
       subcontroller?: { serviceAccountName: pulumi.Input<string> };
     };
     globalLockserver: {
+      /** Where the operator and all of Vitess' processes reach etcd. Default: the operator's own Service. */
+      cellInfoAddress?: string;
       etcd: {
         createPDB: boolean;
         resources: Resources;

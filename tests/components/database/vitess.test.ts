@@ -55,6 +55,28 @@ test("etcd's members prefer zones of their own, and need them only on request", 
   });
 });
 
+test("with a member of etcd in each zone, all processes use the nearest one, and an update waits for their restart", async () => {
+  const before = await planned(small);
+  const { spec, props, pools } = await planned(withSettings({ etcdAcrossZones: true }));
+  expect(before.spec.globalLockserver.cellInfoAddress).toBeUndefined();
+  expect(spec.globalLockserver.cellInfoAddress).toBe("database-nearest-etcd.database.svc.cluster.local:2379");
+  expect(props["Service/database-database-nearest-etcd"]).toMatchObject({
+    metadata: { name: "database-nearest-etcd" },
+    spec: { trafficDistribution: "PreferClose", selector: { "planetscale.com/component": "etcd" } },
+  });
+  expect(pools[0]?.vttablet.extraFlags["init-tags"]).not.toBe(before.pools[0]?.vttablet.extraFlags["init-tags"]);
+});
+
+test.each([
+  [undefined, false],
+  ["http://s3.bucket.svc.cluster.local:8333", true],
+])("with the endpoint %s, the drill addresses the bucket as the tablets do", async (endpoint, isByPath) => {
+  const { spec, props } = await planned(withBackups({ endpoint }));
+  const drill = JSON.stringify(props["CronJob/database-restore-drill-catalog"]);
+  expect(spec.backup.locations[0]?.s3.forcePathStyle === true).toBe(isByPath);
+  expect(drill.includes("--s3-backup-force-path-style=true")).toBe(isByPath);
+});
+
 test.each([
   ["vitess.etcdAcrossZones", withSettings({ etcdAcrossZones: true, zones: ["a", "b"] })],
   ["vitess.backups.folder", withBackups({ folder: "a b" })],

@@ -143,6 +143,7 @@ spec:
                 globalLockserver:
                   type: object
                   properties:
+                    cellInfoAddress: { type: string }
                     etcd:
                       type: object
                       properties:
