@@ -11,6 +11,7 @@ config:
     engine: vitess
     # For its 4,000 connections. More shards don't raise that limit, because all transactions may be on one shard.
     size: large
+    gibibytes: 200
     eventTables: true
     keyspaces: [{ name: shop, shards: 2 }, { name: payments }]
     vitess:
@@ -32,6 +33,8 @@ config:
     guardDuty: true
     alarmEmail: on-call@sharded.example
     trail: { region: us-east }
+  omega:cost:
+    { owner: platform, costCenter: shop, monthlyBudgetUsd: 25000, notificationEmail: platform@sharded.example }
   omega:edge:
     zone: { name: sharded.example, id: "00000000000000000000000000000000" }
     plan: business

@@ -7,11 +7,13 @@ import { projectRoot } from "../../cli/shared/paths";
 import { platform } from "../../stacks";
 import { quietly } from "./planned";
 
+export const shardedFolder = join(projectRoot, "examples/sharded");
+
 /** Plans a stack of examples/sharded beside the files that it inherits, with all values known. */
 export async function shardedPlan(stack: string): Promise<Plan> {
   const folder = mkdtempSync(join(tmpdir(), "omega-sharded-"));
   try {
-    cpSync(join(projectRoot, "examples/sharded"), folder, { recursive: true });
+    cpSync(shardedFolder, folder, { recursive: true });
     for (const file of ["Pulumi.shop.yaml", "Pulumi.prod.yaml"]) cpSync(join(projectRoot, file), join(folder, file));
     symlinkSync(join(projectRoot, "examples"), join(folder, "examples"));
     return await quietly(() => planProgram(() => platform(folder), stack, readStackFile(folder, stack), false));

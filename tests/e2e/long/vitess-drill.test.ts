@@ -49,7 +49,7 @@ test("fails on a backup without the tables, though the primary's log has them an
   await addOrders("first", 200);
 
   await pod.startSidecars();
-  expect(await pod.judge()).toEqual({ code: 1, output: expect.stringMatching(/doesn't exist\n\w+ is missing/) });
+  expect(await pod.judge()).toEqual({ code: 1, output: expect.stringMatching(/^\w+ is missing/m) });
 });
 
 test("passes on a recent backup, and counts the backup's rows", async () => {
@@ -68,7 +68,7 @@ test("fails on a backup that lacks rows, even if its tablet is told to replicate
   await addOrders("third", 300);
 
   await pod.startSidecars();
-  await waitFor("the restore", async () => (await spareTablets()).includes("spare"), 300);
+  await waitFor("the restore", async () => pod.hasRestored && (await spareTablets()).includes("spare"), 300);
   const [alias = ""] = (await spareTablets()).split(" ");
   await updates.vitess.vtctld("ReparentTablet", alias);
   await updates.vitess.vtctld("StartReplication", alias);

@@ -102,7 +102,9 @@ interface JobSpec {
 }
 
 function containersIn(resources: PlannedResource[], name: string): Container[] {
-  const spec = resources.find((each) => each.name === name)?.props.spec as JobSpec | undefined;
+  const spec = resources.find((each) => each.name === name && each.type.endsWith("Job"))?.props.spec as
+    | JobSpec
+    | undefined;
   if (spec === undefined) throw new Error(`the plan lacks ${name}`);
   const pod = (spec.jobTemplate?.spec ?? spec).template.spec;
   return [...pod.initContainers, ...pod.containers];
