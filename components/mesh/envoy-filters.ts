@@ -55,6 +55,11 @@ export const leastRequestPatches: EnvoyPatch[] = callers.map((context) => ({
 /** In a sidecar's own answer when it can't connect to its service, or its queue is full. */
 const unreachedHeader = "x-omega-unreached";
 
+const marked = (responseFlag: string): pulumi.Inputs => ({
+  filter: { response_flag_filter: { flags: [responseFlag] } },
+  headers_to_add: [{ header: { key: unreachedHeader, value: "true" } }],
+});
+
 /**
  * A sidecar answers 503 if its service's process has ended or is full. It marks these answers, so that the caller's proxy repeats
  * writes too. That proxy removes the mark, because a service that passed it on would be called twice.
@@ -63,10 +68,9 @@ export const unreachedPatches: EnvoyPatch[] = [
   connectionManagerPatch("SIDECAR_INBOUND", {
     local_reply_config: {
       mappers: [
-        {
-          filter: { response_flag_filter: { flags: ["UF", "UO"] } },
-          headers_to_add: [{ header: { key: unreachedHeader, value: "true" } }],
-        },
+        marked("UF"),
+        // To retry after an answer with a body, Envoy closes its HTTP/1.1 connection. Each refusal would cost a TLS handshake.
+        { ...marked("UO"), body: { inline_string: "" } },
       ],
     },
   }),

@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { DestinationRuleArgs } from "../../../components/mesh/istio";
 import { plannedObjects } from "../../e2e/capacity/plan";
-import { Site } from "../../e2e/capacity/site";
+import { Site, webCluster } from "../../e2e/capacity/site";
 import type { MeshObject } from "../../harness/mesh/mesh";
 import { type Load, type Result, send } from "./load";
 
@@ -22,20 +21,10 @@ function withoutLimits(objects: MeshObject[]): MeshObject[] {
     );
 }
 
-/** The other way to keep half of the replicas. */
-function withCappedEjections(objects: MeshObject[]): MeshObject[] {
-  for (const { spec } of objects.filter(({ kind }) => kind === "DestinationRule")) {
-    const { outlierDetection = {} } = (spec as DestinationRuleArgs["spec"]).trafficPolicy;
-    Object.assign(outlierDetection, { maxEjectionPercent: 50, minHealthPercent: undefined });
-  }
-  return objects;
-}
-
 const contenders: Record<string, () => MeshObject[]> = {
   platform: () => plannedObjects(),
   istio: () => withoutLimits(plannedObjects()),
   "0.5.0": () => plannedObjects("98244575"),
-  capped: () => withCappedEjections(plannedObjects()),
 };
 
 type Figures = Record<string, string | number>;
@@ -65,12 +54,19 @@ function cpuMilliseconds({ gateways, replicas }: Site): number {
   return 10 * ticks.reduce((sum, each) => sum + Number(each), 0);
 }
 
-/** Two replicas with 80 places each can give 160 answers of one second in a second. */
-const capacity = 160;
+async function openedConnections({ gateways }: Site): Promise<number> {
+  const counts = await Promise.all(gateways.map(({ proxy }) => proxy.stat(`${webCluster}.upstream_cx_total`)));
+  return counts.reduce((sum, each) => sum + each, 0);
+}
+
+/** Answers are this slow so that two cores can carry all proxies. */
+const answerMilliseconds = 4000;
+/** Answers a second of two replicas with 80 places each. */
+const capacity = (2 * 80 * 1000) / answerMilliseconds;
 
 async function belowLimit(site: Site): Promise<Figures> {
-  const load = { perSecond: 0.9 * capacity, seconds: 20, milliseconds: 1000 };
-  await send(site, { ...load, seconds: 3 });
+  const load = { perSecond: 0.9 * capacity, seconds: 16, milliseconds: answerMilliseconds };
+  await send(site, { ...load, seconds: 5 });
   const before = cpuMilliseconds(site);
   const results = await send(site, load);
   const used = cpuMilliseconds(site) - before;
@@ -82,9 +78,10 @@ async function belowLimit(site: Site): Promise<Figures> {
 
 /** The burst outlasts an ejection. */
 async function overload(site: Site): Promise<Figures> {
-  const burst = { perSecond: 2.5 * capacity, seconds: 46, milliseconds: 1000 };
-  const steady = { ...burst, perSecond: 0.5 * capacity, seconds: burst.seconds + 10 };
+  const burst = { perSecond: 2.75 * capacity, seconds: 46, milliseconds: answerMilliseconds };
+  const steady = { ...burst, perSecond: 0.25 * capacity, seconds: burst.seconds + 10 };
   const beside = { ...steady, perSecond: 10, milliseconds: 100, path: "/neighbour" };
+  const openedBefore = await openedConnections(site);
   const [ofBurst, ofSteady, ofNeighbour] = await Promise.all([
     send(site, burst),
     send(site, steady),
@@ -101,13 +98,15 @@ async function overload(site: Site): Promise<Figures> {
     "overload: answers a second": answersPerSecond(all, burst),
     "overload: ms to a refusal, p50 and p99": `${percentile(refused, 0.5)}, ${percentile(refused, 0.99)}`,
     "overload: s until normal, of 10": ((lastDisturbed - end) / 1000).toFixed(1),
+    "overload: new connections": (await openedConnections(site)) - openedBefore,
     "overload: neighbour answered": share(ofNeighbour),
   };
 }
 
+/** The load is a tenth above what the replicas have places for. */
 async function growth(site: Site): Promise<Figures> {
-  const load = { perSecond: 480, seconds: 16, milliseconds: 2000 };
-  const withTwo = await send(site, load);
+  const load = { perSecond: 5.5 * capacity, seconds: 18, milliseconds: answerMilliseconds };
+  const withTwo = await send(site, { ...load, perSecond: load.perSecond / 5 });
   await site.scale("web", 10);
   // New replicas warm up.
   await sleep(30_000);

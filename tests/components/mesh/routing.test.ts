@@ -1,12 +1,6 @@
 import fc from "fast-check";
 import { Bulkhead, Protocol } from "../../../components";
-import {
-  bulkheadSubsets,
-  type Caller,
-  httpRoutes,
-  reachingBulkheads,
-  serviceRoutes,
-} from "../../../components/mesh/routing";
+import { bulkheadSubsets, type Caller, httpRoutes, serviceRoutes } from "../../../components/mesh/routing";
 
 const host = "catalog.shop.svc.cluster.local";
 const caller: fc.Arbitrary<Caller> = fc.record({

@@ -12,7 +12,7 @@ new ApiGateway("gateway", {
   acme: { email: "admin@books.example" },
   routes: [
     { path: "/", service: web, isPublic: true },
-    { name: "slow", path: "/slow", service: web, isPublic: true, timeoutMilliseconds: 30_000 },
+    { path: "/slow", service: web, isPublic: true, timeoutMilliseconds: 30_000 },
     { path: "/neighbour", service: neighbour, isPublic: true },
   ],
 });

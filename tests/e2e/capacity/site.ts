@@ -8,6 +8,8 @@ import { GatewayFixture, type GatewayReplica } from "../data-plane/gateway-fixtu
 /** As in program.ts. */
 export const host = "www.books.example";
 const namespace = "books";
+/** Prefix of a gateway's statistics about the service `web`. */
+export const webCluster = `cluster.outbound|${servicePort}||web.${namespace}.svc.cluster.local;`;
 
 export interface Replica {
   address: string;

@@ -8,7 +8,7 @@ import type { Upstream } from "../../harness/mesh/upstream";
 import type { GatewayReplica } from "../data-plane/gateway-fixture";
 import { TestEdge } from "../edge/fixture";
 import { plannedObjects } from "./plan";
-import { asAsked, host, Site } from "./site";
+import { asAsked, host, Site, webCluster } from "./site";
 
 // Ordinary visitors of the README's program, with two replicas. RELEASE=<commit> runs that release's gateway and mesh instead.
 
@@ -43,8 +43,7 @@ afterAll(async () => {
   await edge.stop();
 });
 
-const stat = (name: string): Promise<number> =>
-  gateway.proxy.stat(`cluster.outbound|8080||web.books.svc.cluster.local;.${name}`);
+const stat = (name: string): Promise<number> => gateway.proxy.stat(`${webCluster}.${name}`);
 const ejected = (): Promise<number> => stat("outlier_detection.ejections_active");
 
 // Envoy forgets the ejection of an endpoint that was removed.
@@ -120,6 +119,11 @@ test("full replicas refuse the rest, and both serve right after the overload", a
   const refused = await burst("gateway", 20, write);
   expect(refused.map(({ status }) => status)).toEqual(Array(20).fill(503));
   expect(applications.map(({ inFlight }) => inFlight)).toEqual([80, 80]);
+
+  // A refused read keeps its connection, so each replica needs at most one more.
+  const opened = await stat("upstream_cx_total");
+  for (let times = 0; times < 20; times++) expect(await ask("gateway")).toMatchObject({ status: 503 });
+  expect(await stat("upstream_cx_total")).toBeLessThanOrEqual(opened + 2);
 
   for (const application of applications) application.release();
   expect(served([...(await running), ...(await waiting)])).toBe(320);

@@ -200,7 +200,9 @@ function proxyConfigurationOf(objects: MeshObject[]): unknown {
   return JSON.parse(deployment?.spec.template.metadata.annotations["proxy.istio.io/config"] ?? "{}");
 }
 
+/** Of the certificate that the gateway shows. */
 function secretNameOf(objects: MeshObject[]): string {
-  const certificate = objects.find(({ kind }) => kind === "Certificate");
-  return (certificate?.spec as { secretName: string }).secretName;
+  const gateway = objects.find(({ kind }) => kind === "Gateway");
+  const { listeners } = gateway?.spec as { listeners: { tls?: { certificateRefs: { name: string }[] } }[] };
+  return listeners.flatMap(({ tls }) => tls?.certificateRefs ?? [])[0]?.name ?? "";
 }
