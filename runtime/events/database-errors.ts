@@ -26,8 +26,13 @@ function reasonOf(error: unknown): string {
   return typeof sqlMessage === "string" ? (sqlMessage.split(/['"`]/)[0] ?? "") : "";
 }
 
-/** What RDS Proxy answers in a reading region: https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/rds-proxy-gdb.html */
-const proxyWithoutWriter = /^(the )?target group doesn't have any associated read.write instances/i;
+/**
+ * RDS Proxy has no server for an endpoint. In a reading region that is "The target group doesn't have any associated read/write
+ * instances": https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/rds-proxy-gdb.html
+ * The match is loose, because real proxies spell it otherwise than the manual. Text after a quote may be a statement's data.
+ */
+const proxyWithoutWriter = /^[^'"`]{0,40}target group.{1,60}read.?write/i;
+const proxyWithoutReader = /^[^'"`]{0,40}target group.{1,60}read.?only/i;
 
 /** A server that accepts no writes, or a proxy that has none. */
 export function isReadOnly(error: unknown): boolean {
@@ -86,7 +91,8 @@ const unavailableShard = new RegExp([...refusedByTablet, ...lostTablet, ...chang
 
 /** The server can't do the work now, whichever event it is for. */
 export function isUnavailable(error: unknown, depth = 0): boolean {
-  const { code, cause } = fieldsOf(error);
+  const { code, cause, message } = fieldsOf(error);
+  if (typeof message === "string" && proxyWithoutReader.test(message)) return true;
   if (isReadOnly(error) || isConflict(error) || unavailableCodes.includes(code)) return true;
   if (error instanceof SilenceError || unavailableShard.test(reasonOf(error))) return true;
   return cause !== undefined && depth < 5 && isUnavailable(cause, depth + 1);

@@ -34,6 +34,7 @@ export class ServiceDatabase {
   private readonly database: Database<SqlPool>;
   private readonly replica: Database<SqlPool>;
   private readonly classes: ReadonlyMap<string, IPolicy>;
+  private hasReaderAnswered = false;
 
   constructor(
     private readonly settings: DatabaseSettings,
@@ -147,26 +148,46 @@ export class ServiceDatabase {
     });
   }
 
+  /**
+   * Like `isWriter`, but also false if only the host for writes fails. A reading region must start whatever that host does.
+   *
+   * @throws if the host for reads fails too
+   */
+  async canWrite(): Promise<boolean> {
+    try {
+      return await this.isWriter();
+    } catch (error) {
+      if (this.readers === this.writers) throw error;
+      await this.checkReader();
+      return false;
+    }
+  }
+
   /** @throws if a database can't be reached, or the one for writes only reads although it should write */
   async check(): Promise<void> {
+    if (this.readers !== this.writers) await this.checkReader();
     if (this.failover !== undefined) {
       // In a reading region the host for writes has no server.
       await this.isWriter();
-      if (this.readers === this.writers) return;
     } else if (!(await this.acceptsWrites())) {
       throw new Error(`${this.settings.DATABASE_WRITER_HOST} accepts no writes`);
     }
-    await this.replica.connected((connection) => send(connection, "SELECT 1"));
   }
 
-  /** New connections read the files and the password again. */
+  /** New connections read the files and the password again. A reader that has passed its check keeps its connections. */
   reconnect(): void {
     this.writers.renew();
-    this.readers.renew();
+    if (!this.hasReaderAnswered) this.readers.renew();
   }
 
   async stop(): Promise<void> {
     await Promise.all([this.writers.stop(), this.readers.stop()]);
+  }
+
+  private async checkReader(): Promise<void> {
+    this.hasReaderAnswered = false;
+    await this.replica.connected((connection) => send(connection, "SELECT 1"));
+    this.hasReaderAnswered = true;
   }
 
   private async acceptsWrites(): Promise<boolean> {

@@ -167,15 +167,15 @@ export class Service {
 
   /**
    * Whether this region takes writes now. Ask before you write at the start or by a timer, because the service also runs in regions
-   * that only read.
+   * that only read. The answer is also false while the writer is down, so ask again later.
    *
-   * @throws if the database can't be reached
+   * @throws if neither the writer nor the reader can be reached
    *
    * @example
    * if (await service.isWriter()) await service.within({}, () => service.entities.create("product", { name: "Cup" }));
    */
   async isWriter(): Promise<boolean> {
-    return (await this.database?.isWriter()) ?? true;
+    return (await this.database?.canWrite()) ?? true;
   }
 
   /**

@@ -14,11 +14,14 @@ export interface WriterWorkOptions {
 }
 
 const checkMilliseconds = 3_000;
+/** After so many failed checks in a row the writer may have moved. A short outage ends no work. */
+const mostFailedChecks = 10;
 
 /** Work that runs only while this region has the database's writer. It follows a failover without a restart. */
 export class WriterWork {
   private state: "idle" | "beginning" | "running" = "idle";
   private failure: string | undefined;
+  private failedChecks = 0;
   private following: Promise<void> | undefined;
   private readonly stopping = new AbortController();
 
@@ -66,11 +69,14 @@ export class WriterWork {
 
   private async follow(): Promise<void> {
     const { log } = this.options;
-    // A database that is down changes nothing here. Its own health check reports it.
+    // The database's own health check reports the error.
     const isWriter = await this.options.isWriter().catch(() => undefined);
-    if (isWriter === undefined || this.stopping.signal.aborted) return;
-    if (!isWriter) {
-      if (this.state !== "idle") log({ level: "info", message: "this region is no longer the writer" });
+    if (this.stopping.signal.aborted) return;
+    this.failedChecks = isWriter === undefined ? this.failedChecks + 1 : 0;
+    if (isWriter === undefined && this.failedChecks < mostFailedChecks) return;
+    if (isWriter !== true) {
+      const message = isWriter === false ? "this region is no longer the writer" : "events wait for a writer";
+      if (this.state !== "idle") log({ level: "info", message });
       return this.end();
     }
     if (this.state === "running") return this.options.maintain();

@@ -29,11 +29,15 @@ function unlessExisting(error: unknown): void {
   if (!(error instanceof ServiceError && error.status === 409)) throw error;
 }
 
-/** Regions that only read get the products by replication. */
+/** Regions that only read get the products by replication. A writer may also be down for a moment, so they ask again. */
 async function addAllProducts(): Promise<void> {
-  if (!(await service.isWriter())) return;
+  if (!(await service.isWriter())) return addLater();
   const hasTenants = process.env.DATABASE_TENANT_ISOLATION !== undefined;
   await Promise.all((hasTenants ? service.tenants : [undefined]).map(addProducts));
+}
+
+function addLater(): void {
+  setTimeout(() => void addAllProducts().catch(addLater), 30_000).unref();
 }
 
 // The service listens only afterwards: caches on the way to the browser would keep an empty list.

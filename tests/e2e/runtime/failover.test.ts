@@ -163,6 +163,23 @@ describe("where one region at a time takes writes", () => {
     expect(await portOfRead(serviceOn(writer, { DATABASE_READER_PORT: replica.port }), "strong")).toBe(replica.port);
   });
 
+  test("while only the host for writes fails, a region can't write, and keeps its connections for reads", async () => {
+    const closing = createServer((client) => client.destroy());
+    relays.push(closing);
+    await new Promise<void>((resolve) => closing.listen(0, "127.0.0.1", resolve));
+    const { port } = closing.address() as AddressInfo;
+    const database = serviceOn(replica, { ...inEurope, DATABASE_WRITER_PORT: port });
+    const session = () => withScope(scopeOf(), () => database.read("SELECT pg_backend_pid()", []));
+    const before = await session();
+    expect(await database.canWrite()).toBe(false);
+    expect(await failureOf(write(database))).toMatchObject({ status: 503 });
+    await expect(database.check()).rejects.toThrow();
+    database.reconnect();
+    expect(await session()).toEqual(before);
+    const withoutReader = serviceOn(replica, { ...inEurope, DATABASE_WRITER_PORT: port, DATABASE_READER_NAME: "none" });
+    await expect(withoutReader.canWrite()).rejects.toThrow("does not exist");
+  });
+
   test("a reading region is healthy and answers writes with 503, until it is promoted", async () => {
     const database = serviceOn(writer, { ...inEurope, DATABASE_READER_PORT: replica.port });
     await writer.refuseWrites(true);

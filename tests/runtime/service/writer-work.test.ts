@@ -33,12 +33,25 @@ test("work begins when the region becomes the writer, ends when it no longer is,
   expect(steps).toEqual(["begin", "maintain", "end", "begin", "end"]);
 });
 
-test.each([true, false])("a database that is down changes nothing, if the region was the writer: %s", async (was) => {
+test.each([true, false])("a short outage changes nothing, if the region was the writer: %s", async (was) => {
   const { work, isWriter } = workIn(was);
   await work.start();
   isWriter.mockRejectedValue(new Error("connection refused"));
   await nextCheck();
   expect(work.isRunning).toBe(was);
+  await work.stop();
+});
+
+test("work ends after ten failed checks in a row, and begins again with the writer", async () => {
+  const { work, steps, isWriter } = workIn(true);
+  await work.start();
+  for (const failures of [9, 9, 10]) {
+    isWriter.mockRejectedValue(new Error("unknown words of a proxy"));
+    await jest.advanceTimersByTimeAsync(failures * interval);
+    isWriter.mockResolvedValue(true);
+    await nextCheck();
+  }
+  expect(steps).toEqual(["begin", "maintain", "maintain", "end", "begin"]);
   await work.stop();
 });
 
