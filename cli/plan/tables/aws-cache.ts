@@ -1,4 +1,4 @@
-import { arn, creationTime, digest, missing, ownerId, regional, regionOf, tagsAll } from "./aws-facts";
+import { arn, creationTime, digest, missing, ownerId, regional, regionOf, shortName, tagsAll } from "./aws-facts";
 import { between, everyOne, matches, oneOf } from "./checks";
 import { type Described, type Facts, type ExistingResources, replaces, type ResourceType, updates } from "./table";
 
@@ -33,8 +33,9 @@ function refuseCache({ inputs }: Facts, existing: ExistingResources): string | u
     : "InvalidParameterValue: Subnets specified must be in different Availability Zones";
 }
 
-const endpointOf = (suffix: string, port: number) => (facts: Described) => [
-  { address: `${facts.id}${suffix}-${digest(facts.id, 6)}.serverless.${regionOf(facts)}.cache.amazonaws.com`, port },
+/** Writer and reader have one host. ElastiCache's manual has the example `test-12345.serverless.use1.cache.amazonaws.com:6380`. */
+const endpointOf = (port: number) => (facts: Described) => [
+  { address: `${facts.id}-${digest(facts.id, 6)}.serverless.${shortName(regionOf(facts))}.cache.amazonaws.com`, port },
 ];
 
 export const cacheTypes: Record<string, ResourceType> = {
@@ -118,11 +119,11 @@ export const cacheTypes: Record<string, ResourceType> = {
       arn: cacheArn("serverlesscache"),
       createTime: () => creationTime,
       dailySnapshotTime: () => "03:00",
-      endpoints: endpointOf("", 6379),
+      endpoints: endpointOf(6379),
       fullEngineVersion: () => "8.1",
       majorEngineVersion: () => "8",
       networkType: () => "ipv4",
-      readerEndpoints: endpointOf("", 6380),
+      readerEndpoints: endpointOf(6380),
       securityGroupIds: () => [],
       snapshotRetentionLimit: () => 0,
       status: () => "available",

@@ -15,8 +15,16 @@ export const databaseIdentifier = matches(
   "letters, digits and single dashes, at most 63",
 );
 
-export const databaseHost = (facts: Described, name: string): string =>
-  `${name}.${digest(regionOf(facts), 12)}.${regionOf(facts)}.rds.amazonaws.com`;
+/**
+ * E.g. `proxyep1.endpoint.proxy-ab0cd1efghij.us-east-1.rds.amazonaws.com`, as in the AWS CLI's example of `create-db-proxy-endpoint`.
+ *
+ * @param kind an instance has none
+ */
+export const databaseHost = (
+  facts: Described,
+  name: string,
+  kind: "" | "cluster-" | "cluster-ro-" | "proxy-" | "endpoint.proxy-" = "",
+): string => `${name}.${kind}${digest(regionOf(facts), 12)}.${regionOf(facts)}.rds.amazonaws.com`;
 
 /** What leads to a database, and what watches it. */
 export const databaseAccessTypes: Record<string, ResourceType> = {
@@ -45,7 +53,7 @@ export const databaseAccessTypes: Record<string, ResourceType> = {
     taken: (id) => `DBProxyAlreadyExistsFault: DB Proxy already exists: ${id}`,
     outputs: {
       arn: (facts) => arn("rds", facts, `db-proxy:prx-${digest(facts.id, 17)}`),
-      endpoint: (facts) => databaseHost(facts, `${facts.id}.proxy`),
+      endpoint: (facts) => databaseHost(facts, facts.id, "proxy-"),
       tagsAll,
     },
   },
@@ -89,7 +97,7 @@ export const databaseAccessTypes: Record<string, ResourceType> = {
     taken: (id) => `DBProxyEndpointAlreadyExistsFault: ${id}`,
     outputs: {
       arn: (facts) => arn("rds", facts, `db-proxy-endpoint:prx-endpoint-${digest(facts.id, 17)}`),
-      endpoint: (facts) => databaseHost(facts, `${String(facts.inputs.dbProxyEndpointName)}.endpoint.proxy`),
+      endpoint: (facts) => databaseHost(facts, String(facts.inputs.dbProxyEndpointName), "endpoint.proxy-"),
       isDefault: () => false,
       tagsAll,
     },

@@ -9,6 +9,10 @@ export const creationTime = "2025-01-01T00:00:00Z";
 export const digest = (text: unknown, length: number): string =>
   createHash("sha256").update(String(text)).digest("hex").slice(0, length);
 
+/** `eu-west-1` → `euw1`, `ap-southeast-2` → `apse2` */
+export const shortName = (region: string): string =>
+  region.replace(/-(\w)[a-z]*?(?:(?<=north|south)(\w)[a-z]*)?-(?=\d)/, "$1$2");
+
 export const regionOf = ({ inputs, settings }: Facts): string => String(inputs.region ?? settings.region);
 
 export function accountOf(settings: Properties): string {

@@ -17,6 +17,16 @@ const brokerHosts = (arnOfCluster: string, region: string, count: number): strin
   return Array.from({ length: count }, (_, index) => `b-${index + 1}.${domain}`);
 };
 
+/**
+ * Express clusters bootstrap at names that are no broker's:
+ * https://github.com/aws-samples/sample-msk-express-kafkastream/blob/205725a095a66dc0abde7a3c725add6f2cce5dac/msk-config.properties
+ */
+function bootstrapHosts(facts: Described): string[] {
+  const hosts = brokerHosts(facts.id, regionOf(facts), Math.min(3, Number(facts.inputs.numberOfBrokerNodes)));
+  const isExpress = String(valueAtPath(facts.inputs, "brokerNodeGroupInfo.instanceType")).startsWith("express.");
+  return isExpress ? hosts.map((host) => host.replace(/^b-\d+/, `boot-${digest(host, 3)}`)) : hosts;
+}
+
 // https://docs.aws.amazon.com/msk/latest/developerguide/msk-broker-types-express.html
 function refuseCluster({ inputs }: Facts, existing: ExistingResources): string | undefined {
   const subnets = listAt(inputs, "brokerNodeGroupInfo.clientSubnets");
@@ -82,7 +92,7 @@ export const mskTypes: Record<string, ResourceType> = {
     outputs: {
       arn: ({ id }) => id,
       bootstrapBrokersSaslIam: (facts) =>
-        brokerHosts(facts.id, regionOf(facts), Math.min(3, Number(facts.inputs.numberOfBrokerNodes)))
+        bootstrapHosts(facts)
           .map((host) => `${host}:9098`)
           .join(","),
       clusterUuid: ({ id }) => id.split("/").at(-1),
@@ -182,7 +192,7 @@ export function getBrokerNodes(arguments_: Properties, settings: Properties, exi
     nodeInfoLists: brokerHosts(wanted, region, count).map((host, index) => ({
       attachedEniId: `eni-${digest(host, 17)}`,
       brokerId: index + 1,
-      clientSubnet: `subnet-${digest(host, 17)}`,
+      clientSubnet: `subnet-${digest(`${wanted} ${index % 3}`, 17)}`,
       clientVpcIpAddress: `10.0.0.${index + 10}`,
       endpoints: [host],
       nodeArn: `${wanted.replace(":cluster/", ":broker/")}/${index + 1}`,

@@ -4,7 +4,7 @@ import { backupTypes } from "./aws-backups";
 import { cacheTypes } from "./aws-cache";
 import { databaseTypes } from "./aws-databases";
 import { eksAccessTypes } from "./aws-eks-access";
-import { accountOf, partitionOf } from "./aws-facts";
+import { accountOf, partitionOf, shortName } from "./aws-facts";
 import { getBrokerNodes, mskTypes } from "./aws-msk";
 import { eventArchiveTypes } from "./aws-event-archive";
 import { imageTypes } from "./aws-images";
@@ -22,10 +22,6 @@ const zoneLetters: Record<string, string> = {
   "ap-northeast-1": "acd",
   "ca-central-1": "abd",
 };
-
-/** `eu-west-1` → `euw1`, `ap-southeast-2` → `apse2` */
-const shortName = (region: string): string =>
-  region.replace(/-(\w)[a-z]*?(?:(?<=north|south)(\w)[a-z]*)?-(?=\d)/, "$1$2");
 
 const regionOf = (arguments_: Properties, settings: Properties): string => String(arguments_.region ?? settings.region);
 

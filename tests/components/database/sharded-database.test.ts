@@ -211,15 +211,10 @@ test.each<[string, ShardedDatabaseArgs, AuroraClusterArgs | undefined, writer: R
     "aurora, where it writes",
     aurora,
     auroraCluster,
-    /^prod-us-east\.proxy\./,
-    /^prod-us-east-readers\.endpoint\.proxy\./,
+    /^prod-us-east\.proxy-/,
+    /^prod-us-east-readers\.endpoint\.proxy-/,
   ],
-  [
-    "aurora, where it reads",
-    ...secondRegion,
-    /^prod-eu-west\.cluster-ro\./,
-    /^prod-eu-west-readers\.endpoint\.proxy\./,
-  ],
+  ["aurora, where it reads", ...secondRegion, /^prod-eu-west\.cluster-ro-/, /^prod-eu-west-readers\.endpoint\.proxy-/],
   ["external", external, undefined, /^shop\.cockroach\.example$/, /^us-east\.shop\.cockroach\.example$/],
 ])(
   "on %s a service reads from replicas if it may read old rows, else where it writes",

@@ -34,7 +34,7 @@ export function variablesOf(site: Site, pod: Pod, folder: string, addresses: Add
       DATABASE_CA_FILE: authority,
       DATABASE_PASSWORD: password,
     }),
-    ...(has("KAFKA_BOOTSTRAP_SERVERS") && {
+    ...(has("KAFKA_SASL_MECHANISM") && {
       KAFKA_BOOTSTRAP_SERVERS: `127.0.0.1:${addresses.broker}`,
       KAFKA_SASL_MECHANISM: "SCRAM-SHA-512",
       KAFKA_PASSWORD: password,
@@ -73,7 +73,8 @@ function databaseOf({ variables }: Pod, databases: readonly GlobalDatabase[]): R
  *   such statement crosses the link
  */
 function portOf(host: string, databases: readonly GlobalDatabase[], isForwarded: boolean): number {
-  const [name, kind] = host.split(".");
+  const [name, label = ""] = host.split(".");
+  const kind = label.replace(/-\w{12}$/, "");
   for (const { clusters, primary } of databases) {
     for (const { identifier, proxy, reader } of clusters) {
       if (name === identifier && kind === "proxy") return proxy.port;
