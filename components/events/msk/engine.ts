@@ -77,7 +77,10 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
   readonly source: MskSource;
   readonly cluster: aws.msk.Cluster;
   private readonly placement: AwsPlacement;
+  /** AWS's own list, for clients outside the mesh. Express clusters have names in it that are no broker's: `boot-…`. */
   private readonly bootstrapServers: pulumi.Output<string>;
+  /** For services, whose proxies know only the brokers' hosts. */
+  private readonly serversInMesh: pulumi.Output<string>;
   private readonly hosts: pulumi.Output<string>[];
   private readonly securityGroupId: pulumi.Output<string>;
   /** Permissions for services that connect from networks of their own. */
@@ -173,6 +176,7 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
     const listed = aws.msk.getBrokerNodesOutput({ clusterArn: this.clusterArn }, child);
     const nodes = unknownIfMissing(listed.nodeInfoLists);
     this.hosts = Array.from({ length: brokers.replicas }, (_, index) => nodes.apply((list) => hostOf(list, index)));
+    this.serversInMesh = nodes.apply(oneBrokerPerZone);
     if (readers.length > 0) {
       const policy = readersPolicy(this.clusterArn, readers);
       this.access.push(
@@ -253,7 +257,7 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
     return {
       endpoints: this.hosts.map((host) => ({ host, port: iamPort, startsWithTls: true, cidrBlock })),
       environment: {
-        KAFKA_BOOTSTRAP_SERVERS: this.bootstrapServers,
+        KAFKA_BOOTSTRAP_SERVERS: this.serversInMesh,
         KAFKA_SECURITY_PROTOCOL: "SASL_SSL",
         KAFKA_SASL_MECHANISM: "OAUTHBEARER",
         KAFKA_USERNAME: client.service,
@@ -279,9 +283,27 @@ const grantsOf = (client: EventClientPlan) => (client.service === operatorName ?
 
 const authenticationOf = ({ service }: EventClientPlan): string => `kafka-${service}`;
 
-/** Host of a broker. Brokers are found by their number, because AWS lists them in any order. */
-function hostOf(nodes: readonly { brokerId: number; endpoints: string[] }[], index: number): string {
-  const host = [...nodes].sort((left, right) => left.brokerId - right.brokerId)[index]?.endpoints[0];
+interface BrokerNode {
+  brokerId: number;
+  clientSubnet: string;
+  endpoints: string[];
+}
+
+/** AWS lists brokers in any order. */
+const byNumber = (nodes: readonly BrokerNode[]): BrokerNode[] =>
+  [...nodes].sort((left, right) => left.brokerId - right.brokerId);
+
+/** A bootstrap list with the oldest broker of each zone. Further brokers don't change the list, so they restart no service. */
+export function oneBrokerPerZone(nodes: readonly BrokerNode[]): string {
+  const bySubnet = new Map<string, string>();
+  for (const { clientSubnet, endpoints } of byNumber(nodes)) {
+    if (!bySubnet.has(clientSubnet)) bySubnet.set(clientSubnet, `${endpoints[0]}:${iamPort}`);
+  }
+  return [...bySubnet.values()].join(",");
+}
+
+function hostOf(nodes: readonly BrokerNode[], index: number): string {
+  const host = byNumber(nodes)[index]?.endpoints[0];
   // In a preview that adds brokers, the new ones have no address yet. All are in one domain, so it follows from their number.
   if (host === undefined && pulumi.runtime.isDryRun()) {
     return (nodes[0]?.endpoints[0] ?? "").replace(/^b-\d+/, `b-${index + 1}`);

@@ -8,6 +8,7 @@ import { restricted, restrictedPod, zoneSpread } from "../../service/pod";
 import { resourceRequirements } from "../../service/size";
 import { limitDisruption, podAccount } from "../../service/platform-pods";
 import { exporterMonitorSpec } from "../monitoring";
+import { relayContainer, relayVariable } from "./relay-container";
 import { images } from "../../shared/images";
 import { text } from "../../shared/inputs";
 import { disposable } from "../../shared/protection";
@@ -61,6 +62,7 @@ export class KafkaExporter extends pulumi.ComponentResource {
               priorityClassName: priorityClassName(Bulkhead.Standard),
               securityContext: restrictedPod,
               topologySpreadConstraints: zoneSpread(selector),
+              initContainers: [relayContainer()],
               containers: [
                 {
                   name: exporterName,
@@ -75,6 +77,7 @@ export class KafkaExporter extends pulumi.ComponentResource {
                       text`--sasl.aws-region=${region}`,
                     ],
                   ]),
+                  env: [relayVariable],
                   ports: [{ name: "http-metrics", containerPort: exporterPort }],
                   resources: resourceRequirements({ cpu: "50m", memory: "128Mi" }),
                   securityContext: restricted,
