@@ -116,9 +116,10 @@ export class ElastiCacheEngine extends pulumi.ComponentResource {
 
     this.createAlarms(name, args, cache);
 
+    // Without `startsWithTls` the mesh routes by address. Many Redis clients, such as ioredis, send no SNI by default.
     this.server = {
-      endpoint: { host: addressOf(cache.endpoints), port: ports.writer, startsWithTls: true, cidrBlock },
-      reader: { host: addressOf(cache.readerEndpoints), port: ports.reader, startsWithTls: true, cidrBlock },
+      endpoint: { host: addressOf(cache.endpoints), port: ports.writer, cidrBlock },
+      reader: { host: addressOf(cache.readerEndpoints), port: ports.reader, cidrBlock },
       userName,
       isClustered: true,
     };

@@ -218,9 +218,24 @@ test("ElastiCache is encrypted, open to the VPC only, and bounded in what it may
   expect(propsOf(resources, "cache-full")).toMatchObject({ metricName: "BytesUsedForCache", threshold: 1_940_000_000 });
 });
 
+test("the mesh asks no SNI of ElastiCache's clients", async () => {
+  const { connection } = await make(inAws());
+  expect(connection.endpoints.map(({ startsWithTls = false }) => startsWithTls)).toEqual([false, false]);
+});
+
+test("Dragonfly's pods leave a lost node early, if a replica can take over", async () => {
+  const specOf = async (replicas: number) => {
+    const { resources } = await make(inCluster({ replicas }));
+    return resources.find(({ type }) => type.endsWith(":Dragonfly"))?.props.spec;
+  };
+  const keys = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
+  expect(await specOf(2)).toMatchObject({ tolerations: keys.map((key) => ({ key, tolerationSeconds: 30 })) });
+  expect(await specOf(1)).not.toHaveProperty("tolerations");
+});
+
 test("counters in ElastiCache are reached by its own name, whose certificate everybody can check", async () => {
   const { address } = await make(inAws(), false);
-  expect(await known(address.host)).toMatch(/^cache-.*\.serverless\.us-east-1\.cache\.amazonaws\.com$/);
+  expect(await known(address.host)).toMatch(/^cache-.*\.serverless\.use1\.cache\.amazonaws\.com$/);
   expect(address.authoritySecretName).toBeUndefined();
   expect(address.podLabels).toBeUndefined();
 });
