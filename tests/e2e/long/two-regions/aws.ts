@@ -13,6 +13,7 @@ const options = {
   "global-cluster-identifier": text,
   output: text,
   query: text,
+  region: text,
   "resource-arn": text,
   "secret-arn": text,
   sql: text,
@@ -43,6 +44,8 @@ export class Aws {
   /** @returns what it prints */
   async run(args: string[]): Promise<string> {
     const { positionals, values } = parseArgs({ args, options, allowPositionals: true });
+    const { region = this.awsRegion } = values;
+    if (region !== this.awsRegion) return new Aws(this.bed, region).run(args);
     let result: unknown = await this.answer(positionals.join(" "), values);
     for (const key of values.query?.match(/\w+/g) ?? [])
       result = (result as Record<string, unknown> | undefined)?.[key];
@@ -60,7 +63,7 @@ export class Aws {
         await this.databaseOf(values).failOver();
         return {};
       case "rds switchover-global-cluster":
-        await this.databaseOf(values).switchOver();
+        await this.switchOver(values);
         return {};
       case "secretsmanager list-secrets": {
         const prefix = /^Key=name,Values=(.+)$/.exec(values.filters ?? "")?.[1] ?? "";
@@ -72,6 +75,15 @@ export class Aws {
       default:
         throw new Error(`The bed has nothing in place of aws ${command}.`);
     }
+  }
+
+  /** The request goes to the primary's region, and the target's ARN names the other one. */
+  private async switchOver(values: Options): Promise<void> {
+    const targetRegion = values["target-db-cluster-identifier"]?.split(":")[3] ?? "";
+    const database = new Aws(this.bed, targetRegion).databaseOf(values);
+    const hasPrimary = this.region.clusters.includes(database.primary);
+    if (!hasPrimary) throw new Error(`The primary of ${database.identifier} is not in ${this.awsRegion}.`);
+    await database.switchOver();
   }
 
   /** The Data API needs a writer, and the password of that Global Database. */
