@@ -25,5 +25,7 @@ export function relayContainer(): types.input.core.v1.Container {
     resources: resourceRequirements({ cpu: "10m", memory: "128Mi" }),
     securityContext: restricted,
     startupProbe: { ...listens, periodSeconds: 2, failureThreshold: 60 },
+    readinessProbe: { ...listens, periodSeconds: 10, failureThreshold: 3 },
+    livenessProbe: { ...listens, periodSeconds: 10, failureThreshold: 6 },
   };
 }
