@@ -173,7 +173,8 @@ export class MskEngine extends pulumi.ComponentResource implements EventEngine {
     this.securityGroupId = group.id;
     this.source = { clusterArn: this.clusterArn, subnetIds: placement.subnetIds, securityGroupIds: [group.id] };
     this.bootstrapServers = unknownIfMissing(cluster.bootstrapBrokersSaslIam);
-    const listed = aws.msk.getBrokerNodesOutput({ clusterArn: this.clusterArn }, child);
+    // The function's Output form waits for the cluster's id. A plan has none, so services' variables would be unknown there.
+    const listed = this.clusterArn.apply((clusterArn) => aws.msk.getBrokerNodes({ clusterArn }, child));
     const nodes = unknownIfMissing(listed.nodeInfoLists);
     this.hosts = Array.from({ length: brokers.replicas }, (_, index) => nodes.apply((list) => hostOf(list, index)));
     this.serversInMesh = nodes.apply(oneBrokerPerZone);

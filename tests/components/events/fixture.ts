@@ -49,7 +49,6 @@ interface Built {
   lags: ConsumerLag[];
 }
 
-/** Mocks make no ids, so that what AWS answers about a cluster stays unknown. */
 function withoutHosts({ endpoints, ...connection }: StoreConnection) {
   return {
     ...connection,

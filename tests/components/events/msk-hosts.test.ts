@@ -4,14 +4,14 @@ import { EventBus } from "../../../components/events/event-bus";
 import { oneBrokerPerZone } from "../../../components/events/msk/engine";
 import { msk, plan } from "./fixture";
 
-test("a service bootstraps at hosts that its proxy knows", async () => {
+test.each([true, false])("a service bootstraps at hosts that its proxy knows, in a plan: %s", async (isPreview) => {
   const program = async () => {
     const bus = new EventBus("events", msk);
     const [connection] = plan.clients.map((client) => bus.connectionOf(client));
     const known = connection?.endpoints.map(({ host, port }) => pulumi.interpolate`${host}:${port}`);
     return { known, servers: connection?.environment.KAFKA_BOOTSTRAP_SERVERS };
   };
-  const { outputs } = await planProgram(program, "test", { config: {}, secrets: [] }, false);
+  const { outputs } = await planProgram(program, "test", { config: {}, secrets: [] }, isPreview);
   expect(outputs.known).toHaveLength(3);
   expect(String(outputs.servers).split(",")).toEqual(outputs.known);
 });

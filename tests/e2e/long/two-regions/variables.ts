@@ -34,7 +34,7 @@ export function variablesOf(site: Site, pod: Pod, folder: string, addresses: Add
       DATABASE_CA_FILE: authority,
       DATABASE_PASSWORD: password,
     }),
-    ...(has("KAFKA_SASL_MECHANISM") && {
+    ...(has("KAFKA_BOOTSTRAP_SERVERS") && {
       KAFKA_BOOTSTRAP_SERVERS: `127.0.0.1:${addresses.broker}`,
       KAFKA_SASL_MECHANISM: "SCRAM-SHA-512",
       KAFKA_PASSWORD: password,
