@@ -146,7 +146,7 @@ config:
         service.beta.kubernetes.io/aws-load-balancer-healthcheck-port: "15021"
         service.beta.kubernetes.io/aws-load-balancer-healthcheck-path: /healthz/ready
         service.beta.kubernetes.io/aws-load-balancer-healthcheck-protocol: http
-    replicas: { min: 3, max: 100 }
+    replicas: { min: 3, max: 20 }
   omega:events:
     engine: msk
     # The topics' history is replicated, so that it survives a region. A failover doesn't need it: ADR 12. Yours: each region's cluster,

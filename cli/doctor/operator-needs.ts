@@ -228,6 +228,7 @@ const checks: Record<NeedName, Check> = {
     path: operatorPaths.keda,
     isMet: (pod, { given }) => namespaceOf(pod) === "keda" || admit(ofKind(given, "Kafka"), pod),
   },
+  kedaQueries: { path: operatorPaths.keda, isMet: isAdmittedByPrometheus },
   chaosMeshRuntime: {
     path: operatorPaths.chaosMesh,
     isMet: (daemon, { read }) => {

@@ -5,16 +5,22 @@ import { brokerSettings } from "../events/brokers";
 import { EventBusEngine } from "../events/event-bus";
 import { eventPlan } from "../events/event-plan";
 import { ownPartitions, partitionWarning, replicatedPartitions } from "../events/msk/partitions";
+import { isStream } from "../gateway/routes";
+import { inboundLimits } from "../mesh/bulkheads";
+import { reachingBulkheads } from "../mesh/routing";
 import { calledServices } from "../service/contract-graph";
 import { noPort } from "../service/ports";
 import type { ArgumentProblem } from "../shared/arguments";
 import { derived, isPending, unwrapped } from "../shared/inputs";
+import { Calls } from "./calls";
 import type { Reporter } from "./guards/guards";
 import type { Callee, RegionModel, Workload } from "./model";
 
 /** What a setting that is an Output shows is reported later, when it has a value. */
-export function warnOfRelations({ inMesh, workloads, foreign }: RegionModel, reporter: Reporter): void {
+export function warnOfRelations(model: RegionModel, reporter: Reporter): void {
+  const { inMesh, workloads, foreign } = model;
   if (!inMesh) return;
+  const calls = new Calls(model);
   const callees = [...(foreign?.callees ?? []), ...workloads];
   const serving = new Map(callees.filter(({ port }) => port !== noPort).map((service) => [service.name, service]));
   const warnings: ArgumentProblem[] = [];
@@ -27,6 +33,7 @@ export function warnOfRelations({ inMesh, workloads, foreign }: RegionModel, rep
     if (workload.poolOf !== undefined) return;
     const at = `workloads[${index}]`;
     report(clusterHostWarnings(at, workload, reporter.callsKey));
+    report(lateScalingWarnings(at, workload, calls));
     void unwrapped(workload.settings.configuration ?? {}, (variables) => {
       for (const [variable, value] of Object.entries(variables)) {
         const undeclared = derived(value, (text) => undeclaredCallees(variable, String(text), workload, serving));
@@ -54,6 +61,19 @@ export function warnOfPartitions({ events }: RegionModel, reporter: Reporter): v
   };
   if (mirror === undefined) warn(0);
   else void unwrapped(mirror.plan, (plan) => warn(replicatedPartitions(plan, mirror.sources.length)));
+}
+
+/** Streams count for the target and not for the limit, so a service with streams may have a higher target. */
+function lateScalingWarnings(at: string, service: Workload, calls: Calls): ArgumentProblem[] {
+  const { targetConcurrency } = service.settings;
+  if (targetConcurrency === undefined || calls.routesTo(service).some(isStream)) return [];
+  const reaching = reachingBulkheads(calls.admittedBy(service), service.bulkhead);
+  const { inFlight } = inboundLimits(reaching, calls.concurrencyOf(service));
+  if (targetConcurrency <= inFlight) return [];
+  const reason =
+    `is ${targetConcurrency}, and a replica works on ${inFlight} requests, so requests wait or fail before replicas are added: ` +
+    "lower it, or raise containerConcurrency";
+  return [{ path: `${at}.targetConcurrency`, reason }];
 }
 
 function clusterHostWarnings(

@@ -133,9 +133,8 @@ export const operatorNeeds = {
   kedaNamespace: {
     release: "keda",
     demand: "KEDA must run in the namespace keda",
-    otherwise: "Kafka and the stack's Prometheus don't admit it, and no service scales by its lag or its requests",
-    isNeededBy: (object, all) =>
-      is("ScaledObject")(object) && (mentions(object, '"type":"kafka"') || installs(all, prometheusRelease)),
+    otherwise: "Kafka doesn't admit it, and no service scales by its lag",
+    isNeededBy: (object) => is("ScaledObject")(object) && mentions(object, '"type":"kafka"'),
   },
   chaosMeshRuntime: {
     release: "chaos-mesh",
@@ -155,6 +154,13 @@ export const operatorNeeds = {
     demand: "Argo Rollouts must run in the namespace argo-rollouts",
     otherwise: "the stack's Prometheus doesn't admit it, and each canary is taken back",
     isNeededBy: (object, all) => is("Rollout")(object) && installs(all, prometheusRelease),
+  },
+  kedaQueries: {
+    release: "keda",
+    demand: "KEDA must query Prometheus from the namespace keda",
+    otherwise: "the stack's Prometheus doesn't admit it, and no service scales by its requests",
+    isNeededBy: (object, all) =>
+      is("ScaledObject")(object) && mentions(object, queriedService.name) && installs(all, prometheusRelease),
   },
   strimziNamespaces: {
     release: "strimzi-kafka-operator",

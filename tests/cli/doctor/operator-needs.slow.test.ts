@@ -49,6 +49,7 @@ const everything = {
     {
       ...{ name: "web", image, release: {}, publishes: ["order.placed"], database: {}, cache: {} },
       dependencies: [{ service: "stock" }],
+      targetConcurrency: 7,
       routes: [{ ...route, cors: { origins: ["https://example.com"] } }],
     },
     { name: "stock", image, consumes: ["order.placed"], consumerLag: {} },
@@ -161,6 +162,7 @@ const bad: Record<NeedName, Answers> = {
   prometheusService: { [service]: {} },
   alertmanagerConfigs: { [operatorPaths.alertmanager]: server({ alertmanagerConfigSelector: {} }) },
   kedaNamespace: { [operatorPaths.keda]: list(pod("kube-system")) },
+  kedaQueries: { [operatorPaths.keda]: list(pod("kube-system")) },
   chaosMeshRuntime: chaosDaemon("chaos-mesh", "docker"),
   chaosMeshNamespace: chaosDaemon("chaos", "containerd"),
   argoRolloutsNamespace: { [operatorPaths.argoRollouts]: list(pod("argo")) },
@@ -177,12 +179,13 @@ const examined = (given: Case, answers: Answers = {}): Finding[] =>
   needRules(given).flatMap((rule) => rule(given, (path) => ({ ...good, ...answers })[path] as Settings));
 
 const allNeeds = Object.keys(operatorNeeds) as NeedName[];
-const ofOwnPrometheus: NeedName[] = ["chaosMeshNamespace", "argoRolloutsNamespace"];
+const ofOwnPrometheus: NeedName[] = ["chaosMeshNamespace", "argoRolloutsNamespace", "kedaQueries"];
 let bare: Case;
 let withPrometheus: Case;
 beforeAll(async () => {
   bare = await planned({ install: false });
-  withPrometheus = await planned({ chaosMesh: false, argoRollouts: false });
+  const services = everything.services.map(({ consumerLag: _, ...withoutLag }) => withoutLag);
+  withPrometheus = await planned({ chaosMesh: false, argoRollouts: false, keda: false }, { services });
 });
 
 test("a stack needs nothing of the operators that it installs, and all needs come from the platform's objects", () => {

@@ -78,6 +78,12 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
     });
     expect(specOf(update, "PodMonitor", "web.requests")).toBeDefined();
     expect(podOf(update, "web").proxy).toHaveProperty("proxyStatsMatcher");
+    expect(update.warnings).not.toContain("targetConcurrency");
+  });
+
+  test("a targetConcurrency above the replica's limit gets a warning", async () => {
+    const { warnings } = await planOf(frontEnd, { service: { targetConcurrency: 81 } });
+    expect(warnings).toMatch(/targetConcurrency.*is 81, and a replica works on 80 requests/);
   });
 
   test("targetConcurrency is refused where it can't add a replica", async () => {
