@@ -65,7 +65,7 @@ function scaledByRequests(entries: Entry[], requestsPerReplica: number | undefin
   const scaler: Entry = [
     "order-scaler",
     "kubernetes:keda.sh/v1alpha1:ScaledObject",
-    object("keda.sh/v1alpha1", "order", spec),
+    object("keda.sh/v1alpha1", "order", { ...spec }),
   ];
   return entries.map((entry) => (entry[0] === scaler[0] ? scaler : entry));
 }
