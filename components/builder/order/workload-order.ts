@@ -7,7 +7,7 @@ import { isBeforeUpdate, type JobOrder } from "../job-order";
 import type { Workload } from "../model";
 
 /** Why one workload waits for another, the strongest first. What a job needs never gives way, because the job would fail. */
-const reasons = ["need", "same application", "call", "caution"] as const;
+const reasons = ["need", "same application", "call", "migration", "caution"] as const;
 
 interface Wait {
   waiter: string;
@@ -51,9 +51,11 @@ function usualWaits(workloads: readonly Workload[], jobOrder: JobOrder): Wait[] 
     if (job === undefined || job.isSuspended === true) return [];
     const needed = jobOrder.servicesNeededBy(name);
     return services.map(({ name: service }): Wait => {
-      const reason = jobOrder.areOneApplication(name, service) ? "same application" : "caution";
-      if (isBeforeUpdate(job) && !beforeJobs.has(service)) return { waiter: service, awaited: name, reason };
-      return { waiter: name, awaited: service, reason: needed.includes(service) ? "need" : reason };
+      const shared = jobOrder.areOneApplication(name, service) ? "same application" : undefined;
+      if (isBeforeUpdate(job) && !beforeJobs.has(service)) {
+        return { waiter: service, awaited: name, reason: shared ?? "migration" };
+      }
+      return { waiter: name, awaited: service, reason: needed.includes(service) ? "need" : (shared ?? "caution") };
     });
   });
   return [...ofCalls, ...ofJobs];

@@ -8,7 +8,7 @@ const home = { name: "home", aws: "eu-west-1", cidrBlock: "10.0.0.0/16" };
 const far = { name: "far", aws: "us-east-1", cidrBlock: "10.1.0.0/16" };
 
 function withAurora(frontEnd: FrontEnd, regions: (typeof home)[], spansRegions = true): object {
-  const aurora = regions.length === 1 ? {} : { primaryRegion: "home" };
+  const aurora = regions.length === 1 ? {} : { primaryRegion: "home", failoverOrder: ["far"] };
   const database = { engine: "aurora" as const, keyspaces: [{ name: "books", spansRegions }], aurora };
   if (frontEnd === "stack file") {
     const services = [{ name: "web", image, database: { keyspace: "books" } }];
