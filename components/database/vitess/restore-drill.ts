@@ -21,7 +21,7 @@ import { disposable } from "../../shared/protection";
 
 /**
  * Restores the newest backup of each shard every week, also of tenants' databases, and compares its tables and rows with a live
- * replica. The restored tablet takes no queries (`spare`), never replicates, and is deleted afterwards. Each shard has its own
+ * replica. The restored tablet takes no queries, never replicates, and is deleted afterwards. Each shard has its own
  * pod, one after another on the same volume, and a failed one doesn't stop the others.
  */
 export function restoreDrills(

@@ -159,9 +159,8 @@ export function scratchSidecars(
           port: "15000",
           "grpc-port": "15999",
           "restore-from-backup": "true",
-          // The drill counts the backup's rows, so the tablet must not catch up with its primary.
-          "disable-active-reparents": "true",
-          // VTOrc or a failover would start its replication anyway. No server has this account.
+          // The drill counts the backup's rows, so the tablet must not catch up with its primary. Vitess has no flag for
+          // that, but no server has this account. A tablet that is behind keeps the type `restore`, which failovers ignore.
           "db-repl-user": "drill_never_replicates",
           "backup-storage-implementation": "s3",
           "s3-backup-aws-region": backups.region,

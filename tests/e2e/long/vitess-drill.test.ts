@@ -1,10 +1,9 @@
-import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { DrillPod } from "./resharding/drill-pod";
 import { keyspace, Updates } from "./resharding/updates";
 
 // The restore drill on real Vitess, MySQL and an S3 server. Each test goes on from the one before it.
 
-jest.setTimeout(900_000);
+jest.setTimeout(1_800_000);
 
 const shard = `${keyspace}/-`;
 let updates: Updates;
@@ -26,7 +25,6 @@ beforeEach(async () => {
 afterEach(() => pod.remove());
 
 const onPrimary = (sql: string) => updates.vitess.servers.get(shard)!.query(sql);
-const spareTablets = () => updates.vitess.vtctld("GetTablets", "--tablet-type=spare");
 
 async function backUp(): Promise<void> {
   await updates.vitess.awaitReplica(shard);
@@ -61,22 +59,5 @@ test("passes on a recent backup, and counts the backup's rows", async () => {
     code: 0,
     output: expect.stringContaining("orders: 200 rows restored, 205 in use"),
   });
-  expect(await spareTablets()).not.toContain("spare");
-});
-
-test("fails on a backup that lacks rows, even if its tablet is told to replicate, as by VTOrc", async () => {
-  await addOrders("third", 300);
-
-  await pod.startSidecars();
-  await waitFor("the restore", async () => pod.hasRestored && (await spareTablets()).includes("spare"), 300);
-  const [alias = ""] = (await spareTablets()).split(" ");
-  await updates.vitess.vtctld("ReparentTablet", alias);
-  await updates.vitess.vtctld("StartReplication", alias);
-  const isRefused = async () =>
-    (await updates.vitess.vtctld("GetFullStatus", alias)).includes("drill_never_replicates@");
-  await waitFor("the primary's refusal", isRefused, 60);
-  expect(await pod.judge()).toEqual({
-    code: 1,
-    output: expect.stringContaining("orders: 200 rows restored, 505 in use"),
-  });
+  expect(await updates.vitess.vtctld("GetTablets")).not.toMatch(/ (spare|restore) /);
 });

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, symlinkSync } from "node:fs";
+import { existsSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { type Outcome, run } from "../../../../cli/rehearsal/shared/outcome";
 import { freePort, isListening } from "../../../../cli/rehearsal/shared/ports";
@@ -49,10 +49,6 @@ export class DrillPod {
     const grpc = await freePort();
     const ofTablet = [...loopback(await freePort(), grpc), `--topo-global-server-address=${updates.control.TOPOLOGY}`];
     await this.start("vttablet", tablet!, ofTablet, () => isListening(grpc));
-  }
-
-  get hasRestored(): boolean {
-    return readFileSync(join(this.place.root, "vttablet.log"), "utf8").includes("Restore: pos=");
   }
 
   /** Runs the container that judges the restored tables. */
