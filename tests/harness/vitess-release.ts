@@ -11,7 +11,8 @@ import { vitess } from "../../components/foundation/operators/vitess";
 const name = "vitess-operator";
 const rbac = "rbac.authorization.k8s.io";
 const labels = { app: name };
-const container = { name, image: "planetscale/vitess-operator", args: ["-v=1"] };
+const resources = { requests: { cpu: "100m", memory: "128Mi" }, limits: { memory: "128Mi" } };
+const container = { name, image: "planetscale/vitess-operator", args: ["-v=1"], resources };
 const pod = { metadata: { labels }, spec: { serviceAccountName: name, containers: [container] } };
 
 const madeUpFiles: Record<string, object[]> = {
