@@ -1,6 +1,6 @@
 import { stacksSetting } from "../pack/config";
 import { definePolicy, type Finding, isInStacks, type Resource } from "../pack/policy";
-import { aws } from "../resources/aws";
+import { aws, isPublicStatement, oneOrMore, statementsIn } from "../resources/aws";
 import { stores } from "../resources/data-stores";
 import { ofKind } from "../resources/kubernetes";
 import { replacementWarning } from "../resources/replacements";
@@ -15,7 +15,7 @@ import {
   type Requirements,
   valuesAt,
 } from "../resources/requirements";
-import { type Answer, at, equal, not, some, unknown, type Value } from "../resources/values";
+import { type Answer, at, equal, not, some, textOf, unknown, type Value } from "../resources/values";
 
 interface StorageConfig {
   stacks: string[];
@@ -68,7 +68,7 @@ export const encryptedStorage = definePolicy<StorageConfig>({
               path: "bucket",
               reason: `has no BucketServerSideEncryptionConfiguration, ${sharedKeyReason}`,
               formerReason: `has no BucketServerSideEncryptionConfiguration, ${formerKeyReason}`,
-              fix: "add a BucketServerSideEncryptionConfiguration for this bucket, with sseAlgorithm: aws:kms and a kmsMasterKeyId",
+              fix: `${keylessBuckets}, so give such a bucket an exemption; for any other, let its readers and writers use a rotated key, and add a BucketServerSideEncryptionConfiguration with sseAlgorithm: aws:kms and that kmsMasterKeyId`,
             }))
         : []),
     ];
@@ -103,12 +103,15 @@ const isEncryptedStream = expectation(
   (path) => `set ${path}: KMS, and kmsKeyId to a KMS key or to alias/aws/kinesis`,
 );
 
+const keylessBuckets =
+  "a bucket for public files, an origin access identity, access logs or a website can't use your key";
+
 /** S3 refuses a key beside the algorithm AES256. */
 const isBucketKey = expectation(
   isKmsKey,
   (path) =>
     `${isKmsKey.fix(path)}, and the sseAlgorithm beside it to aws:kms; ` +
-    "a bucket for access logs or a website can't use your key, so for that remove this resource: S3 then encrypts with its own key",
+    `${keylessBuckets}, so for that remove this resource: S3 then encrypts with its own key`,
 );
 
 const requirements: Requirements = {
@@ -153,23 +156,36 @@ const ownKeyRequirements: Requirements = {
 };
 
 /**
- * Whether a bucket can use your own key. Load balancers and S3 write access logs only to buckets with S3's own key, and visitors of a
- * website have no permission for another one.
+ * Whether a bucket can use your own key. Load balancers and S3 write access logs only to buckets with S3's own key, and neither anonymous
+ * readers nor an origin access identity of CloudFront can get permission for another one.
  * https://docs.aws.amazon.com/elasticloadbalancing/latest/application/enable-access-logging.html
  * https://docs.aws.amazon.com/AmazonS3/latest/userguide/enable-server-access-logging.html
  */
 function supportsOwnKey(bucket: Resource, resources: readonly Resource[]): Answer {
   const name = at(bucket.props, "bucket") ?? unknown;
   const uses: Value[] = [
-    ...ofKind(resources, aws.loadBalancer, aws.classicLoadBalancer).flatMap(({ props }): Value[] => [
-      at(props, "accessLogs", "bucket"),
-      at(props, "connectionLogs", "bucket"),
-    ]),
+    ...ofKind(resources, aws.loadBalancer, aws.albLoadBalancer, aws.classicLoadBalancer).flatMap(
+      ({ props }): Value[] => [at(props, "accessLogs", "bucket"), at(props, "connectionLogs", "bucket")],
+    ),
     ...ofKind(resources, aws.bucketLogging, aws.bucketLoggingV2).map(({ props }) => at(props, "targetBucket")),
     ...ofKind(resources, aws.bucketWebsite, aws.bucketWebsiteV2).map(({ props }) => at(props, "bucket")),
+    ...ofKind(resources, aws.bucketPolicy)
+      .filter(servesFiles)
+      .map(({ props }) => at(props, "bucket")),
   ];
+  if (servesFiles(bucket)) return false;
   const isWebsite = ["website", "websites"].map((field): Answer => isFilled(at(bucket.props, field)));
   return not(some([...isWebsite, ...uses.filter(isSet).map((use) => equal(use, name))]));
+}
+
+/** Whether a bucket's ACL or policy admits everybody, or an origin access identity. */
+function servesFiles(resource: Resource): boolean {
+  const admitsIdentity = (statement: Value): boolean =>
+    oneOrMore(at(statement, "Principal", "AWS")).some((principal) => textOf(principal).includes(":cloudfront:user/"));
+  const allowing = statementsIn(resource, "policy").filter((statement) => at(statement, "Effect") === "Allow");
+  return (
+    at(resource.props, "acl") === "public-read" || allowing.some(isPublicStatement) || allowing.some(admitsIdentity)
+  );
 }
 
 function hasOwnKey(bucket: Resource, resources: readonly Resource[]): Answer {

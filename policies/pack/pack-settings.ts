@@ -1,3 +1,4 @@
+import { platformReleases } from "../resources/platform-charts";
 import { type Finding, isLater, versions, type Version } from "../resources/resource";
 import { assertConfig, defaultsOf, type Schema } from "./config";
 import { helmSetting, type HelmSettings } from "./helm-settings";
@@ -51,7 +52,7 @@ export function parsePackSettings(given: object): PackSettings {
     ...settings,
     preset: process.env[strictVariable] === "true" ? "strict" : settings.preset,
     enforceVersion: isEnforced(presetsSince, settings) ? settings.enforceVersion : presetsSince,
-    helm: { render: true, ...settings.helm },
+    helm: { render: true, skip: platformReleases, ...settings.helm },
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Severity } from "@pulumi/policy";
 import type { Excuse } from "../resources/chart-excuses";
 import { providerOf, withinClusters } from "../resources/clusters";
+import { isPlatformRelease } from "../resources/platform-charts";
 import { withDataWarning } from "../resources/replacements";
 import {
   type ChartOrigin,
@@ -161,8 +162,9 @@ export function definePolicy<C>(definition: PolicyDefinition<C>): Policy {
   const { settings: own, resource, stack, row, excuse, ...metadata } = definition;
   const withoutExcused = (findings: Finding[], onExempt?: OnExempt, pack?: PackSettings): Finding[] =>
     findings.filter((finding) => {
-      // An excuse is a guess, and no guess lets a broken promise pass.
-      if (pack !== undefined && isInEachPreset(metadata.name, pack) && !finding.isDetail) return true;
+      // An excuse is a guess, and lets no broken promise pass. Only the platform's own charts are known.
+      const breaksPromise = pack !== undefined && isInEachPreset(metadata.name, pack) && !finding.isDetail;
+      if (breaksPromise && !isPlatformRelease(finding.resource.release)) return true;
       const reason = excuse?.(finding);
       if (reason !== undefined) onExempt?.(violationOf(metadata, finding), reason);
       return reason === undefined;

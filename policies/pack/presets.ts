@@ -2,7 +2,6 @@
 
 import type { Level } from "./config";
 import { isEnforced, type PackSettings, presetsSince } from "./pack-settings";
-import type { Metadata } from "./policy";
 
 /** Replicas, a health check and a bulkhead, a workload that the pack couldn't check, and a secret in plain text. */
 export const recommendedPolicies = [
@@ -17,7 +16,7 @@ export const recommendedPolicies = [
 export const isInEachPreset = (policy: string, pack: PackSettings): boolean =>
   recommendedPolicies.includes(policy) && isEnforced(presetsSince, pack);
 
-export function presetLevel({ name, level = "mandatory" }: Metadata, pack: PackSettings): Level {
+export function presetLevel({ name, level = "mandatory" }: { name: string; level?: Level }, pack: PackSettings): Level {
   if (isInEachPreset(name, pack)) return "mandatory";
   return pack.preset === "recommended" ? "disabled" : level;
 }

@@ -2,7 +2,7 @@ import { aws } from "./aws";
 import { entryForKind, kindOf, namespaceOf } from "./kubernetes";
 import { byName } from "./lookup";
 import { containersOf, podOf } from "./pods";
-import { pathStep } from "./requirements";
+import { pathStep, valuesAt } from "./requirements";
 import type { Finding, Resource } from "./resource";
 import { findSecretInVariable, isSecretName, isNamedSecret, sinceOf } from "./secrets";
 import { at, isRecord, list, parsedJson, textOf, unknown, type Value } from "./values";
@@ -15,7 +15,9 @@ interface Variable {
 /** Reports secrets in the environment variables of containers, functions and jobs, which aren't encrypted. */
 export function checkEnvironmentVariables(resource: Resource, names: readonly string[]): Finding[] {
   const pod = podOf(resource);
+  const serverless = entryForKind(serverlessTypes, resource);
   const variables = [
+    ...(serverless === undefined ? [] : variablesAt(resource.props, serverless.path)),
     ...(pod === undefined ? [] : containersOf(pod)).flatMap(({ container, path }) =>
       variablesInList(at(container, "env"), `${path}.env`),
     ),
@@ -24,9 +26,12 @@ export function checkEnvironmentVariables(resource: Resource, names: readonly st
   return variables.flatMap(({ variable, path }): Finding[] => {
     const inside = findSecretInVariable(variable, names, isNamedSecret);
     if (inside === undefined) return [];
-    const since = sinceOf((rule) => findSecretInVariable(variable, names, rule) !== undefined);
+    const since = serverless ? "0.6.0" : sinceOf((rule) => findSecretInVariable(variable, names, rule) !== undefined);
     const reason = `contains ${inside}, which everybody with read access can see`;
-    const move = fixByType[kindOf(resource)] ?? "put it into a Secret, and refer to that in valueFrom.secretKeyRef";
+    const move =
+      serverless?.fix ??
+      fixByType[kindOf(resource)] ??
+      "put it into a Secret, and refer to that in valueFrom.secretKeyRef";
     const fix = `${move}; ${unlessNoSecret}`;
     const name = at(variable, "name");
     // One Secret serves all containers of a pod, and one value those of a chart.
@@ -49,6 +54,36 @@ const fixByType: Record<string, string> = {
   [aws.appRunnerService]: `${useSecretsManager} runtimeEnvironmentSecrets`,
   [aws.ssmParameter]: "set type: SecureString",
 };
+
+const useSecretManager = "put it into Secret Manager, let the service account read it, and refer to it in";
+const cloudRunFix = `${useSecretManager} valueSource.secretKeyRef`;
+const cloudFunctionFix = `${useSecretManager} secretEnvironmentVariables`;
+
+/** Where the serverless workloads of Google and Azure have their variables. */
+const serverlessTypes: Record<string, { path: string; fix: string }> = {
+  "gcp:cloudrun/service:Service": {
+    path: "template.spec.containers[].envs",
+    fix: `${useSecretManager} valueFrom.secretKeyRef`,
+  },
+  "gcp:cloudrunv2/service:Service": { path: "template.containers[].envs", fix: cloudRunFix },
+  "gcp:cloudrunv2/workerPool:WorkerPool": { path: "template.containers[].envs", fix: cloudRunFix },
+  "gcp:cloudrunv2/job:Job": { path: "template.template.containers[].envs", fix: cloudRunFix },
+  "gcp:cloudfunctions/function:Function": { path: "environmentVariables", fix: cloudFunctionFix },
+  "gcp:cloudfunctionsv2/function:Function": { path: "serviceConfig.environmentVariables", fix: cloudFunctionFix },
+  "azure-native:app:ContainerApp": {
+    path: "template.containers[].env",
+    fix: "put it into configuration.secrets, and refer to it in secretRef",
+  },
+  "azure:containerapp/app:App": {
+    path: "template.containers[].envs",
+    fix: "put it into secrets, and refer to it in secretName",
+  },
+};
+
+const variablesAt = (props: Value, pattern: string): Variable[] =>
+  valuesAt(props, pattern).flatMap(({ value, path }) =>
+    Array.isArray(value) ? variablesInList(value, path) : variablesInMap(value, path),
+  );
 
 const variablesByType: Record<string, (props: Value, names: readonly string[]) => Variable[]> = {
   "core:ConfigMap": (props) => variablesInMap(at(props, "data"), "data"),

@@ -136,9 +136,9 @@ const plainSetting = /^(|\d{1,3}|\d{1,5}(ms|[smhd])|(https?:\/)?\/[\w./:-]*|#!\/
 const endsInSecret =
   /(SECRET|PASSWORD|PASSPHRASE|CREDENTIAL|KEY|TOKEN)S?(_?(\d+|ADMIN|B64|BASE|BASE64|CURRENT|DATA|DB|DEV|HEX|JSON|NEW|OLD|PREVIOUS|PROD|PRODUCTION|ROOT|STAGING|STRING|TEST|VALUE))*$/;
 
-/** Switches, names of files, and references to a secret store. */
+/** Switches, placeholders, names of files, and references to a secret store. */
 const noSecret =
-  /^(true|false|yes|no|on|off|none|null|auto|enabled|disabled|required|optional|always|never|include|omit|same-origin|[01]|[\w./~-]+\.(json|pem|txt|ya?ml)|([\w.-]*\/)*[\w-]+\.key|(\.{1,2}|~)\/\S+|(arn|file|op|secretsmanager|ssm|vault):\S+|projects\/[^/]+\/secrets\/\S+|\{\{.*\}\})$/i;
+  /^(true|false|yes|no|on|off|none|null|auto|enabled|disabled|required|optional|always|never|include|omit|same-origin|placeholder|unused|foobarbaz|[01]|[\w./~-]+\.(json|pem|txt|ya?ml)|([\w.-]*\/)*[\w-]+\.key|(\.{1,2}|~)\/\S+|(arn|file|op|secretsmanager|ssm|vault):\S+|projects\/[^/]+\/secrets\/\S+|\{\{.*\}\})$/i;
 
 /** Whether a value has a run of characters that no word, version or region has: eight or more, with a digit before a letter. */
 const looksGenerated = (value: string): boolean =>

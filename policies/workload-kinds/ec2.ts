@@ -13,6 +13,7 @@ import {
   oneOfSeveral,
   passed,
   unknownValue,
+  withFixes,
   type WorkloadKind,
 } from "./kind";
 
@@ -40,7 +41,10 @@ export const autoScalingGroup: WorkloadKind = {
   replicas: (group, context) =>
     typeof tagOf(group, "AmazonECSManaged") === "object"
       ? exempt("ECS scales it")
-      : checkMinimum(group, field(group, "minSize"), 0, context),
+      : withFixes(
+          checkMinimum(group, field(group, "minSize"), 0, context),
+          (fix) => `${fix}, and maxSize at least as high`,
+        ),
   health: (resource, context) => {
     const { path, value } = field(resource, "healthCheckType");
     if (/ELB|VPC_LATTICE/.test(textOf(value))) return passed("load balancer");

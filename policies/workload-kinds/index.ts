@@ -83,7 +83,9 @@ export function brokenPromises(
     // Before version 0.5.0 an object of another cluster could keep the promise.
     const isAdded =
       clusterOf(workload, resources) !== resources && findingsOf(promise, kind, workload, context).length === 0;
-    return isAdded ? findings.map((finding): Finding => ({ ...finding, since: "0.5.0" })) : findings;
+    return isAdded
+      ? findings.map((finding): Finding => ({ ...finding, since: later(finding.since, "0.5.0") }))
+      : findings;
   });
 }
 

@@ -22,6 +22,8 @@ export {
   droplet,
   instance,
   nativeInstance,
+  proxmoxMachine,
   server,
 } from "./machines";
+export { dragonfly, kafkaConnect, monitoring, postgresCluster } from "./operated";
 export { containerGroup, dockerContainer } from "./single-containers";

@@ -88,3 +88,17 @@ const servers = [
 
 /** Machines of further clouds and hypervisors. They have no property in common. */
 export const server = machine("Server", servers, "type", "run several behind a load balancer");
+
+/** Their types since version 8 of Proxmox's SDK. */
+const proxmoxMachines = [
+  "proxmoxve:cloned/vm:Vm",
+  "proxmoxve:cloned/vmLegacy:VmLegacy",
+  "proxmoxve:index/vm:Vm",
+  "proxmoxve:index/vm2Legacy:Vm2Legacy",
+  "proxmoxve:index/vmLegacy:VmLegacy",
+];
+
+export const proxmoxMachine: WorkloadKind = {
+  ...machine("Server", proxmoxMachines, "nodeName", "run several behind a load balancer"),
+  since: "0.6.0",
+};

@@ -1,5 +1,6 @@
+import { stores } from "../resources/data-stores";
 import { kindOf, perList } from "../resources/kubernetes";
-import type { Resource } from "../resources/resource";
+import type { Resource, Version } from "../resources/resource";
 import { append, at, matchesPattern } from "../resources/values";
 
 /** Clusters and their nodes. What runs on them has rows of its own. */
@@ -16,6 +17,21 @@ const nodeKinds = [
 
 export const isNodes = (resource: Resource): boolean =>
   nodeKinds.some((pattern) => matchesPattern(pattern, kindOf(resource)));
+
+/** The unread kinds that version 0.6.0 added. Most are custom resources whose operator runs pods. */
+const addedKinds = [
+  stores.kafka,
+  stores.vitessCluster,
+  "elasticsearch.k8s.elastic.co:Elasticsearch",
+  "k8s.keycloak.org:Keycloak",
+  "opentelemetry.io:OpenTelemetryCollector",
+  "rabbitmq.com:RabbitmqCluster",
+  "proxmoxve:index/containerLegacy:ContainerLegacy",
+];
+
+/** The version from which a resource of an unread kind has a row, if that is later than 0.5.0. */
+export const opaqueSince = (resource: Resource): Version | undefined =>
+  addedKinds.includes(kindOf(resource)) ? "0.6.0" : undefined;
 
 /** Types that run code, or create what does, and whose settings the pack doesn't read. */
 const opaqueKinds = [
@@ -58,6 +74,7 @@ const opaqueKinds = [
   "scaleway:*:Function",
   "vercel:*:Project",
   ...nodeKinds,
+  ...addedKinds,
 ];
 
 /** Components whose workloads a provider creates. Only the engine sees those. */

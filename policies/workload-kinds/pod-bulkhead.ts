@@ -5,7 +5,7 @@ import { namespacesWithMemoryDefault, servicesByWorkload } from "../resources/lo
 import { asOne } from "../resources/one-cause";
 import { containersOf, podOf } from "../resources/pods";
 import { asDeclared } from "../resources/replicas";
-import { isZeroQuantity } from "../resources/requirements";
+import { isZeroQuantity, type Located } from "../resources/requirements";
 import type { Resource } from "../resources/resource";
 import { type Answer, at, hasUnknown, isMissing, unknown, type Value } from "../resources/values";
 import { type Context, exempt, failed, notChecked, type Outcome, passed, unknownValue, worstOf } from "./kind";
@@ -34,30 +34,34 @@ export function podBulkhead(workload: Resource, context: Context): Outcome {
 
 const memoryLimitOf = (owner: Value): Value => at(owner, "resources", "limits", "memory");
 
-function checkMemory(resource: Resource, { resources }: Context): Outcome {
+function checkMemory(resource: Resource, context: Context): Outcome {
   const pod = podOf(resource);
   const ofPod = memoryLimitOf(pod?.spec);
   if (pod === undefined || ofPod === unknown || at(pod.spec, "containers") === unknown) return unknownValue;
   if (!isMissing(ofPod) && !isZeroQuantity(ofPod)) return passed("memory");
-  const defaulted = namespacesWithMemoryDefault(asDeclared(resources));
-  const namespace = namespaceOf(resource);
-  const mayHaveDefault = defaulted.has(unknown) || (namespace === unknown && defaulted.size > 0);
   const running = containersOf(pod).filter(({ runsOn }) => runsOn);
   const outcomes = running.map(({ container, path, isInjected }): Outcome => {
-    const limit = memoryLimitOf(container);
-    if (limit === unknown) return unknownValue;
-    if (isMissing(limit)) {
-      if (isInjected !== false) return notChecked("Istio sets it");
-      if (mayHaveDefault) return unknownValue;
-      if (defaulted.has(namespace)) return passed("memory");
-    } else if (!isZeroQuantity(limit)) return passed("memory");
-    return failed({
-      resource,
-      path: `${path}.resources.limits.memory`,
-      reason: "sets no limit, so under load the container can take the memory of all other pods on its node",
-      fix: "set resources.limits.memory above the container's peak, or a LimitRange with a default for the namespace",
-    });
+    const value = memoryLimitOf(container);
+    if (isMissing(value) && isInjected !== false) return notChecked("Istio sets it");
+    return checkMemoryLimit(resource, { path: `${path}.resources.limits.memory`, value }, context);
   });
   const outcome = worstOf(outcomes);
   return { ...outcome, findings: outcome.findings && asOne(pod.path, outcome.findings) };
+}
+
+/** A container without a limit gets the default of its namespace. */
+export function checkMemoryLimit(resource: Resource, { path, value }: Located, { resources }: Context): Outcome {
+  if (value === unknown) return unknownValue;
+  if (isMissing(value)) {
+    const defaulted = namespacesWithMemoryDefault(asDeclared(resources));
+    const namespace = namespaceOf(resource);
+    if (defaulted.has(unknown) || (namespace === unknown && defaulted.size > 0)) return unknownValue;
+    if (defaulted.has(namespace)) return passed("memory");
+  } else if (!isZeroQuantity(value)) return passed("memory");
+  return failed({
+    resource,
+    path,
+    reason: "sets no limit, so under load the container can take the memory of all other pods on its node",
+    fix: "set resources.limits.memory above the container's peak, or a LimitRange with a default for the namespace",
+  });
 }

@@ -1,4 +1,8 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
+import { stores } from "../resources/data-stores";
+import { kindOf } from "../resources/kubernetes";
+import { isPlatformRelease } from "../resources/platform-charts";
+import { workloadKindOf } from "../workload-kinds";
 import {
   type Cell,
   insideImage,
@@ -8,7 +12,7 @@ import {
   unknownValue,
   type WorkloadRow,
 } from "../workload-kinds/kind";
-import { isNodes, isRemoteComponent } from "../workload-kinds/opaque";
+import { isNodes, isRemoteComponent, opaqueSince } from "../workload-kinds/opaque";
 
 interface CheckedConfig {
   unknownValues: boolean;
@@ -16,12 +20,8 @@ interface CheckedConfig {
   machines: boolean;
 }
 
-/** What the platform itself installs and the pack doesn't read, by the end of the types in its URN. */
-const platformExceptions = [
-  // The platform pins these charts and sets their values, so a stack's check needn't reach their repositories.
-  "omega:index:Operators$kubernetes:helm.sh/v3:Release",
-  "omega:index:ServiceMesh$kubernetes:helm.sh/v3:Release",
-];
+/** The platform sets their replicas and limits, and `redundant-stores` checks them. */
+const platformStores: string[] = [stores.kafka, stores.vitessCluster];
 
 export const checkedWorkloads = definePolicy<CheckedConfig>({
   name: "checked-workloads",
@@ -44,7 +44,7 @@ export const checkedWorkloads = definePolicy<CheckedConfig>({
     platform: {
       type: "boolean",
       default: false,
-      description: "Whether to report the charts that Omega Platform itself installs.",
+      description: "Whether to report the charts and stores that Omega Platform itself installs.",
     },
     machines: {
       type: "boolean",
@@ -76,6 +76,7 @@ export const checkedWorkloads = definePolicy<CheckedConfig>({
         formerReason: "isn't checked",
         fix,
         group,
+        since: workloadKindOf(workload)?.since ?? opaqueSince(workload),
       }));
   },
 });
@@ -89,7 +90,10 @@ const notesOfMachines = [insideMachine, insideImage, oneOfSeveral].map(({ note }
 const isLeftToUpdate = (note: string): boolean =>
   note === unknownValue.note || /( is a secret| is known only during the update, which checks the chart)$/.test(note);
 
-const isOfPlatform = ({ urn }: Resource): boolean => platformExceptions.some((types) => urn.includes(`${types}::`));
+function isOfPlatform(workload: Resource): boolean {
+  const isOwnStore = platformStores.includes(kindOf(workload)) && workload.urn.includes("omega:index:");
+  return isOwnStore || isPlatformRelease(workload);
+}
 
 const causeOf = ({ note }: Cell): string => note ?? "the pack doesn't see what it runs";
 

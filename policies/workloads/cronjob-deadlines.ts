@@ -50,6 +50,7 @@ function checkOverlap(resource: Resource): Finding[] {
   // A suspended CronJob starts no run.
   if (at(resource.props, "spec", "suspend")) return [];
   if (hasReason(at(resource.props, "metadata", "annotations"), "overlapping") !== false) return [];
-  const alternative = "if runs may overlap, say why in its annotation omega-policies/overlapping";
+  const alternative =
+    "set spec.jobTemplate.spec.activeDeadlineSeconds above its longest run; if runs may overlap, say why in its annotation omega-policies/overlapping";
   return checkRequirements(resource, { "batch:CronJob": [oneAtATime] }, alternative);
 }

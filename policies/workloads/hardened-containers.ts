@@ -232,7 +232,7 @@ function sumUp(findings: readonly Finding[]): Summary {
   const unmet = requirements.filter(({ field }) => findings.some(({ path }) => path.includes(`Context.${field}`)));
   const risks = new Set(findings.map(({ reason }) => reason.replace(/^.*; otherwise /, "")));
   const values = unmet.map(settingOf).join(", ");
-  const fix = `give it ${values}. Try the image with these first: it may need a runAsUser, or an emptyDir where it writes`;
+  const fix = `give it ${values}. Try the image with these first: it may need a runAsUser, or an emptyDir with a sizeLimit where it writes`;
   return {
     reason: `isn't hardened: ${[...risks].join("; ")}`,
     fix: withAlternative(fix, unmet.some(({ isAboutRoot }) => isAboutRoot) ? rootExplanation : undefined),

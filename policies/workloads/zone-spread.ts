@@ -21,7 +21,7 @@ export const zoneSpread = definePolicy<SpreadConfig>({
   description:
     "Every Deployment, StatefulSet and Rollout spreads its pods over zones, in production without exception.",
   protects: "an outage when a zone fails in which the scheduler has put all replicas",
-  fix: "add a constraint for topology.kubernetes.io/zone to topologySpreadConstraints that selects the pods' own labels, with whenUnsatisfiable DoNotSchedule in production; if the cluster may have no zones, say why in the annotation omega-policies/soft-spread",
+  fix: "add a constraint for topology.kubernetes.io/zone to topologySpreadConstraints that selects the pods' own labels, with whenUnsatisfiable DoNotSchedule in production; if the cluster may have no zones, give that constraint ScheduleAnyway, and say why in the annotation omega-policies/soft-spread",
   url: "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
   settings: {
     topologyKey: topologyKeySetting,

@@ -4,7 +4,14 @@ import { gateFor } from "../../policies/in-program/gate";
 import { configIn, setLevels } from "../../policies/pack/engine-levels";
 import { stackIn } from "../../policies/pack/input";
 import { textReport } from "../../policies/report";
-import { engineConfig, evaluate, type PackConfig, policies, type ResourceUnderTest } from "../../policies/rules";
+import {
+  engineConfig,
+  evaluate,
+  type PackConfig,
+  policies,
+  type ResourceUnderTest,
+  withCharts,
+} from "../../policies/rules";
 import { agent, ofChart } from "./chart-objects";
 import { one } from "./defects";
 import { allBroken, brokenPromises, type Changes, probe, promisedDeployment } from "./promised-deployment";
@@ -131,6 +138,13 @@ test.each([
 ])("%s stops %s, unless the configuration is a released one", (policy, _, resource) => {
   for (const config of [recommended, strict, current]) expect(stopping([resource], config)).toContain(policy);
   for (const config of [released, {}]) expect(stopping([resource], config)).not.toContain(policy);
+});
+
+test("a preset doesn't render the platform's own charts, and their controllers pass if they are rendered", async () => {
+  const urn = `urn:pulumi:prod::shop::omega:index:Operators$${unrendered.type}::operator`;
+  const releases = await withCharts([{ ...unrendered, urn }], recommended);
+  expect(releases).toMatchObject([{ whyUnopened: "left out by pack.helm.skip" }]);
+  expect(stopping([...releases, { ...controller, release: { name: "operator", urn } }], recommended)).toEqual([]);
 });
 
 test("the fix of a chart that wasn't rendered says what is missing", () => {

@@ -6,6 +6,8 @@ export type Defect = [path: string, value: unknown, target?: string];
 
 /** A good workload. For each promise it has a defect, or the status that no setting can turn into a failure. */
 export interface Sample extends Record<PromiseName, Defect | "passed" | "exempt" | "not checked"> {
+  /** The version that added its kind, if that is later than 0.5.0. */
+  since?: "0.6.0";
   type: string;
   good: Record<string, unknown>;
   beside?: ResourceUnderTest[];

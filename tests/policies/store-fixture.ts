@@ -13,6 +13,7 @@ const databases: readonly ResourceUnderTest[] = [
     annotated(
       resource("postgresql.cnpg.io/v1:Cluster", "notes", {
         instances: 3,
+        resources: { limits: { memory: "1Gi" } },
         plugins: [
           { name: "barman-cloud.cloudnative-pg.io", isWALArchiver: true, parameters: { barmanObjectName: "notes" } },
         ],

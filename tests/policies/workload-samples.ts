@@ -31,6 +31,15 @@ export const replicated = (type: string): Sample => ({
   ...podDefects("spec.template.spec"),
 });
 
+const operated = (type: string, replicas = "replicas"): Sample => ({
+  type: `kubernetes:${type}`,
+  since: "0.6.0",
+  good: { metadata, spec: { [replicas]: 2, resources: container.resources } },
+  replicas: [`spec.${replicas}`, 1],
+  health: "passed",
+  bulkhead: ["spec.resources", undefined],
+});
+
 const ending = { replicas: "exempt", health: "exempt" } as const;
 
 function knativeLike(type: string, path: string, min: string, max: string): Sample {
@@ -230,6 +239,14 @@ export const samples: Sample[] = [
   },
   { type: "aws:batch/jobDefinition:JobDefinition", good: { type: "container" }, ...ending, bulkhead: "passed" },
   ...addedSamples,
+  operated("monitoring.coreos.com/v1:Alertmanager"),
+  operated("monitoring.coreos.com/v1:Prometheus"),
+  operated("monitoring.coreos.com/v1alpha1:PrometheusAgent"),
+  operated("monitoring.coreos.com/v1:ThanosRuler"),
+  operated("kafka.strimzi.io/v1:KafkaConnect"),
+  operated("kafka.strimzi.io/v1:KafkaMirrorMaker2"),
+  operated("dragonflydb.io/v1alpha1:Dragonfly"),
+  operated("postgresql.cnpg.io/v1:Cluster", "instances"),
 ];
 
 export function goodStack({ type, good, beside = [], isOutsideProduction }: Sample): ResourceUnderTest[] {

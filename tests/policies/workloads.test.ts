@@ -28,7 +28,7 @@ const terms = { reason: "there before", expires: "2999-01-01" };
 
 const only = (...policies: string[]): PackConfig => ({
   all: "disabled",
-  pack: { enforceVersion: "0.5.0" },
+  pack: { enforceVersion: "0.6.0" },
   ...Object.fromEntries(policies.map((policy) => [policy, "mandatory" as const])),
 });
 const three = only(...promiseNames.map((promise) => promises[promise].policy));
@@ -61,8 +61,11 @@ describe.each(workloadDefects)("$promise of $sample.type", ({ sample, promise, d
   });
 
   test("is enforced from the version that added its kind", () => {
-    const found = evaluate(changedStack(sample, defect), { ...three, pack: { enforceVersion: "0.4.0" } });
-    expect(found).toMatchObject([{ level: addedSamples.includes(sample) ? "advisory" : "mandatory" }]);
+    const enforceVersion = sample.since === undefined ? "0.4.0" : "0.5.0";
+    const found = evaluate(changedStack(sample, defect), { ...three, pack: { enforceVersion } });
+    expect(found).toMatchObject([
+      { level: sample.since !== undefined || addedSamples.includes(sample) ? "advisory" : "mandatory" },
+    ]);
   });
 
   test("isn't checked while the value is unknown", () => {

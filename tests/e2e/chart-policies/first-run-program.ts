@@ -2,9 +2,11 @@
 
 import * as kubernetes from "@pulumi/kubernetes";
 
+type NamedDeployment = kubernetes.apps.v1.DeploymentArgs & { metadata: { name: string } };
+
 const { DEPLOYMENTS: deployments = "[]", CHART: chart } = process.env;
 
-for (const deployment of JSON.parse(deployments) as { metadata: { name: string } }[]) {
+for (const deployment of JSON.parse(deployments) as NamedDeployment[]) {
   new kubernetes.apps.v1.Deployment(deployment.metadata.name, deployment);
 }
-if (chart !== undefined) new kubernetes.helm.v3.Release("shop", { chart });
+if (chart !== undefined) new kubernetes.helm.v3.Release("shop", { chart, version: "1.0.0" });

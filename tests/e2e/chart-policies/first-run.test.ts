@@ -33,7 +33,7 @@ async function packagedChart(changes: Changes): Promise<string> {
   writeFileSync(join(folder, "Chart.yaml"), "apiVersion: v2\nname: shop\nversion: 1.0.0\n");
   writeFileSync(join(folder, "templates/cart.yaml"), stringify(promisedDeployment("cart", changes)));
   await succeeded(run(helm, ["package", folder], { cwd: project, env: environment }));
-  return "./shop-1.0.0.tgz";
+  return "shop-1.0.0.tgz";
 }
 
 /** The policy and the resource of each mandatory violation, from the engine's headings. */

@@ -94,7 +94,7 @@ test("the policies accept the objects of its chart in production", async () => {
   const isOfOperator = ({ urn }: { urn: string }) => urn.includes("omega:index:Operators");
   state.deployment.resources = state.deployment.resources.filter(isOfOperator);
   writeFileSync(join(project, "state.json"), JSON.stringify(state).replaceAll("urn:pulumi:books:", "urn:pulumi:prod:"));
-  const pack = { enforceVersion: "0.5.0", helm: { render: true } };
+  const pack = { enforceVersion: "0.6.0", helm: { render: true } };
   writeFileSync(join(project, "rules.json"), JSON.stringify({ pack }));
   const { helm } = await provideTools(["helm"]);
   const argv = [

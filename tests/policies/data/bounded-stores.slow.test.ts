@@ -47,13 +47,13 @@ test("a topic that is kept for ever says why, one of MSK by its cluster's tags",
 const limits = "cacheUsageLimits";
 
 testWeakened([
-  ["bounded-stores", "Dragonfly/regional", "spec.args", ["--maxmemory=800mb"], ["--cache_mode=true"]],
+  ["bounded-stores", "Dragonfly/regional", "spec.args", ["--maxmemory=800mb"]],
   ["bounded-stores", "ServerlessCache/regional", `${limits}.dataStorage.maximum`, undefined],
   ["bounded-stores", "ServerlessCache/regional", `${limits}.ecpuPerSeconds`, undefined, []],
 ]);
 
 test("a cache may be bounded by its container", () => {
   const bare = mutant("Dragonfly/regional", "spec.args", ["--cache_mode=true"]);
-  expect(reports(bare, "bounded-stores")).toHaveLength(1);
+  expect(evaluate(bare).map(({ policy }) => policy)).toEqual(["bounded-stores", "bulkhead-limits"]);
   expect(evaluate(mutant("Dragonfly/regional", "spec.resources.limits.memory", "1Gi", bare))).toEqual([]);
 });

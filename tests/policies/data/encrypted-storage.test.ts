@@ -35,7 +35,7 @@ test("the fix of a bucket with AES256 names the algorithm too, and the buckets t
   const rules = [{ applyServerSideEncryptionByDefault: { sseAlgorithm: "AES256" } }];
   const type = "aws:s3/bucketServerSideEncryptionConfiguration:BucketServerSideEncryptionConfiguration";
   expect(fixesOf(one(type, "files", { bucket: "files", rules }))).toEqual([
-    expect.stringMatching(/kmsMasterKeyId .* sseAlgorithm .* aws:kms; a bucket for access logs/),
+    expect.stringMatching(/kmsMasterKeyId .* sseAlgorithm .* aws:kms; a bucket for public files.* access logs/),
   ]);
 });
 
@@ -55,3 +55,26 @@ test.each(["aws:s3/bucketLogging:BucketLogging", "aws:s3/bucketLoggingV2:BucketL
     expect(found.map(({ resource }) => resource)).toEqual(["files"]);
   },
 );
+
+describe("a bucket without a key", () => {
+  const bucket = one("aws:s3/bucket:Bucket", "files", { bucket: "files" });
+
+  function readBy(Principal: unknown, Effect = "Allow"): ReturnType<typeof one> {
+    const policy = JSON.stringify({ Statement: [{ Effect, Principal, Action: "s3:GetObject" }] });
+    return one("aws:s3/bucketPolicy:BucketPolicy", "readers", { bucket: "files", policy });
+  }
+
+  test.each([
+    ["public files", readBy("*")],
+    ["an origin access identity", readBy({ AWS: "arn:aws:iam::cloudfront:user/CloudFront Origin Access Identity E1" })],
+    ["a balancer's logs", one("aws:alb/loadBalancer:LoadBalancer", "web", { accessLogs: { bucket: "files" } })],
+  ])("needs none for %s", (_, use) => {
+    expect(fixesOf(bucket, use)).toEqual([]);
+  });
+
+  test("is otherwise told first which buckets a key would break", () => {
+    expect(fixesOf(bucket, readBy("*", "Deny"))).toEqual([
+      expect.stringMatching(/^a bucket for public files.*aws:kms/),
+    ]);
+  });
+});

@@ -1,4 +1,5 @@
-import { testSevered, testWeakened } from "../reports";
+import { mutant } from "../fixture";
+import { testBroken, testSevered, testWeakened } from "../reports";
 
 testWeakened([
   ["redundant-stores", "Kafka/omega", "spec.kafka.rack", undefined],
@@ -8,6 +9,13 @@ testWeakened([
   ["redundant-stores", "KafkaNodePool/broker", "spec.template.pod.topologySpreadConstraints", undefined, []],
   ["redundant-stores", "Cluster/events", "numberOfBrokerNodes", 2],
   ["redundant-stores", "Cluster/events", "brokerNodeGroupInfo.clientSubnets", ["subnet-a"]],
+]);
+
+// minimum-replicas reports these too.
+testBroken([
+  ["redundant-stores", "one instance of PostgreSQL", mutant("Cluster/notes", "spec.instances", 1)],
+  ["redundant-stores", "one Dragonfly", mutant("Dragonfly/regional", "spec.replicas", 1)],
+  ["redundant-stores", "a Dragonfly without replicas", mutant("Dragonfly/regional", "spec.replicas", undefined)],
 ]);
 
 testSevered([
@@ -23,7 +31,6 @@ const equalPools = "spec.keyspaces[0].partitionings[0].equal.shardTemplate.table
 const customPools = "spec.keyspaces[1].partitionings[0].custom.shards[0].tabletPools";
 
 testWeakened([
-  ["redundant-stores", "Cluster/notes", "spec.instances", 1],
   ["redundant-stores", "Cluster/notes", "spec.postgresql.synchronous", undefined],
   ["redundant-stores", "VitessCluster/shop", "spec.keyspaces[0].durabilityPolicy", undefined, "none"],
   [
@@ -38,7 +45,6 @@ testWeakened([
     ],
   ],
   ["redundant-stores", "VitessCluster/shop", customPools, [{ cell: "zone3", type: "replica" }]],
-  ["redundant-stores", "Dragonfly/regional", "spec.replicas", undefined, 1],
   ["redundant-stores", "Dragonfly/regional", "spec.topologySpreadConstraints", undefined],
   ["redundant-stores", "ServerlessCache/regional", "subnetIds", ["subnet-a"]],
   ["redundant-stores", "ReplicationGroup/sessions", "automaticFailoverEnabled", undefined, false],

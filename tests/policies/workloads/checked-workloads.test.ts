@@ -113,3 +113,13 @@ testBroken([
     [one("kubernetes:helm.sh/v3:Release", "blog", { chart: "blog" })],
   ],
 ]);
+
+test.each([
+  ["0.5.0", "advisory"],
+  ["0.6.0", "mandatory"],
+])("with enforceVersion %s an unread custom resource that runs pods is %s", (enforceVersion, level) => {
+  const broker = one("kubernetes:rabbitmq.com/v1beta1:RabbitmqCluster", "broker", { spec: { replicas: 3 } });
+  expect(reportOf([broker], { all: "mandatory", pack: { enforceVersion } }).violations).toMatchObject([
+    { policy, level },
+  ]);
+});
