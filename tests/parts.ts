@@ -232,8 +232,8 @@ export const longParts: Record<string, LongPart> = {
     isSerial: true,
   },
   vitess: {
-    covers: "resharding, or Vitess' backups",
-    files: ["long/resharding", "long/vitess-backups"],
+    covers: "resharding, edits of tables, or Vitess' backups",
+    files: ["long/resharding", "long/table-edits", "long/vitess-backups"],
     tools: [...kafka, ...vitess, "weed", "awscli", "python"],
     isSerial: true,
   },

@@ -11,9 +11,9 @@ export interface DatabaseMigrationArgs {
   job: Omit<DatabaseJob, "name" | "configMapName">;
   /** Files that it applies, by name. */
   files: pulumi.Input<Record<string, string>>;
+  /** Seconds after which the job counts as failed. @default 3600 */
+  deadlineSeconds?: number | undefined;
 }
-
-const deadlineSeconds = 3600;
 
 /**
  * Brings a database to the state that the configuration describes: tables, roles, grants and sharding. It runs after each change
@@ -22,7 +22,7 @@ const deadlineSeconds = 3600;
 export class DatabaseMigration extends pulumi.ComponentResource {
   constructor(name: string, args: DatabaseMigrationArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:DatabaseMigration", name, {}, disposableByDefault(options));
-    const { namespace, files, job } = args;
+    const { namespace, files, job, deadlineSeconds = 3600 } = args;
     const child = { parent: this };
     const content = new kubernetes.core.v1.ConfigMap(
       `${name}-content`,

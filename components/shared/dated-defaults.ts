@@ -26,7 +26,7 @@ export const datedDefaults = {
     before: undefined,
     value: false,
     key: "allowDataRenames",
-    effect: "An update is refused if it would leave data behind under an old name.",
+    effect: "An update is refused if it would leave data behind under an old name, or if a table can't follow an edit.",
   }),
   allowClusterChange: row<boolean | undefined>({
     since: "0.6.0",
@@ -80,6 +80,13 @@ export const datedDefaults = {
     before: false,
     value: true,
     effect: "`cache.tiers.staleIfErrorSeconds` also limits the library's stale copies.",
+  }),
+  strictKeys: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    effect:
+      "A table is refused if its engine can't keep one of its keys, such as a timestamp as Vitess' sharding column.",
   }),
   usersWithBrokers: row<boolean>({
     since: "0.6.0",

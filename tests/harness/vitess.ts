@@ -34,7 +34,7 @@ export class Vitess {
   readonly metricsPorts = new Map<string, number>();
   private readonly place = new Workplace();
   private readonly authority = new CertificateAuthority(this.place.folder("certificates"));
-  private readonly stores = new MySqlServers(this.place);
+  readonly stores = new MySqlServers(this.place);
   readonly tablets = new Map<string, RunningProgram>();
   private readonly replicas: { shard: string; mysql: ManagedMySql; server: MySqlServer }[] = [];
   private controlServer?: { program: RunningProgram; start: () => Promise<RunningProgram>; address: string };
@@ -138,18 +138,23 @@ export class Vitess {
   }
 
   /** Runs the stack's migration job; gives what it printed. @throws if it fails */
-  async migrate(): Promise<string> {
-    const { script, variables, files } = this.declared.migration;
+  async migrate({ script, variables, files } = this.declared.migration): Promise<string> {
     for (const [name, text] of Object.entries(files)) this.place.file(`content/${name}`, text);
-    // No vtctld runs, so the client needs the address of the topology.
-    const client = `#!/bin/sh\nexec "${this.control}" ${this.topology.join(" ")} "$@"\n`;
+    // Without a vtctld the client needs the address of the topology.
+    const topology = this.controlServer === undefined ? this.topology : [];
+    const client = `#!/bin/sh\nexec "${this.control}" ${topology.join(" ")} "$@"\n`;
     chmodSync(this.place.file("content/vtctldclient", client), 0o755);
     const folder = join(this.place.root, "content");
-    const mounts = { CONTENT: folder, PROGRAMS: folder, TOOLS: folder };
-    const env = { ...variables, ...mounts, PATH: process.env.PATH, CONTROL: "internal" };
+    const mounts = { HOME: folder, CONTENT: folder, PROGRAMS: folder, TOOLS: folder };
+    const env = { ...variables, ...mounts, PATH: process.env.PATH, CONTROL: this.controlServer?.address ?? "internal" };
     const { code, output } = await run("/bin/sh", ["-ceu", script], { env });
     if (code !== 0) throw new Error(`the migration ended with ${code}: ${output}`);
     return output;
+  }
+
+  /** Gives all tablets these files, as the kubelet does after a change of a ConfigMap. For a database with one keyspace. */
+  remount(keyspace: DeclaredKeyspace): void {
+    for (let uid = 100; uid <= this.lastUid; uid += 100) this.mounted(keyspace, `vttablet-${uid}`);
   }
 
   /** @param database e.g. `shop`, `shop:-80`, `shop@replica` */

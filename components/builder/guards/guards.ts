@@ -1,5 +1,6 @@
 /** Compares a region with its last update, before anything is registered. */
 
+import { keyProblems } from "../../database/key-problems";
 import { type ArgumentProblem, placed } from "../../shared/arguments";
 import { derived } from "../../shared/inputs";
 import { databaseShape } from "../database";
@@ -12,6 +13,7 @@ import { brokerVolumeProblems, partitionProblems, shardChangeProblems, snapshotV
 import { losses } from "./losses";
 import { type Rename, renames } from "./renames";
 import { replicationProblems } from "./replication";
+import { tableEdits } from "./table-edits";
 
 /** Tells the user, in a front end's own terms. Paths begin at the model, e.g. `databases[0].keyspaces[1].shards`. */
 export interface Reporter {
@@ -44,18 +46,24 @@ export function guarded(model: RegionModel, history: History, reporter: Reporter
   };
   const events = model.events && guardedEvents(model.events, history, report);
   const cache = model.cache && guardedCache(model.cache, history, report);
-  const found = renames(model, history);
+  const weakKeys = model.databases.flatMap((database, index) =>
+    placed(`databases[${index}]`, keyProblems(databaseShape(database))),
+  );
+  if (model.defaults.strictKeys) problems.push(...weakKeys);
+  const found = [...renames(model, history), ...tableEdits(model, history)];
   const refused = found.filter((rename) => isRefused(rename, model));
   const consent = "To go on all the same, set allowDataRenames to true for one update";
   problems.push(...refused.map(({ path, reason }) => ({ path, reason: `${reason}. ${consent}` })));
   isReported = true;
   if (problems.length > 0) throw reporter.refusal(problems);
+  if (weakKeys.length > 0) reporter.warn(weakKeys);
   const risks = [...found, ...losses(model, history, found)];
   if (risks.length > 0) reporter.warn(risks, riskyChange);
   return { ...model, events, cache };
 }
 
-function isRefused({ deletesData = false }: Rename, model: RegionModel): boolean {
+function isRefused({ deletesData = false, mayBeUndo = false }: Rename, model: RegionModel): boolean {
+  if (mayBeUndo) return false;
   const isAllowed = model.allowDataRenames ?? model.defaults.allowDataRenames;
   return isAllowed === undefined ? deletesData && model.protectData : !isAllowed;
 }

@@ -17,6 +17,8 @@ import { type DatabaseModel, type RegionModel, storeClients } from "../model";
 export interface Rename extends ArgumentProblem {
   /** Whether the update itself would delete data that nothing protects, or would take running services away from their rows. */
   deletesData?: boolean;
+  /** Whether it may only undo an edit that has failed. Then it is never refused. */
+  mayBeUndo?: boolean;
 }
 
 /** Paths begin at the model, e.g. `databases[0].keyspaces`. */

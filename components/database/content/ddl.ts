@@ -21,7 +21,7 @@ export function ownedByTenants(table: TableDefinition): TableDefinition {
   };
 }
 
-const identifierLength = 64;
+export const identifierLength = 64;
 
 function typeOf(dialect: Dialect, { type, length = defaultTextLength }: ColumnDefinition): string {
   const isMySql = dialect === Dialect.MySql;
@@ -57,10 +57,15 @@ const columnList = (dialect: Dialect, columns: readonly string[]): string =>
   columns.map((column) => quoted(dialect, column)).join(", ");
 
 /** Names have at most 63 characters. */
-function indexName(table: TableDefinition, { columns, isUnique = false }: IndexDefinition): string {
+export function indexName(table: TableDefinition, { columns, isUnique = false }: IndexDefinition): string {
   const name = `${table.name}_${columns.join("_")}_${isUnique ? "unique" : "index"}`;
   if (name.length <= 63) return name;
   return `${name.slice(0, 54)}_${createHash("sha256").update(name).digest("hex").slice(0, 8)}`;
+}
+
+export function mySqlIndexClause(table: TableDefinition, index: IndexDefinition): string {
+  const kind = index.isUnique === true ? "UNIQUE KEY" : "KEY";
+  return `${kind} ${quoted(Dialect.MySql, indexName(table, index))} (${columnList(Dialect.MySql, index.columns)})`;
 }
 
 /**
@@ -72,11 +77,7 @@ export function createMySqlTable(table: TableDefinition, { ifMissing }: { ifMiss
   const lines = [
     ...table.columns.map((column) => columnClause(dialect, column)),
     `PRIMARY KEY (${columnList(dialect, table.primaryKey)})`,
-    ...(table.indexes ?? []).map(
-      (index) =>
-        `${index.isUnique === true ? "UNIQUE KEY" : "KEY"} ${quoted(dialect, indexName(table, index))} ` +
-        `(${columnList(dialect, index.columns)})`,
-    ),
+    ...(table.indexes ?? []).map((index) => mySqlIndexClause(table, index)),
   ];
   const start = `CREATE TABLE ${ifMissing ? "IF NOT EXISTS " : ""}${quoted(dialect, table.name)}`;
   return `${start} (\n  ${lines.join(",\n  ")}\n) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`;

@@ -9,7 +9,16 @@ import {
   TenantIsolation,
   type TenantIsolations,
 } from "../tenancy";
-import { addedColumns, columnClause, createMySqlTable, createPostgreSqlTable, ownedByTenants, qualified } from "./ddl";
+import {
+  addedColumns,
+  columnClause,
+  createMySqlTable,
+  createPostgreSqlTable,
+  indexName,
+  mySqlIndexClause,
+  ownedByTenants,
+  qualified,
+} from "./ddl";
 
 /** A statement of a migration. It can be repeated at any time. */
 export interface MigrationStep {
@@ -171,6 +180,13 @@ export function mySqlSteps({ keyspaces, users }: ContentArgs): MigrationStep[] {
         unless:
           "SELECT 1 FROM information_schema.columns WHERE table_schema = DATABASE() " +
           `AND table_name = ${text(table.name)} AND column_name = ${text(column.name)}`,
+      })),
+      ...(table.indexes ?? []).map((index) => ({
+        database,
+        statement: `ALTER TABLE ${quote(table.name)} ADD ${mySqlIndexClause(table, index)}`,
+        unless:
+          "SELECT 1 FROM information_schema.statistics WHERE table_schema = DATABASE() " +
+          `AND table_name = ${text(table.name)} AND index_name = ${text(indexName(table, index))}`,
       })),
     ]),
     ...users

@@ -29,7 +29,13 @@ export interface System {
   log(line: string): void;
 }
 
-const mostErrorCharacters = 1000;
+const keptErrorCharacters = 1000;
+
+/** The cause may be at either end: Vitess prints all statements of a migration after it. */
+function bothEnds(text: string): string {
+  if (text.length <= 2 * keptErrorCharacters) return text;
+  return `${text.slice(0, keptErrorCharacters)} … ${text.slice(-keptErrorCharacters)}`;
+}
 
 /** Its errors leave out the standard output, which may have a table's rows. */
 function run(file: string, args: string[], timeoutSeconds: number): Promise<string> {
@@ -38,7 +44,7 @@ function run(file: string, args: string[], timeoutSeconds: number): Promise<stri
     execFile(file, args, options, (error, stdout, stderr) => {
       if (error === null) return resolve(stdout);
       if (error.killed) return reject(new Error(`${file} hasn't ended in ${timeoutSeconds} seconds`));
-      const reason = stderr.trim().slice(-mostErrorCharacters);
+      const reason = bothEnds(stderr.trim());
       reject(new Error(`${file} ended with ${String(error.code ?? error.signal)}: ${reason}`));
     });
   });

@@ -1,6 +1,6 @@
 import type { DatabaseUser } from "../content/steps";
 import type { KeyspaceContent } from "../tables";
-import { vitessContent } from "./content";
+import { lookupName } from "./content";
 import { databasesOf, TenantIsolation } from "../tenancy";
 import { sharedTableRules } from "./query-rules";
 import { migrationsCaller } from "./programs/names";
@@ -44,23 +44,32 @@ export function accessRules(
         const all = userNames(user, keyspace, tenants);
         return all.length === 1 ? all : all.slice(index, index + 1);
       });
-      const [content] = vitessContent([keyspace], tenants).slice(index);
-      const tables = Object.keys(content?.vschema.tables ?? {});
+      const tables = keyspace.tables.map(({ name }) => name);
+      const lookups = isShared ? [] : possibleLookups(keyspace);
+      const group = (name: string, members: string[]): TableAccess["table_groups"][number] => ({
+        name,
+        table_names_or_prefixes: members,
+        readers: names,
+        writers: names,
+        admins: [migrationsCaller],
+      });
+      const groups = tables.map((table) => group(table, [table]));
+      if (lookups.length > 0) groups.push(group("_lookups", lookups));
       return {
         keyspace: database,
-        tables: {
-          table_groups: tables.map((table) => ({
-            name: table,
-            table_names_or_prefixes: [table],
-            readers: names,
-            writers: names,
-            admins: [migrationsCaller],
-          })),
-        },
+        tables: { table_groups: groups },
         queryRules: isShared ? sharedTableRules(tables) : undefined,
       };
     });
   });
+}
+
+/** Rules and VSchema change at different times. With a rule for each column's lookup, a unique index comes and goes without a denied write. */
+function possibleLookups({ tables }: KeyspaceContent): string[] {
+  const names = new Set(tables.flatMap((table) => table.columns.map(({ name }) => lookupName(table.name, name))));
+  // A tablet refuses rules that name a table twice.
+  for (const { name } of tables) names.delete(name);
+  return [...names];
 }
 
 /** Names of the files in each keyspace's folder. */

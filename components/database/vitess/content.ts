@@ -1,26 +1,7 @@
 import { ColumnType, type KeyspaceContent, type TableDefinition } from "../tables";
 import { databasesOf, TenantIsolation } from "../tenancy";
 import { createMySqlTable, ownedByTenants } from "../content/ddl";
-
-interface Vindex {
-  type: string;
-  params?: Record<string, string>;
-  owner?: string;
-}
-
-/** Vitess' own format (vschema.Keyspace). */
-export interface VSchema {
-  sharded: true;
-  vindexes: Record<string, Vindex>;
-  tables: Record<
-    string,
-    {
-      column_vindexes: { column: string; name: string }[];
-      columns: { name: string; type: string }[];
-      column_list_authoritative: true;
-    }
-  >;
-}
+import { lookupSuffix, lookupVindex, primaryVindex, type VSchema } from "./programs/tables/vschema";
 
 export interface VitessKeyspaceContent {
   keyspace: string;
@@ -28,9 +9,6 @@ export interface VitessKeyspaceContent {
   ddl: string[];
   vschema: VSchema;
 }
-
-/** Works by the bytes of a value, so for all types. */
-const primaryVindex = "xxhash";
 
 /**
  * DDL and VSchema of all keyspaces. A keyspace with one shard is declared as sharded too. So the same queries are refused before
@@ -65,7 +43,7 @@ function keyspaceContent(keyspace: string, tables: readonly TableDefinition[]): 
     place(table, [{ column: shardingColumnOf(table), name: primaryVindex }, ...unique]);
     for (const { column, name, definition } of lookups) {
       vschema.vindexes[name] = {
-        type: "consistent_lookup_unique",
+        type: lookupVindex,
         params: { table: `${keyspace}.${name}`, from: column, to: keyspaceId, ignore_nulls: "true" },
         owner: table.name,
       };
@@ -87,17 +65,19 @@ const queryTypes: Record<ColumnType, string> = {
   [ColumnType.Binary]: "VARBINARY",
 };
 
-const shardingColumnOf = ({ shardingColumn, primaryKey }: TableDefinition): string =>
+export const shardingColumnOf = ({ shardingColumn, primaryKey }: TableDefinition): string =>
   shardingColumn ?? primaryKey[0] ?? "";
+
+export const lookupName = (table: string, column: string): string => `${table}_${column}${lookupSuffix}`;
 
 const keyspaceId = "keyspace_id";
 
 /** Values that must be unique over all shards are in a lookup table, which is sharded by them. */
-function lookupsOf(table: TableDefinition): { column: string; name: string; definition: TableDefinition }[] {
+export function lookupsOf(table: TableDefinition): { column: string; name: string; definition: TableDefinition }[] {
   return (table.indexes ?? []).flatMap(({ columns, isUnique = false }) => {
     const column = table.columns.find(({ name }) => name === columns[0]);
     if (!isUnique || column === undefined || columns.includes(shardingColumnOf(table))) return [];
-    const name = `${table.name}_${column.name}_lookup`;
+    const name = lookupName(table.name, column.name);
     const definition = {
       name,
       columns: [

@@ -37,6 +37,7 @@ import { ProgramJobs } from "./program-jobs";
 import { reshardJobs } from "./resharding";
 import { restoreDrills } from "./restore-drill";
 import { rolloutJob } from "./rollout";
+import { tableCheck } from "./table-check";
 import { createUsers } from "./users";
 import { VitessCluster } from "./vitess-cluster";
 import { volumesJob } from "./volumes";
@@ -86,6 +87,7 @@ export class VitessEngine implements DatabaseEngineAccess {
     const afterMove = { ...options, dependsOn: [this.cluster, ...moving] };
     this.createWatch(afterMove);
     restoreDrills(name, args, afterMove);
+    tableCheck(name, args, programs, after());
     backupPruning(name, args, programs, after());
     // A gateway serves writers and readers at the same host. The name of the database decides which one a connection is.
     this.writer = {

@@ -4,9 +4,13 @@ import { DatabaseMigration } from "../migration";
 import { vitessContent, type VitessKeyspaceContent } from "./content";
 import type { VitessEngineArgs } from "./engine-args";
 import type { ProgramJobs } from "./program-jobs";
+import { lookupsIn } from "./programs/tables/vschema";
+
+/** Most seconds for a Job that reads whole tables. */
+export const scanSeconds = 24 * 3600;
 
 /** Files of the job: the tables of each keyspace and how their rows are sharded. */
-function vitessFiles(contents: readonly VitessKeyspaceContent[]): Record<string, string> {
+export function vitessFiles(contents: readonly VitessKeyspaceContent[]): Record<string, string> {
   return Object.fromEntries(
     contents.flatMap(({ keyspace, ddl, vschema }) => [
       [`${keyspace}.sql`, ddl.map((statement) => `${statement};\n`).join("")],
@@ -24,5 +28,11 @@ export function migrationJob(
 ): DatabaseMigration {
   const contents = vitessContent(keyspaces, tenants);
   const job = programs.withClient("migration", { KEYSPACES: contents.map(({ keyspace }) => keyspace).join(" ") });
-  return new DatabaseMigration(`${cluster}-migration`, { namespace, files: vitessFiles(contents), job }, options);
+  const hasLookups = contents.some(({ vschema }) => lookupsIn(vschema).length > 0);
+  const deadlineSeconds = hasLookups ? scanSeconds : undefined;
+  return new DatabaseMigration(
+    `${cluster}-migration`,
+    { namespace, files: vitessFiles(contents), job, deadlineSeconds },
+    options,
+  );
 }

@@ -61,20 +61,24 @@ test("Vitess: a tenant's own keyspace is reached by the tenant's own user alone"
       ...{ name: "products", table_names_or_prefixes: ["products"], admins: ["_migrations"] },
       ...{ readers: ["order.globex-2", "report.globex-2"], writers: ["order.globex-2", "report.globex-2"] },
     },
+    expect.objectContaining({ name: "_lookups", writers: ["order.globex-2", "report.globex-2"] }),
   ]);
 });
 
-test("Vitess: lookup tables are written by whoever writes what they are for", () => {
+test("Vitess: lookup tables are written by whoever writes what they are for, also before and after their index", () => {
   const [rules] = accessRules([catalog], [], [user("catalog")]);
   expect(rules?.tables.table_groups.map(({ name, writers }) => [name, writers])).toEqual([
     ["orders", ["order"]],
-    ["orders_number_lookup", ["order"]],
     ["products", ["order"]],
+    ["_lookups", ["order"]],
   ]);
+  expect(rules?.tables.table_groups[2]?.table_names_or_prefixes).toContain("orders_number_lookup");
+  const tables = catalog.tables.map((table) => ({ ...table, indexes: [] }));
+  expect(accessRules([{ ...catalog, tables }], [], [user("catalog")])).toEqual([rules]);
   expect(rules?.queryRules).toBeUndefined();
 });
 
-test("MySQL: a table is made with all its columns, and those that it lacks are added", () => {
+test("MySQL: a table is made with all its columns and indexes, and those that it lacks are added", () => {
   const steps = mySqlSteps({ keyspaces: [catalog], tenants: [], users: [user("catalog")] });
   expect(steps[0]).toEqual({ statement: "CREATE DATABASE IF NOT EXISTS `catalog`" });
   expect(steps[1]?.statement).toMatch(
@@ -84,6 +88,11 @@ test("MySQL: a table is made with all its columns, and those that it lacks are a
     database: "catalog",
     statement: "ALTER TABLE `orders` ADD COLUMN `number` VARCHAR(40) NOT NULL",
     unless: expect.stringContaining("table_name = 'orders' AND column_name = 'number'"),
+  });
+  expect(steps).toContainEqual({
+    database: "catalog",
+    statement: "ALTER TABLE `orders` ADD UNIQUE KEY `orders_number_unique` (`number`)",
+    unless: expect.stringContaining("index_name = 'orders_number_unique'"),
   });
 });
 

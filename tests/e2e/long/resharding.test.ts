@@ -136,7 +136,7 @@ describe("with an update from 0.3.0", () => {
   });
 
   test("after an update from 0.3.0 the copy goes on, is compared, and the old shards still serve", async () => {
-    expect(await updates.migrate({}, { recordAs: "migration-during-resharding" })).toEqual(migrated);
+    expect(await updates.migrate({})).toEqual(migrated);
     const output = await succeeds(Copy, "copy", { recordAs: "resharding-copy-again" });
     expect(output).toMatch(/continuing the copy[^]*old and new shards are equal in \d{5}/);
     await expectServing(oldShards);
@@ -144,7 +144,7 @@ describe("with an update from 0.3.0", () => {
 
   test("a table can't change meanwhile", async () => {
     const tables = [{ name: "orders", columns: [{ name: "id", type: ColumnType.Identifier }], primaryKey: ["id"] }];
-    const outcome = await updates.migrate({ tables }, { recordAs: "migration-refused" });
+    const outcome = await updates.migrate({ tables });
     expect(outcome).toEqual({ code: refusalCode, output: expect.stringContaining("during a resharding: orders.") });
   });
 

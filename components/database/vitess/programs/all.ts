@@ -4,10 +4,12 @@ import { migrate } from "./migration";
 import { chooseExpired } from "./pruning";
 import { reshard } from "./resharding/steps";
 import { rollOut } from "./rollout";
+import { checkTables } from "./table-check";
 import { awaitVolumes } from "./volumes";
 
 const programs = {
   migration: migrate,
+  check: checkTables,
   rollout: rollOut,
   volumes: awaitVolumes,
   resharding: reshard,

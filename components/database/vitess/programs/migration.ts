@@ -1,24 +1,36 @@
-import { Refusal } from "../../programs/errors";
+import { parseAnswer } from "../../programs/json";
 import type { System } from "../../programs/system";
 import { listVariable, variable } from "../../programs/variables";
-import { Obstacle, waitFor } from "../../programs/wait";
-import { Control, pollSeconds } from "./control";
-import { migrationsCaller } from "./names";
-import { differingTables, type LiveTable } from "./table-comparison";
+import { Control } from "./control";
+import { differingTables, type LiveTable, liveTypeOf } from "./tables/comparison";
+import { LiveKeyspace } from "./tables/keyspace";
+import { deleteUnfinishedFills, fillLookup } from "./tables/lookup-fill";
+import { applyTables } from "./tables/online-ddl";
+import { quoted } from "./tables/pages";
+import { hasMisplacedRows } from "./tables/placement";
+import {
+  duringChange,
+  keepsBytes,
+  keepsLookup,
+  keepsShards,
+  type Lookup,
+  lookupsIn,
+  ownTablesIn,
+  shardingColumnIn,
+  typeIn,
+  type VSchema,
+  withoutLookups,
+} from "./tables/vschema";
 
-interface Shard {
-  name: string;
-  shard: { is_primary_serving: boolean };
+interface Migration {
+  keyspace: LiveKeyspace;
+  live: VSchema;
+  declared: VSchema;
+  /** Undefined if no statement is to be applied. */
+  ddlFile: string | undefined;
+  /** Lookups that may lack rows of an existing table. */
+  unfilled: Lookup[];
 }
-
-interface ShardMigration {
-  shard: string;
-  table: string;
-  status: string;
-}
-
-/** Vitess compares each table with its new description and changes it while it is in use. It keeps the old table for a week. */
-const strategy = "vitess --declarative --retain-artifacts=168h";
 
 /** The operator may still be creating the keyspace. */
 const retrySeconds = 1800;
@@ -26,83 +38,74 @@ const retrySeconds = 1800;
 /** Applies the tables and the VSchema of each keyspace, from the files in `CONTENT`. */
 export async function migrate(system: System): Promise<void> {
   const control = new Control(system, { retrySeconds });
-  for (const keyspace of listVariable(system, "KEYSPACES")) {
-    const stem = `${variable(system, "CONTENT")}/${keyspace}`;
-    const ddl = system.readFile(`${stem}.sql`);
-    const shards = await shardsOf(control, keyspace);
-    if (ddl !== "" && (await needsTables(control, keyspace, shards, ddl))) {
-      await applyTables(control, keyspace, shards, `${stem}.sql`);
-    }
-    await control.change(["ApplyVSchema", "--vschema-file", `${stem}.vschema.json`, keyspace]);
-    system.log(`${keyspace}: the tables are as declared`);
-  }
+  const migrations: Migration[] = [];
+  for (const name of listVariable(system, "KEYSPACES")) migrations.push(await prepare(control, name));
+  for (const migration of migrations) await apply(migration);
 }
 
-async function shardsOf(control: Control, keyspace: string): Promise<Shard[]> {
-  const answer = await control.read<{ shards: Record<string, Shard> }>(
-    ["FindAllShardsInKeyspace", keyspace],
-    ({ shards = {} }) => Object.values(shards).some(({ shard }) => shard.is_primary_serving),
+/** Changes nothing. @throws a refusal if the migration would hide rows */
+async function prepare(control: Control, name: string): Promise<Migration> {
+  const { system } = control;
+  const stem = `${variable(system, "CONTENT")}/${name}`;
+  const ddl = system.readFile(`${stem}.sql`);
+  const declared = parseAnswer<VSchema>(system.readFile(`${stem}.vschema.json`), ({ tables }) => tables !== undefined);
+  const keyspace = await LiveKeyspace.read(control, name);
+  const live = await keyspace.vschema();
+  const tables = await keyspace.tables();
+
+  const existing = new Set([...tables.values()].flat().map((table) => table.name));
+  const rerouted = ownTablesIn(declared).filter((table) => existing.has(table) && !keepsShards(live, declared, table));
+  const unfilled = lookupsIn(declared).filter((each) => existing.has(each.owner) && !keepsLookup(live, declared, each));
+  let needsTables = ddl !== "";
+  if (needsTables && keyspace.serving.length < keyspace.shards.length) {
+    // Idle shards refuse every statement, even one that changes nothing. But this Job also runs for another keyspace or a new image.
+    const differing = [...tables.values()].flatMap((ofShard) => differingTables(ddl, ofShard));
+    const changed = new Set([...differing, ...rerouted, ...unfilled.map(({ owner }) => owner)]);
+    needsTables = changed.size > 0;
+    if (needsTables) await refuseDuringResharding(keyspace, [...changed]);
+  }
+  for (const [shard, ofShard] of tables) {
+    const affected = ofShard.filter((table) => rerouted.includes(table.name));
+    for (const table of affected) await refuseHiddenRows(keyspace, shard, table, declared);
+  }
+  return { keyspace, live, declared, unfilled, ddlFile: needsTables ? `${stem}.sql` : undefined };
+}
+
+async function refuseDuringResharding(keyspace: LiveKeyspace, tables: string[]): Promise<void> {
+  const workflows = await keyspace.workflows();
+  if (!workflows.some((workflow) => workflow.workflow_type === "Reshard")) return;
+  throw keyspace.refusal(`tables can't change during a resharding: ${tables.join(", ")}. Complete or cancel it first`);
+}
+
+async function refuseHiddenRows(
+  keyspace: LiveKeyspace,
+  shard: string,
+  table: LiveTable,
+  declared: VSchema,
+): Promise<void> {
+  if (keyspace.serving.length === 1) return;
+  const column = shardingColumnIn(declared, table.name);
+  const areValuesKnown = keepsBytes(liveTypeOf(table, column), typeIn(declared, table.name, column));
+  const hidesRows = areValuesKnown
+    ? await hasMisplacedRows(keyspace, shard, table, column)
+    : (await keyspace.select(shard, `SELECT '' FROM ${quoted(table.name)} LIMIT 1`)).length > 0;
+  if (!hidesRows) return;
+  throw keyspace.refusal(
+    `the sharding column of ${table.name} or its type can't change, because a search by ${column} would miss rows. ` +
+      "No table has changed. Undo the edit, or declare a new table and copy the rows",
   );
-  return Object.values(answer.shards);
 }
 
-/**
- * During a resharding the idle shards refuse every migration, even one that changes nothing. But this Job also runs then, for another
- * keyspace or a new image. So it compares the tables itself.
- */
-async function needsTables(control: Control, keyspace: string, shards: Shard[], ddl: string): Promise<boolean> {
-  const serving = shards.filter(({ shard }) => shard.is_primary_serving);
-  if (serving.length === shards.length) return true;
-  const differing = new Set<string>();
-  for (const { name } of serving) {
-    const schema = await control.read<{ table_definitions: LiveTable[] }>(
-      ["GetSchema", "--table-schema-only", await control.primaryOf(keyspace, name)],
-      (answer) => Array.isArray(answer.table_definitions),
-    );
-    for (const table of differingTables(ddl, schema.table_definitions)) differing.add(table);
+/** Each step leaves a VSchema that finds all rows, so the Job may end anywhere. */
+async function apply({ keyspace, live, declared, ddlFile, unfilled }: Migration): Promise<void> {
+  if (lookupsIn(live).length > 0 || unfilled.length > 0) await deleteUnfinishedFills(keyspace);
+  if (ddlFile !== undefined) {
+    const interim = duringChange(live, declared);
+    if (JSON.stringify(interim) !== JSON.stringify(live)) await keyspace.applyVSchema(interim);
+    await applyTables(keyspace, ddlFile);
   }
-  if (differing.size === 0) return false;
-  const { workflows } = await control.read<{ workflows: { workflow_type: string }[] }>(
-    ["GetWorkflows", "--show-all", "--include-logs=false", keyspace],
-    (answer) => Array.isArray(answer.workflows),
-  );
-  if (!workflows.some((workflow) => workflow.workflow_type === "Reshard")) return true;
-  const names = [...differing].join(", ");
-  throw new Refusal(`${keyspace}: tables can't change during a resharding: ${names}. Complete or cancel it first`);
-}
-
-async function applyTables(control: Control, keyspace: string, shards: Shard[], file: string): Promise<void> {
-  const flags = ["--caller-id", migrationsCaller, "--ddl-strategy", strategy, "--sql-file", file];
-  // This command has no JSON. It prints the id of each table's change.
-  const output = await control.change(["ApplySchema", ...flags, keyspace]);
-  const changes = output.match(/^[0-9a-f_]{36}$/gm);
-  if (changes === null) throw new Error(`${keyspace}: Vitess names no change`);
-  for (const change of changes) {
-    await waitFor(control.system, () => changeObstacle(control, keyspace, shards, change), { pollSeconds });
-  }
-}
-
-/** Each shard must say that it is done. Vitess leaves out a shard whose primary it doesn't find. */
-async function changeObstacle(
-  control: Control,
-  keyspace: string,
-  shards: Shard[],
-  change: string,
-): Promise<Obstacle | undefined> {
-  const { migrations } = await control.read<{ migrations: ShardMigration[] }>(
-    ["OnlineDDL", "show", "--json", keyspace, change],
-    (answer) => Array.isArray(answer.migrations),
-  );
-  const failed = migrations.find(({ status }) => status === "FAILED" || status === "CANCELLED");
-  if (failed !== undefined) {
-    // Vitess' own message may quote a row.
-    const fix = `See vtctldclient OnlineDDL show ${keyspace} ${change}`;
-    throw new Error(`${keyspace}: the change of ${failed.table} failed on shard ${failed.shard}. ${fix}`);
-  }
-  const done = migrations.filter(({ status }) => status === "COMPLETE").map(({ shard }) => shard);
-  const pending = shards.map(({ name }) => name).filter((name) => !done.includes(name));
-  if (pending.length === 0) return undefined;
-  return new Obstacle(`${keyspace}: shards haven't completed change ${change}`, Infinity, {
-    detail: pending.join(" "),
-  });
+  if (unfilled.length > 0) await keyspace.applyVSchema(withoutLookups(declared, unfilled));
+  for (const lookup of unfilled) await fillLookup(keyspace, declared, lookup);
+  await keyspace.applyVSchema(declared);
+  keyspace.log("the tables are as declared");
 }

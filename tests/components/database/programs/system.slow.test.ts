@@ -8,6 +8,11 @@ test("a failed command throws with its error output, and without what else it pr
   await expect(running).rejects.toThrow(/^sh ended with 4: refused$/);
 });
 
+test("a long error keeps its start and its end", async () => {
+  const running = realSystem.run("sh", ["-c", "(echo denied; seq 5000) >&2; exit 1"], 60);
+  await expect(running).rejects.toThrow(/^sh ended with 1: denied[^]{1,2000}5000$/);
+});
+
 test("a missing command throws", async () => {
   await expect(realSystem.run("/none", [], 60)).rejects.toThrow("ENOENT");
 });

@@ -16,6 +16,16 @@ test.each(["migration", "rollout", "resharding", "pruning"])("%s retries or fail
   await expectSafeUnderFaults(name, runProgram, files.map(recorded));
 });
 
+test("a migration waits until the tablets' access rules have its new table", async () => {
+  const recording = recorded("migration-first.json");
+  const index = recording.exchanges.findIndex(({ call }) => call.includes("ApplySchema"));
+  const error = "PermissionDenied desc = DDL command denied to user '_migrations' for table 'users' (ACL check error)";
+  const denial = { call: recording.exchanges[index]!.call, error };
+  recording.exchanges.splice(index, 0, denial, denial);
+  const { failure, isAtEnd } = await new Replay(recording).play(runProgram);
+  expect({ failure, isAtEnd }).toEqual({ failure: undefined, isAtEnd: true });
+});
+
 describe("the injection finds a planted fault:", () => {
   test("an error that is ignored", async () => {
     const careless = (system: System) => runProgram(system).catch(() => undefined);

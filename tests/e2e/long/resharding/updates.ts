@@ -134,8 +134,7 @@ export class Updates {
       symlinkSync(bucket.client, join(control.PATH, "aws"));
       mkdirSync(join(control.PATH, "tools"));
       const updates = new Updates(vitess, bucket, settings, control);
-      const recordAs = Object.keys(settings).length === 0 ? "migration-first" : undefined;
-      expect(await updates.migrate({}, { recordAs })).toEqual({ code: 0, output: expect.any(String) });
+      expect(await updates.migrate({})).toEqual({ code: 0, output: expect.any(String) });
       return updates;
     } catch (error) {
       await Promise.all([vitess?.remove(), bucket.remove()]);
@@ -164,8 +163,8 @@ export class Updates {
     return outcome;
   }
 
-  async migrate(change: Partial<Keyspace>, options?: RunOptions): Promise<Outcome> {
-    return this.run(containersIn(await this.plan(change), "database-migration-job"), options);
+  async migrate(change: Partial<Keyspace>): Promise<Outcome> {
+    return this.run(containersIn(await this.plan(change), "database-migration-job"));
   }
 
   /** Of a Job or a CronJob, the init containers first. */

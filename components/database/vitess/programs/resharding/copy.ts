@@ -1,5 +1,6 @@
 import { Obstacle, waitFor } from "../../../programs/wait";
 import { pollSeconds, timeouts } from "../control";
+import { quoted } from "../tables/pages";
 import type { Workflow } from "./workflow";
 
 interface Stream {
@@ -49,8 +50,6 @@ async function countStreams(workflow: Workflow): Promise<number> {
   for (const shard of workflow.shards.new) streams += await workflow.numberFrom(shard, query);
   return streams;
 }
-
-const quoted = (table: string): string => `\`${table.replaceAll("`", "``")}\``;
 
 /** An interrupted start leaves empty tables, which Vitess wouldn't create again. */
 async function dropEmptyTables(workflow: Workflow, shard: string): Promise<void> {

@@ -3,7 +3,12 @@ export interface LiveTable {
   name: string;
   /** As `SHOW CREATE TABLE` prints it. */
   schema: string;
+  primary_key_columns: string[];
+  fields: { name: string; type: string }[];
 }
+
+export const liveTypeOf = ({ fields }: LiveTable, column: string): string | undefined =>
+  fields.find(({ name }) => name === column)?.type;
 
 /** Names of the declared tables that are missing, or have other columns or indexes. @param ddl statements of `createMySqlTable` */
 export function differingTables(ddl: string, tables: LiveTable[]): string[] {
