@@ -27,7 +27,7 @@ export const neighbours: [target: string, path: string, weakened: unknown, hidde
   [
     "DestinationRule/catalog",
     `${pool}.tcp.maxConnections`,
-    21,
+    0,
     [
       ["DestinationRule/catalog", "metadata"],
       ["DestinationRule/catalog", "spec.host"],

@@ -127,7 +127,11 @@ test("full replicas refuse the rest, and both serve right after the overload", a
 
   for (const application of applications) application.release();
   expect(served([...(await running), ...(await waiting)])).toBe(320);
-  const later = await burst("gateway", 40);
+  expect(await ejected()).toBe(2);
+  for (const application of applications) application.behaviour = asAsked;
+  // One replica alone has no room for these.
+  const later = await burst("gateway", 200, { path: "/slow", headers: { "x-milliseconds": "3000" } });
+  expect(served(later)).toBe(200);
   expect(new Set(later.map(({ body }) => body))).toEqual(new Set(["web-0", "web-1"]));
 });
 

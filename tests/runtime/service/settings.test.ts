@@ -43,7 +43,7 @@ test("the stack says each limit, dependency, store and entity to its services", 
     },
     health: { startupPath: "/health/startup", intervalSeconds: 5 },
     // As long as the gateway's route waits.
-    accepts: { standard: { inFlight: 10, queued: 50, timeoutMilliseconds: 10_000 } },
+    accepts: { standard: { inFlight: 80, queued: 80, timeoutMilliseconds: 10_000 } },
     calls: [
       {
         ...{ service: "cart", bulkhead: "critical", inFlight: 20, queued: 100 },
