@@ -36,11 +36,12 @@ export function waitingFor(
   return pulumi.mergeOptions(opts, { dependsOn: failed });
 }
 
-async function hasSucceeded(resource: pulumi.Resource): Promise<boolean> {
+/** Ends when the resource is registered. Undefined if its inputs lack `withOutcome`. */
+export async function hasSucceeded(resource: pulumi.Resource): Promise<boolean | undefined> {
   await rawValueOf(resource.urn);
   if (pulumi.runtime.isDryRun()) return true;
   const property: unknown = Reflect.get(resource, outcome);
-  if (!pulumi.Output.isInstance(property)) return false;
+  if (!pulumi.Output.isInstance(property)) return undefined;
   const isKnown: Promise<boolean> = Reflect.get(property, "isKnown");
   return isKnown.catch(() => false);
 }

@@ -13,11 +13,12 @@ import * as pulumi from "@pulumi/pulumi";
 import { defaultGatewayName } from "../../gateway/proxy";
 import { knownValue } from "../../service/generations/known-value";
 import { derived } from "../../shared/inputs";
+import { runError } from "../../shared/run-error";
 import { kindOf, revealed, type StoredResource, textAt, valueAt } from "../../shared/stored-state";
 import { ClusterAccess, providerOf } from "../../updates/cluster-access";
 import { valuesOf } from "../../updates/engine";
 import { hideFromParent } from "../../updates/resource-tree";
-import { waitingFor } from "../../updates/waits";
+import { hasSucceeded, waitingFor } from "../../updates/waits";
 import type { History } from "../history/history";
 import type { RegionModel } from "../model";
 import { untilOldPodsAreGone } from "./old-pods";
@@ -215,7 +216,7 @@ export class Revocations {
     await Promise.all(users.map(async (user) => this.waits.get(user)));
   }
 
-  /** If a resource fails, it ends without a wait: the engine then skips what depends on that resource. */
+  /** @throws pulumi.RunError if a Deployment fails. With `--continue-on-error` Pulumi would delete the policies that admit its old pods */
   private async untilReleased(user: string): Promise<void> {
     const rollout = this.rollouts.get(user);
     if (rollout === undefined) {
@@ -225,6 +226,9 @@ export class Revocations {
       return;
     }
     const { deployment, cluster, stored } = rollout;
+    if ((await hasSucceeded(deployment)) === false) {
+      throw runError(`The release of "${user}" has failed. The update stops, so that its old pods keep their rights.`);
+    }
     const metadata = await valuesOf(Reflect.get(deployment, "metadata")).catch(() => undefined);
     const namespace = textAt(metadata, "namespace");
     const generation = valueAt(metadata, "generation");

@@ -75,6 +75,7 @@ test.each([[[]], [["--continue-on-error"]]])("a failed release keeps its rights,
   expect(output).toContain(`The Deployment "web" didn't become ready in time`);
   expect(output).not.toContain("wait for each other");
   expect(await specOf("networkpolicy/stock")).toContain('"web"');
+  expect(await specOf("authorizationpolicy/stock-from-web")).toContain("web");
   expect(await specOf("sidecar/web")).toContain("stock.shop");
 });
 
