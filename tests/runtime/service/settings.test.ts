@@ -60,7 +60,7 @@ test("the stack says each limit, dependency, store and entity to its services", 
   });
   // Its callers bring their classes.
   expect(services.get("catalog")).toMatchObject({
-    accepts: { standard: { inFlight: 10 }, background: { inFlight: 5, queued: 1000, timeoutMilliseconds: 60_000 } },
+    accepts: { standard: { inFlight: 80 }, background: { inFlight: 40, queued: 1000, timeoutMilliseconds: 60_000 } },
     ...{ entities: { product: "products" }, cache: { CACHE_TTL_SECONDS: 3600 } },
   });
   // Its rows are no tenant's.
