@@ -86,4 +86,4 @@ config:
         service.beta.kubernetes.io/aws-load-balancer-healthcheck-port: "15021"
         service.beta.kubernetes.io/aws-load-balancer-healthcheck-path: /healthz/ready
         service.beta.kubernetes.io/aws-load-balancer-healthcheck-protocol: http
-    replicas: { min: 3, max: 100 }
+    replicas: { min: 3, max: 20 }
