@@ -14,6 +14,8 @@ export interface Part {
   nodeTools?: readonly ToolName[];
   /** One file at a time, for those that use two processors fully. Default: two at a time. */
   isSerial?: boolean;
+  /** Root runs it in a network that has only loopback: see isolated.sh. */
+  isIsolated?: boolean;
   /** Environment variables for its tests. */
   variables?: Record<string, string>;
 }
@@ -216,6 +218,24 @@ export const longParts: Record<string, LongPart> = {
     covers: "the library's consumer, producer, outbox or inbox. Databases, brokers and replicas fail under load",
     files: ["long/event-faults"],
     tools: [...kafka, "postgres", "mysqld"],
+  },
+  "aws-stores": {
+    covers:
+      "how services reach MSK, ElastiCache or Aurora: their variables, their hosts in the mesh, or the library's clients",
+    files: ["long/aws-stores"],
+    nodeTools: [
+      ...kafka,
+      ...mesh,
+      "pilot-agent",
+      "istio-bootstrap",
+      "node-packages",
+      "coredns",
+      "mirror-maker",
+      "postgres",
+      "redis-server",
+    ],
+    isSerial: true,
+    isIsolated: true,
   },
   "two-regions": {
     covers:

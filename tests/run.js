@@ -43,7 +43,7 @@ function runsOf(name) {
     "--runTestsByPath",
     ...filesOf(part).map((file) => join(__dirname, "e2e", `${file}.test.ts`)),
   ];
-  return [{ name, project: "e2e", options, variables: part.variables, isPart: true }];
+  return [{ name, project: "e2e", options, variables: part.variables, isIsolated: part.isIsolated, isPart: true }];
 }
 
 function refuse(message) {
@@ -59,7 +59,7 @@ function timed(name, work) {
 }
 
 /** @param folder gets the results, and has what the tests share */
-function jest({ name, project, options, variables }, folder) {
+function jest({ name, project, options, variables, isIsolated }, folder) {
   const file = join(folder, `${name}.json`);
   // Jest takes an option that comes twice for a list.
   const own = options.filter((option) => !further.some((other) => other.split("=")[0] === option.split("=")[0]));
@@ -67,7 +67,9 @@ function jest({ name, project, options, variables }, folder) {
   // No test uses the machine's Docker.
   const ownBuilder = { OMEGA_BUILDER: "buildah", OMEGA_BUILDAH_DIR: join(folder, "buildah") };
   const flags = project === "e2e" ? [youngSpace] : [youngSpace, ...fewerThreads];
-  const { signal, status } = spawnSync(process.execPath, [...flags, require.resolve("jest/bin/jest"), ...argv], {
+  const isolation = isIsolated && process.getuid() === 0 ? ["sh", join(__dirname, "isolated.sh")] : [];
+  const [command, ...args] = [...isolation, process.execPath, ...flags, require.resolve("jest/bin/jest"), ...argv];
+  const { signal, status } = spawnSync(command, args, {
     stdio: ["inherit", "ignore", "inherit"],
     env: { ...process.env, ...ownBuilder, ...variables, OMEGA_TEST_FOLDER: folder },
   });

@@ -39,13 +39,13 @@ interface MeshOptions {
 export class Mesh {
   /** Of istiod. */
   metricsPort = 0;
+  xdsPort = 0;
   private readonly rehearsal = new SharedCluster();
   private readonly envoys: Envoy[] = [];
   private readonly upstreams: Upstream[] = [];
   private istiod: RunningProgram | undefined;
   private readonly network = `127.${randomInt(1, 255)}.${randomInt(256)}`;
   private addresses = 0;
-  private xdsPort = 0;
   private envoy = "";
 
   constructor(private readonly options: MeshOptions = {}) {}

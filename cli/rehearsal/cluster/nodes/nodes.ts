@@ -230,7 +230,16 @@ export async function startNodes(cluster: Cluster, { count, tools }: RealNodes, 
     const own = nodeFolder(folder, index);
     const settings = { name, index, controlGroup: controlGroup(network, index), port };
     const startProgram = async (program: NodeProgram): Promise<boolean> => {
-      const within = ["--target", pidOf(own) ?? "", "--mount", "--pid", "--net", "--", "env", ...environment(tools)];
+      const within = [
+        "--target",
+        pidOf(own) ?? "",
+        "--mount",
+        "--pid",
+        "--net",
+        "--",
+        "env",
+        ...packagesEnvironment(tools),
+      ];
       const args = [...within, ...nodePrograms(settings, tools)[program]];
       return processes.startMissing({ name: `${process}-${program}`, command: "nsenter", args });
     };
@@ -311,7 +320,7 @@ const containerdSocket = (pid?: string): string => `/proc/${pid}/root/run/contai
 const pidOf = (own: string): string | undefined => readFileIfExists(join(own, "pid"))?.trim() || undefined;
 
 /** So that the unpacked programs find each other and their libraries. */
-function environment({ packages }: NodeTools): string[] {
+export function packagesEnvironment({ packages }: Pick<NodeTools, "packages">): string[] {
   const folders = ["usr/sbin", "usr/bin", "sbin", "bin"].map((folder) => join(packages, folder));
   const libraries = join(
     packages,

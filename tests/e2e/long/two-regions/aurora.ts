@@ -37,21 +37,13 @@ export class GlobalDatabase {
   async start(primary: string, secondary: string, steps: readonly SqlStep[]): Promise<void> {
     this.primary = await this.cluster(primary);
     this.secondary = await this.cluster(secondary);
-    const { main } = this.primary;
-    await main.create();
-    await main.start();
-    // Aurora has these.
-    await main.query("CREATE ROLE rds_iam; CREATE ROLE rdswriteforwarduser");
+    await this.primary.main.startAsAurora();
     await this.migrate(steps);
     await Promise.all([startReader(this.primary), this.rebuildSecondary()]);
   }
 
   async migrate(steps: readonly SqlStep[]): Promise<void> {
-    const { main } = this.primary;
-    for (const { database, sql, unless } of steps) {
-      const found = unless === undefined ? [] : await main.query(unless, database);
-      if (found.length === 0) await main.query(sql, database);
-    }
+    await this.primary.main.migrate(steps);
   }
 
   /** From a copy of the primary, as AWS does when a lost region is back. */

@@ -4,8 +4,12 @@ import { freePort, isListening } from "../../../../cli/rehearsal/shared/ports";
 import type { RunningProgram } from "../../../../cli/rehearsal/shared/processes";
 import { password, type Site } from "./site";
 
-/** Stands in for ElastiCache: an empty Redis cluster of one node, with TLS. */
-export async function startCache(site: Site, name: string, port: number): Promise<RunningProgram> {
+/**
+ * Stands in for ElastiCache: an empty Redis cluster of one node, with TLS.
+ *
+ * @param host the name that it tells clients, in place of its address
+ */
+export async function startCache(site: Site, name: string, port: number, host?: string): Promise<RunningProgram> {
   rmSync(site.place.folder(name), { recursive: true });
   const bus = await freePort();
   const node = `${"0".repeat(39)}1 127.0.0.1:${port}@${bus} myself,master - 0 0 1 connected 0-16383`;
@@ -23,6 +27,7 @@ export async function startCache(site: Site, name: string, port: number): Promis
     "cluster-enabled yes",
     `cluster-port ${bus}`,
     "cluster-announce-ip 127.0.0.1",
+    ...(host === undefined ? [] : [`cluster-announce-hostname ${host}`, "cluster-preferred-endpoint-type hostname"]),
     `user services on >${password} ~* &* +@all`,
   ];
   const file = site.place.file(`${name}/redis.conf`, settings.join("\n"));

@@ -26,9 +26,11 @@ export class Broker {
   link!: Link;
   private running: RunningProgram | undefined;
 
+  /** @param advertised the `host:port` that it tells services. Default: where it listens */
   constructor(
     private readonly site: Site,
     private readonly name: string,
+    private readonly advertised?: string,
   ) {}
 
   async create(planned: Planned): Promise<void> {
@@ -100,10 +102,12 @@ export class Broker {
     this.link = new Link(site, await freePort(), remote);
     const node = { id: 1, address: "127.0.0.1", host: "127.0.0.1", ports: this.ports };
     const usual = brokerProperties(node, [node], site.certificates);
+    const own = `127.0.0.1:${this.ports.client}`;
+    const advertised = String(usual["advertised.listeners"]).replace(own, this.advertised ?? own);
     const properties = {
       ...usual,
       listeners: `${String(usual.listeners)},REMOTE://127.0.0.1:${remote}`,
-      "advertised.listeners": `${String(usual["advertised.listeners"])},REMOTE://127.0.0.1:${this.link.port}`,
+      "advertised.listeners": `${advertised},REMOTE://127.0.0.1:${this.link.port}`,
       "listener.security.protocol.map": `${String(usual["listener.security.protocol.map"])},REMOTE:SSL`,
       "listener.name.remote.ssl.client.auth": "required",
       "auto.create.topics.enable": false,

@@ -9,7 +9,10 @@ interface Container {
 interface Workload {
   metadata: { name: string; namespace: string };
   spec: {
-    template?: { spec: { containers: Container[]; volumes?: { name: string; configMap?: { name: string } }[] } };
+    template?: {
+      metadata?: { annotations?: Record<string, string> };
+      spec: { containers: Container[]; volumes?: { name: string; configMap?: { name: string } }[] };
+    };
   };
 }
 
@@ -20,6 +23,7 @@ interface ConfigMap {
 
 export interface Pod {
   name: string;
+  annotations: Record<string, string>;
   /** Without those from Secrets. */
   variables: Record<string, string>;
   /** Contents of the mounted ConfigMaps, by path. */
@@ -103,7 +107,12 @@ export class Planned {
         return entries.map(([key, text]) => [`${mountPath}/${key}`, text]);
       });
       return [
-        { name: metadata.name, variables: Object.fromEntries([...shared, ...own]), files: Object.fromEntries(files) },
+        {
+          name: metadata.name,
+          annotations: spec.template?.metadata?.annotations ?? {},
+          variables: Object.fromEntries([...shared, ...own]),
+          files: Object.fromEntries(files),
+        },
       ];
     });
   }

@@ -5,6 +5,7 @@ import { promisify } from "node:util";
 import { Client } from "pg";
 import { waitFor } from "../../../../cli/rehearsal/cluster/api/wait";
 import type { RunningProgram } from "../../../../cli/rehearsal/shared/processes";
+import type { SqlStep } from "./planned";
 import { kill, type Site } from "./site";
 
 /** Aurora's readers are at most so far behind their cluster's writer. */
@@ -23,8 +24,18 @@ export class Postgres {
     this.program = site.place.installed(site.tools.postgres);
   }
 
-  async create(): Promise<void> {
+  /** Starts empty, with the roles that Aurora has. */
+  async startAsAurora(): Promise<void> {
     await this.tool("initdb", "--username=postgres", "--auth=trust", "--locale=C", "--encoding=UTF8");
+    await this.start();
+    await this.query("CREATE ROLE rds_iam; CREATE ROLE rdswriteforwarduser");
+  }
+
+  async migrate(steps: readonly SqlStep[]): Promise<void> {
+    for (const { database, sql, unless } of steps) {
+      const found = unless === undefined ? [] : await this.query(unless, database);
+      if (found.length === 0) await this.query(sql, database);
+    }
   }
 
   /** Replaces its files with those of a running server. */

@@ -3,8 +3,11 @@ import { connect, createServer, type Socket } from "node:net";
 import { TLSSocket } from "node:tls";
 import type { Site } from "./site";
 
-/** https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/rds-proxy-gdb.html */
-const noWriter = "The target group doesn't have any associated read/write instances";
+/**
+ * The words are from https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/rds-proxy-gdb.html
+ * The spelling is that of the twin error, as users have published it: "Target group doesnt have any associated read-only instances".
+ */
+const noWriter = "Target group doesnt have any associated read/write instances";
 
 /** A message of PostgreSQL's protocol. */
 function message(type: string, content: string): Buffer {
@@ -14,7 +17,6 @@ function message(type: string, content: string): Buffer {
 }
 
 const signedIn = Buffer.concat([message("R", "\0\0\0\0"), message("Z", "I")]);
-const refusal = message("E", `SFATAL\0CXX000\0M${noWriter}\0\0`);
 
 /**
  * Stands in for the read/write endpoint of RDS Proxy. AWS documents the error on a secondary cluster, but neither its code nor its
@@ -28,6 +30,7 @@ export class RdsProxy {
     private readonly site: Site,
     readonly port: number,
     writer: () => number | undefined,
+    private readonly refusal: string = noWriter,
   ) {
     const server = createServer({ noDelay: true }, (client) => {
       client.on("error", () => undefined);
@@ -52,11 +55,11 @@ export class RdsProxy {
       secured.write(signedIn);
       await once(secured, "data");
     }
-    secured.end(refusal);
+    secured.end(message("E", `SFATAL\0CXX000\0M${this.refusal}\0\0`));
   }
 }
 
-function pass(client: Socket, port: number): void {
+export function pass(client: Socket, port: number): void {
   const server = connect({ host: "127.0.0.1", port, noDelay: true });
   server.on("error", () => client.destroy());
   client.on("close", () => server.destroy());

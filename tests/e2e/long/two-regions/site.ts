@@ -32,9 +32,14 @@ export class Site {
   /** After a failure, other parts may still be starting. */
   private isStopped = false;
 
-  constructor(readonly tools: Tools<(typeof toolNames)[number]>) {
+  /** @param hosts further names in the certificate */
+  constructor(
+    readonly tools: Tools<(typeof toolNames)[number]>,
+    hosts: readonly string[] = [],
+  ) {
+    const names = ["IP:127.0.0.1", ...hosts.map((host) => `DNS:${host}`)];
     const authority = new CertificateAuthority(this.certificates);
-    const { certificate, key } = authority.issue("IP:127.0.0.1", `/${brokerName}`);
+    const { certificate, key } = authority.issue(names.join(), `/${brokerName}`);
     this.identity = { certificate, key, authority: authority.certificate };
     this.place.file("certificates/tls.crt", certificate);
     this.place.file("certificates/broker.pem", key + certificate);
