@@ -109,9 +109,13 @@ function registerHosts(
     for (const { name, endpoints } of stores.values()) {
       endpoints.forEach((endpoint, index) => {
         if (endpoint.pods !== undefined) return;
+        const isOfHost = (other: typeof endpoint) => other.host === endpoint.host;
+        if (endpoints.findIndex(isOfHost) < index) return;
+        const others = endpoints.filter((other) => isOfHost(other) && other.port !== endpoint.port);
+        const furtherPorts = others.length === 0 ? undefined : others.map(({ port }) => port);
         const host = new ExternalStore(
           `${prefix}${name}-${index}`,
-          { namespace: home.namespaceName, endpoint },
+          { namespace: home.namespaceName, endpoint, furtherPorts },
           options,
         );
         // The host waits for its store, which may depend on the mesh.

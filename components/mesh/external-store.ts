@@ -7,6 +7,12 @@ export interface ExternalStoreArgs {
   /** Name of the mesh namespace whose services use it. Other namespaces don't see it. */
   namespace: pulumi.Input<string>;
   endpoint: StoreEndpoint;
+  /**
+   * Further TCP ports of that host. Don't give a host a second `ExternalStore` in a namespace: the proxy's DNS would answer
+   * with two addresses, of which each has only one of the ports.
+   * @default none
+   */
+  furtherPorts?: pulumi.Input<number>[];
 }
 
 /**
@@ -28,6 +34,11 @@ export class ExternalStore extends pulumi.ComponentResource {
     super("omega:index:ExternalStore", name, {}, disposableByDefault(options));
     const { host, port, startsWithTls = false } = args.endpoint;
     const protocol = startsWithTls ? "TLS" : "TCP";
+    const further = (args.furtherPorts ?? []).map((number, index) => ({
+      number,
+      name: `tcp-${index + 1}`,
+      protocol: "TCP" as const,
+    }));
     const metadata = { name, namespace: args.namespace };
     const child = { parent: this };
     this.serviceEntry = new ServiceEntry(
@@ -36,7 +47,7 @@ export class ExternalStore extends pulumi.ComponentResource {
         metadata,
         spec: {
           hosts: [host],
-          ports: [{ number: port, name: protocol.toLowerCase(), protocol }],
+          ports: [{ number: port, name: protocol.toLowerCase(), protocol }, ...further],
           location: "MESH_EXTERNAL",
           resolution: "DNS",
           exportTo: ["."],

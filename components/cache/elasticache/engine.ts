@@ -116,10 +116,12 @@ export class ElastiCacheEngine extends pulumi.ComponentResource {
 
     this.createAlarms(name, args, cache);
 
+    // Both ports have one host. By this shared Output they get one ServiceEntry.
+    const host = addressOf(cache.endpoints);
     // Without `startsWithTls` the mesh routes by address. Many Redis clients, such as ioredis, send no SNI by default.
     this.server = {
-      endpoint: { host: addressOf(cache.endpoints), port: ports.writer, cidrBlock },
-      reader: { host: addressOf(cache.readerEndpoints), port: ports.reader, cidrBlock },
+      endpoint: { host, port: ports.writer, cidrBlock },
+      reader: { host, port: ports.reader, cidrBlock },
       userName,
       isClustered: true,
     };

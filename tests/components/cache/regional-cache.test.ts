@@ -223,6 +223,11 @@ test("the mesh asks no SNI of ElastiCache's clients", async () => {
   expect(connection.endpoints.map(({ startsWithTls = false }) => startsWithTls)).toEqual([false, false]);
 });
 
+test("ElastiCache's ports share one host, so that they get one ServiceEntry", async () => {
+  const { connection } = await make(inAws());
+  expect(new Set(connection.endpoints.map(({ host }) => host)).size).toBe(1);
+});
+
 test("Dragonfly's pods leave a lost node early, if a replica can take over", async () => {
   const specOf = async (replicas: number) => {
     const { resources } = await make(inCluster({ replicas }));
