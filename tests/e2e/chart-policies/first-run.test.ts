@@ -1,4 +1,4 @@
-/** The README's configuration in a new project. The engine, the API server and Helm are real, and the provider is simulated. */
+/** The README's configuration in a new project. The engine and Helm are real, and the provider is simulated. */
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -45,7 +45,6 @@ function stopping({ output }: Outcome): string[] {
 beforeAll(async () => {
   ({ command, environment } = await createPlainProject(project, rehearsal.paths));
   ({ helm } = await provideTools(["helm"]));
-  await rehearsal.startClusters(["local"]);
   compile(join(__dirname, "first-run-program.ts"), join(project, "index.js"));
   await succeeded(run(command, ["stack", "init", "prod"], { cwd: project, env: environment }));
 });
@@ -85,8 +84,8 @@ test("those fixes end the violations, and the report's command shows what strict
 
 test("a policy's own level wins, and a missing Helm stops its release", async () => {
   const variables = { CHART: await packagedChart({}), OMEGA_HELM: join(project, "missing") };
-  const levels = { "cpu-requests": "mandatory", "minimum-replicas": "advisory" };
+  const levels = { "hardened-containers": "mandatory", "minimum-replicas": "advisory" };
   const outcome = await preview([promisedDeployment("web", { replicas: 1 })], variables, levels);
-  expect(stopping(outcome)).toEqual(["checked-workloads shop", "cpu-requests web"]);
+  expect(stopping(outcome)).toEqual(["checked-workloads shop", "hardened-containers web"]);
   expect(outcome.output).toMatch(/\[advisory\].* minimum-replicas/);
 });
