@@ -67,8 +67,8 @@ export class Caller {
   }
 
   /** A counter or gauge of a pool to a service, e.g. `upstream_rq_pending_active`. */
-  pool(service: string, bulkhead: Bulkhead, stat: string): Promise<number> {
-    const cluster = `outbound|${servicePort}|${bulkhead}|${service}.shop.svc.cluster.local`;
+  pool(service: string, subset: string, stat: string): Promise<number> {
+    const cluster = `outbound|${servicePort}|${subset}|${service}.shop.svc.cluster.local`;
     return this.proxy.stat(`cluster.${cluster};.${stat}`);
   }
 }

@@ -82,8 +82,10 @@ describe.each([
   });
 
   test("go to the other replica when one's process has ended", async () => {
+    const retried = () => order.pool("cart", "standard-60", "upstream_rq_retry_success");
+    const before = await retried();
     for (let times = 0; times < 20; times++) expect(await write("cart")).toMatchObject({ status: 200 });
     expect(other.requests).toHaveLength(20);
-    expect(await order.pool("cart", Bulkhead.Standard, "upstream_rq_retry_success")).toBeGreaterThan(0);
+    expect(await retried()).toBeGreaterThan(before);
   });
 });
