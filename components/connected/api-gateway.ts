@@ -118,12 +118,7 @@ export class ApiGateway extends MeshComponent {
   constructor(name: string, args: WithLiterals<ApiGatewayArgs>, options?: pulumi.ComponentResourceOptions);
   constructor(name: string, given: ApiGatewayArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `ApiGateway "${name}"`;
-    assertPlain(
-      title,
-      given,
-      ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds"],
-      ["routes.cors.origins"],
-    );
+    assertPlain(title, given, ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds"]);
     super("omega:index:ApiGateway", name, {}, inMesh(given.mesh, options));
     const args = ownArguments(title, given);
     const relations = relationsOf(args.mesh);

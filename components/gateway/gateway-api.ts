@@ -1,7 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { Metadata } from "../mesh/istio";
-import type { DeepInput, InputSpec } from "../shared/inputs";
+import type { InputSpec } from "../shared/inputs";
 
 /** The Gateway API's custom resources, standard channel, as far as this platform uses them. */
 
@@ -54,7 +54,7 @@ export class KubernetesGateway extends kubernetes.apiextensions.CustomResource {
 }
 
 export interface CorsFilter {
-  allowOrigins: DeepInput<string[]>;
+  allowOrigins: string[];
   allowMethods: string[];
   allowHeaders?: string[];
   exposeHeaders?: string[];

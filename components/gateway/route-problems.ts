@@ -142,13 +142,11 @@ function checkBackends(problems: Problems, backends: readonly RouteBackend[], pa
 }
 
 function checkCors(problems: Problems, cors: CrossOriginAccess, path: string): void {
-  problems.known(cors.origins, (origins) => {
-    if (origins.length === 0) problems.add(`${path}.origins`, "must have at least one origin");
-    origins.forEach((each, index) => {
-      if (!origin.test(each)) {
-        problems.add(`${path}.origins[${index}]`, `"${each}" must be an origin such as "https://shop.example.com"`);
-      }
-    });
+  if (cors.origins.length === 0) problems.add(`${path}.origins`, "must have at least one origin");
+  cors.origins.forEach((each, index) => {
+    if (!origin.test(each)) {
+      problems.add(`${path}.origins[${index}]`, `"${each}" must be an origin such as "https://shop.example.com"`);
+    }
   });
   (cors.methods ?? []).forEach((method, index) => {
     if (corsMethods.includes(method)) return;

@@ -2,7 +2,6 @@ import type * as pulumi from "@pulumi/pulumi";
 import { unreached } from "../mesh/call-policy";
 import type { EnvoyPatch } from "../mesh/istio";
 import { defaultPort } from "../service/ports";
-import type { DeepInput } from "../shared/inputs";
 import type { CorsFilter, HttpRouteRule } from "./gateway-api";
 import { tierHeader, versionHeader } from "./headers";
 
@@ -85,7 +84,7 @@ export interface TierBackends {
 
 export interface CrossOriginAccess {
   /** Websites whose scripts may call the route, e.g. https://shop.example.com. */
-  origins: DeepInput<string[]>;
+  origins: string[];
   /** Methods that scripts may use. @default GET, HEAD, POST, PUT, PATCH, DELETE */
   methods?: string[];
   /** Request headers that scripts may send. @default authorization, content-type and x-api-version */

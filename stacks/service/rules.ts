@@ -1,7 +1,11 @@
 import { PodSecurityLevel } from "../../components/service/pod";
 import { portProblems } from "../../components/service/ports";
 import { releaseProblems } from "../../components/service/release";
-import { concurrencyProblems, singleProblems, targetConcurrencyProblems } from "../../components/service/argument-problems";
+import {
+  concurrencyProblems,
+  singleProblems,
+  targetConcurrencyProblems,
+} from "../../components/service/argument-problems";
 import { isSingle } from "../../components/service/autoscaling";
 import { claimNameOf } from "../../components/service/files";
 import { workloadProblems } from "../../components/service/workload";

@@ -329,7 +329,7 @@ describe("pods", () => {
     expect(seen).not.toEqual([]);
     for (const { flags: got = [] } of seen) {
       const ours = got.filter((flag) => flags.map(nameOf).includes(nameOf(flag)));
-      expect(withoutRevision(ours.sort())).toEqual(withoutRevision([...flags].sort()));
+      expect(withoutFlagValues(ours.sort())).toEqual(withoutFlagValues([...flags].sort()));
     }
   });
 });

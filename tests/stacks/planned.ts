@@ -68,7 +68,7 @@ const { stackTraceLimit } = Error;
 const { warn } = console;
 
 /** Makes a plan quickly, and without the warnings that the sample's own stacks have. */
-export async function quietly(plan: () => Promise<Plan>): Promise<Plan> {
+export async function quietly<Result>(plan: () => Promise<Result>): Promise<Result> {
   // Pulumi's SDK makes an error for each promise: with jest's 100 frames these take a third of a plan's time.
   Error.stackTraceLimit = 0;
   console.warn = () => undefined;

@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 
 test("both stacks pass all policies as production", () => {
-  const pack = { enforceVersion: "latest" };
+  const pack = { enforceVersion: "latest" } as const;
   for (const { resources } of [edge, region]) {
     expect(productionsOf(resources, pack)).toMatchObject([{ isProduction: true }]);
     expect(evaluate(resources, { pack }).map(({ message }) => message)).toEqual([]);

@@ -1,14 +1,4 @@
-import * as pulumi from "@pulumi/pulumi";
-import {
-  ApiGateway,
-  type CrossOriginAccess,
-  Database,
-  Edge,
-  Job,
-  Mesh,
-  Service,
-  TieredCache,
-} from "../../../components";
+import { Database, Job, Mesh, Service, TieredCache } from "../../../components";
 import { listAt } from "../../../components/shared/stored-state";
 import { updateOf } from "../builder/next-update";
 
@@ -40,28 +30,6 @@ test("dependsOn can't name a store or a service that is missing from uses", asyn
   await expect(planning).rejects.toThrow(
     /"stock": dependsOn\[0\]: "database" must.*\n.*"seed": dependsOn\[0\]: "stock" must/,
   );
-});
-
-test("cors.origins takes Outputs, and their values are checked", async () => {
-  const site = "https://www.shop.example";
-  const withOrigins = (origins: () => CrossOriginAccess["origins"]) =>
-    updateOf(() => {
-      const mesh = smallMesh();
-      const service = new Service("web", { mesh, image });
-      const routes = [{ path: "/", service, isPublic: true, cors: { origins: origins() } }];
-      const gateway = new ApiGateway("gateway", {
-        mesh,
-        hosts: ["api.shop.example"],
-        routes,
-        certificateSecretName: "tls",
-      });
-      const zone = { id: "0".repeat(32), name: "shop.example" };
-      new Edge("edge", { gateway, zone, accountId: "1".repeat(32), location: { latitude: 50, longitude: 8 } });
-    });
-  const { state } = await withOrigins(() => [site]);
-  expect((await withOrigins(() => [pulumi.output(site)])).state).toEqual(state);
-  expect((await withOrigins(() => pulumi.output([site]))).state).toEqual(state);
-  await expect(withOrigins(() => [pulumi.output("shop")])).rejects.toThrow('cors.origins[0]: "shop" must be an origin');
 });
 
 test("a program's own key platform gets a warning, and a subclass may assign outputs", async () => {

@@ -203,6 +203,7 @@ export const serviceSamples = [
   ),
   sample(omega.ExternalStore, (mark) => ({ namespace, endpoint: { host: mark("db.example.com"), port: mark(5432) } }), {
     endpoint: { host: "db.example.com", port: 5432, startsWithTls: true },
+    furtherPorts: [5433],
   }),
   sample(
     omega.TcpBoundary,
