@@ -25,7 +25,8 @@ test("a level names only long parts, and hides none by its own name", () => {
 
 test("each tool is installed before the tests of some part", () => {
   const installed = new Set(parts.flatMap(({ tools = [], nodeTools = [] }) => [...allTools, ...tools, ...nodeTools]));
-  expect([...installed].sort()).toEqual(Object.keys(catalog).sort());
+  const ofBenchmarks = ["vegeta"];
+  expect([...installed, ...ofBenchmarks].sort()).toEqual(Object.keys(catalog).sort());
 });
 
 test.each([

@@ -25,8 +25,9 @@ test.each(stacks)(
         ({ type }) => type,
       );
     expect(unchecked(false)).toEqual([]);
-    const releases = (plans.get(stack) ?? []).map(({ type }) => type).filter((type) => type.endsWith(":Release"));
-    expect(unchecked(true)).toEqual(releases);
+    const types = (plans.get(stack) ?? []).map(({ type }) => type);
+    const chartsAndStores = types.filter((type) => /:(Release|Kafka|VitessCluster)$/.test(type));
+    expect(unchecked(true).sort()).toEqual(chartsAndStores.sort());
   },
 );
 

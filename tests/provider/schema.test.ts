@@ -24,7 +24,14 @@ test("the schema has each released component and type, because other languages' 
 test("the fields of a RegisteredService have their own types, and not Any", () => {
   const { types } = JSON.parse(committed()) as Schema;
   const fields = Object.entries(types["omega:index:RegisteredService"]?.properties ?? {});
-  expect(fields.map(([name]) => name).sort()).toEqual(["bulkhead", "contract", "dependencies", "name", "replicas"]);
+  expect(fields.map(([name]) => name).sort()).toEqual([
+    "bulkhead",
+    "containerConcurrency",
+    "contract",
+    "dependencies",
+    "name",
+    "replicas",
+  ]);
   expect(fields.filter(([, { $ref }]) => $ref === "pulumi.json#/Any")).toEqual([]);
 });
 

@@ -226,17 +226,6 @@ interface DragonflyReferences {
   serviceAccountName: pulumi.Input<string>;
 }
 
-/**
- * The operator takes a primary on a lost node for healthy until its pod is evicted, by default after five minutes:
- * https://github.com/dragonflydb/dragonfly-operator/blob/v1.6.1/internal/controller/util.go
- */
-const earlyEviction = ["not-ready", "unreachable"].map((state) => ({
-  key: `node.kubernetes.io/${state}`,
-  operator: "Exists",
-  effect: "NoExecute",
-  tolerationSeconds: 30,
-}));
-
 function dragonflySpec(args: CacheSettings, references: DragonflyReferences): DragonflySpec {
   const { gibibytes, replicas, evictionPolicy, snapshots } = args;
   const { dataMebibytes, threads, cpu, volumeGibibytes } = replicaSize(gibibytes);
@@ -263,7 +252,6 @@ function dragonflySpec(args: CacheSettings, references: DragonflyReferences): Dr
     podSecurityContext: dragonflyPodSecurity,
     containerSecurityContext: restricted,
     topologySpreadConstraints: zoneSpread(references.pods),
-    tolerations: replicas > 1 ? earlyEviction : undefined,
     authentication: { passwordFromSecret: { name: references.passwordSecretName, key: "password" } },
     podMetadata: references.podMetadata,
     tlsSecretRef: { name: references.certificateSecretName },

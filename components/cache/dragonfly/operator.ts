@@ -16,7 +16,6 @@ export interface DragonflySpec {
   podSecurityContext: kubernetes.types.input.core.v1.PodSecurityContext;
   containerSecurityContext: kubernetes.types.input.core.v1.SecurityContext;
   topologySpreadConstraints: kubernetes.types.input.core.v1.TopologySpreadConstraint[];
-  tolerations?: kubernetes.types.input.core.v1.Toleration[];
   authentication: { passwordFromSecret: { name: pulumi.Input<string>; key: string } };
   podMetadata?: pulumi.Input<{ annotations: Record<string, string> } | undefined>;
   tlsSecretRef: { name: string };

@@ -103,7 +103,7 @@ export interface VitessClusterArgs {
       subcontroller?: { serviceAccountName: pulumi.Input<string> };
     };
     globalLockserver: {
-      /** Where the operator and all of Vitess' processes reach etcd. Default: the operator's own Service. */
+      /** Where the operator and all of Vitess' processes reach etcd. @default the operator's own Service */
       cellInfoAddress?: string;
       etcd: {
         createPDB: boolean;

@@ -228,16 +228,6 @@ test("ElastiCache's ports share one host, so that they get one ServiceEntry", as
   expect(new Set(connection.endpoints.map(({ host }) => host)).size).toBe(1);
 });
 
-test("Dragonfly's pods leave a lost node early, if a replica can take over", async () => {
-  const specOf = async (replicas: number) => {
-    const { resources } = await make(inCluster({ replicas }));
-    return resources.find(({ type }) => type.endsWith(":Dragonfly"))?.props.spec;
-  };
-  const keys = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
-  expect(await specOf(2)).toMatchObject({ tolerations: keys.map((key) => ({ key, tolerationSeconds: 30 })) });
-  expect(await specOf(1)).not.toHaveProperty("tolerations");
-});
-
 test("counters in ElastiCache are reached by its own name, whose certificate everybody can check", async () => {
   const { address } = await make(inAws(), false);
   expect(await known(address.host)).toMatch(/^cache-.*\.serverless\.use1\.cache\.amazonaws\.com$/);

@@ -30,6 +30,8 @@ test("defaults of small stacks are what these stacks have", () => {
   expect(small).toMatchObject({ services: [{ replicas: { min: 2, max: 2 }, health: { tcp: true } }] });
   expect(page).toContain("Default: shop. With scope services the stack's name");
   expect(page).toContain("Default: cache. With scope services `<namespace>-cache`");
-  expect(page).toContain("Default: 2 to 100. With scope services 2, unless autoscaling or consumerLag is set");
+  expect(page).toContain(
+    "Default: 2 to 100. With scope services 2, unless autoscaling, targetConcurrency or consumerLag is set",
+  );
   expect(page).toContain("With scope services true, unless health has a path, port or command");
 });
