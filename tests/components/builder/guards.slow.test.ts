@@ -91,7 +91,9 @@ test("another primaryRegion is refused in the region that owns the Global Databa
 /** The state that a program of tests/upgrades/programs has after an update by 0.4.0. */
 function releasedState(folder: string): Pick<Update, "state" | "outputs"> {
   const plan = readReleasedPlans("78ea29ac").find((project) => project.folder === folder)!.plans.dev!;
-  return { state: storedOf(plan), outputs: {} };
+  // A recorded plan shortens long texts, so its migrations' files can't be read.
+  const readable = Object.entries(storedOf(plan)).filter(([urn]) => !urn.endsWith("-migration-content"));
+  return { state: Object.fromEntries(readable), outputs: {} };
 }
 
 test("a resharding whose Job of 0.4.0 hasn't succeeded keeps both sets of shards", async () => {

@@ -109,7 +109,7 @@ esac`;
       if (keyspace === undefined) throw new Error("no example");
       const apart = { ...keyspace, shards: 2, reshardTo: 4, tenantIsolation: TenantIsolation.DatabasePerTenant };
       const { resources } = await build({ ...vitess, tenants: ["acme", "globex"], keyspaces: [apart], clients: [] });
-      const drill = resources.find(({ type }) => type.endsWith("CronJob"));
+      const drill = resources.find(({ type, name }) => type.endsWith("CronJob") && name.includes("restore-drill"));
       job = (drill?.props as { spec: { jobTemplate: { spec: JobSpec } } }).spec.jobTemplate.spec;
       pod = job.template.spec;
     });
