@@ -16,7 +16,9 @@ test.each(["README.md", "reference.md"])(
   (name) => {
     const page = read(name);
     expect(render(page, counts)).toBe(page);
-    expect(render(page.replace("`minimum-replicas`", "`maximum-replicas`"), counts)).toBe(page);
+    const withWrongRow = page.replace(/^(\| \[?)`minimum-replicas`/m, "$1`maximum-replicas`");
+    expect(withWrongRow).not.toBe(page);
+    expect(render(withWrongRow, counts)).toBe(page);
   },
 );
 
