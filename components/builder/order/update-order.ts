@@ -27,7 +27,7 @@ export class UpdateOrder {
   private readonly renamed: RenamedObjects;
   /** Whether anything is revoked only after the pods. */
   private readonly revokesLate: boolean;
-  /** What services wait for in this update alone, by the names of their components. */
+  /** The resources that each service waits for, only in this update. The key is the name of its component. */
   private readonly starts = new Map<string, pulumi.Resource[]>();
   /** Names of the mesh's policies that admit one caller each. */
   private readonly admissions: Set<string | undefined>;
@@ -78,7 +78,7 @@ export class UpdateOrder {
     };
   }
 
-  /** Has a service that isn't created yet wait for these resources, in this update alone. */
+  /** Makes a service wait for these resources, only in this update. Call it before the service is created. */
   startAfter(service: string, resources: pulumi.Resource[]): void {
     if (resources.length > 0) this.starts.set(this.placement.ofWorkload(service).name, resources);
   }

@@ -58,7 +58,8 @@ describe("an isolate", () => {
   }
 
   test("doubles its leases up to a second's worth, near the tenant's data, and is refused at the limit", async () => {
-    const [keeper, limiters] = [new LimitKeeper(), counter()];
+    const keeper = new LimitKeeper();
+    const limiters = counter();
     const admissions = [];
     for (let index = 0; index < 605; index++) admissions.push(await keeper.admit(limiters, "acme", 600, "weur"));
     expect(admissions.filter(({ isAdmitted }) => isAdmitted)).toHaveLength(600);
@@ -74,7 +75,8 @@ describe("an isolate", () => {
     const burst = tuple(integer({ min: 0, max: 3000 }), integer({ min: 1, max: 100 }));
     await assert(
       asyncProperty(integer({ min: 1, max: 600 }), array(burst, { maxLength: 19 }), async (limit, bursts) => {
-        const [keeper, limiters] = [new LimitKeeper(), counter()];
+        const keeper = new LimitKeeper();
+        const limiters = counter();
         const admissions = [];
         for (const [pause, length] of bursts) {
           jest.advanceTimersByTime(pause);

@@ -48,7 +48,8 @@ export async function startKeda(cluster: string): Promise<object[]> {
 }
 
 function adapterObjects(authority: string): object[] {
-  const [group, version] = ["external.metrics.k8s.io", "v1beta1"];
+  const group = "external.metrics.k8s.io";
+  const version = "v1beta1";
   return [
     { apiVersion: "v1", kind: "Service", metadata: service, spec: { ports: [{ name: "https", port: 443 }] } },
     {
