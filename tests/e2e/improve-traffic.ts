@@ -1,7 +1,7 @@
 import { createWriteStream, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { finished } from "node:stream/promises";
-import { ejections } from "../../cli/assess/improve/breakers";
+import { ejections, endpoints } from "../../cli/assess/improve/breakers";
 import { daySeconds } from "../../cli/assess/improve/queries";
 import { provideTools } from "../harness/tools";
 import { freePort } from "../../cli/rehearsal/shared/ports";
@@ -32,10 +32,11 @@ export interface CallTraffic {
   retries?: { repeated: number; successful: number };
 }
 
-/** Of a hundred calls to a service, how many it fails and how many its open breaker refuses. */
 export interface BreakerTraffic {
+  /** Of a hundred calls to a service. */
   failed: Curve;
-  refused: Curve;
+  /** Of its two replicas. */
+  ejected: Curve;
 }
 
 export interface Traffic {
@@ -96,22 +97,18 @@ function seriesOfCall(call: CallTraffic): Series[] {
   ];
 }
 
-function seriesOfBreaker([callee, { failed, refused }]: [string, BreakerTraffic]): Series[] {
+function seriesOfBreaker([callee, { failed, ejected }]: [string, BreakerTraffic]): Series[] {
   const call = {
     ...{ namespace, service: "front", pod: "front-1" },
     ...{ destination_service_namespace: namespace, destination_service_name: callee },
   };
-  const requests = (code: number, flags: string, growth: Curve) =>
-    counter(
-      "istio_requests_total",
-      { ...call, reporter: "source", response_code: code, response_flags: flags },
-      growth,
-    );
+  const requests = (code: number, growth: Curve) =>
+    counter("istio_requests_total", { ...call, reporter: "source", response_code: code, response_flags: "-" }, growth);
   return [
-    requests(200, "-", (day, hour) => requestsPerStep - failed(day, hour) - refused(day, hour)),
-    requests(500, "-", failed),
-    requests(503, "UH", refused),
-    gauge(ejections, { ...call, bulkhead: "standard" }, (day, hour) => (refused(day, hour) > 0 ? 2 : 0)),
+    requests(200, (day, hour) => requestsPerStep - failed(day, hour)),
+    requests(500, failed),
+    gauge(ejections, { ...call, bulkhead: "standard" }, ejected),
+    gauge(endpoints, { ...call, bulkhead: "standard" }, 2),
   ].map((series) => ({ ...series, everySeconds: finerSeconds }));
 }
 

@@ -86,10 +86,10 @@ const cached = {
 
 const before: Traffic = {
   breakers: {
-    noisy: { failed: always(20), refused: always(10) },
-    bursty: { failed: atNoon(3), refused: atNoon(15) },
-    down: { failed: atNoon(5), refused: atNoon(95) },
-    patient: { failed: atNoon(100), refused: always(0) },
+    noisy: { failed: always(20), ejected: always(2) },
+    bursty: { failed: atNoon(3), ejected: atNoon(2) },
+    down: { failed: atNoon(100), ejected: atNoon(2) },
+    patient: { failed: atNoon(100), ejected: always(0) },
   },
   library: {},
   calls: [
@@ -112,7 +112,11 @@ const before: Traffic = {
 
 /** With the settings that the advice leads to, and what was ill repaired. */
 const after: Traffic = {
-  breakers: { noisy: { failed: always(20), refused: always(0) } },
+  breakers: {
+    noisy: { failed: always(20), ejected: always(0) },
+    // The breaker isolates one bad replica, as it should.
+    bursty: { failed: atNoon(3), ejected: atNoon(1) },
+  },
   library: { front: cacheMetrics({ prices: { hits: 100, unchanged: 2, keys: 40 } }) },
   calls: before.calls.map(({ callee, milliseconds }) => ({
     ...{ callee, milliseconds },

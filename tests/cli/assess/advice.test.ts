@@ -81,10 +81,10 @@ test("a pool grows where it is full at times, and gives back what it doesn't use
   expect(poolAdvice({ ...seen, value: 5, quiet: 5, busy: 5 })).toBeUndefined();
 });
 
-test("a breaker changes one threshold at a time, and none for refusing calls in outages", () => {
+test("a breaker changes one threshold at a time, and none for ejections in outages", () => {
   const calls = fc.nat(2_000);
   const breakers = fc.record({
-    ...{ refusedBriefly: calls, refusedInOutages: calls, unprotected: calls, consecutiveFailures: whole(30) },
+    ...{ inNeedlessPanic: calls, inOutagePanic: calls, unprotected: calls, consecutiveFailures: whole(30) },
     usualErrors: fc.constantFrom(0, 0.001, 0.1, 0.3, 0.5, 1),
   });
   fc.assert(
@@ -94,7 +94,7 @@ test("a breaker changes one threshold at a time, and none for refusing calls in 
       expect([failures, ejection]).toContain(undefined);
       expect(failures?.new ?? 3).toBeGreaterThanOrEqual(Math.min(3, breaker.consecutiveFailures + 1));
       expect(ejection?.new ?? 10).toBeGreaterThanOrEqual(10);
-      if (breaker.refusedInOutages < breaker.refusedBriefly) return;
+      if (breaker.inOutagePanic < breaker.inNeedlessPanic) return;
       expect(ejection).toBeUndefined();
       expect(failures?.new ?? 0).toBeLessThan(breaker.consecutiveFailures);
     }),
