@@ -181,11 +181,13 @@ function needProblems(party: Party, { joined, contracts }: RelatedTeams): Argume
               each.service === caller &&
               (each.team ?? ofRegion) === team &&
               each.bulkhead === call.bulkhead &&
-              each.timeoutMilliseconds >= call.timeoutMilliseconds,
+              each.timeoutMilliseconds >= call.timeoutMilliseconds &&
+              callLimits(each).inFlight >= (call.maxConcurrentCalls ?? 0),
           );
           if (isLetIn) return [];
           const index = party.services.findIndex(({ name }) => name === call.service);
-          const reason = `must let it in with ${call.bulkhead} and ${call.timeoutMilliseconds} ms: ${by}`;
+          const size = call.maxConcurrentCalls === undefined ? "" : `, maxConcurrentCalls ${call.maxConcurrentCalls}`;
+          const reason = `must let it in with ${call.bulkhead}${size} and ${call.timeoutMilliseconds} ms: ${by}`;
           return [{ path: `services[${index}].callers`, reason }];
         }),
     ),

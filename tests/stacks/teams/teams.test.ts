@@ -1,4 +1,5 @@
 import type { PlannedResource } from "../../../cli/plan/plan";
+import { listAt, textAt } from "../../../components/shared/stored-state";
 import { evaluate } from "../../policies/evaluate";
 import { assortment, ordering, region } from "./sections";
 import { Town } from "./town";
@@ -156,6 +157,33 @@ test("a call needs the consent of the called service", async () => {
     '  services[0].dependencies[1].service: "nothing" is no service that the region\'s own stack runs',
     '  services[0].dependencies[2].team: "nobody" is no other team of this region',
     '  services[0].dependencies[3].timeoutMilliseconds: is 9000, and "catalog" gives it 5000',
+  ]);
+});
+
+test("maxConcurrentCalls needs the called service's consent, which stays while the caller needs it", async () => {
+  const granting = (maxConcurrentCalls: number) => {
+    const callers = [{ team: "ordering", service: "order", maxConcurrentCalls }];
+    return { ...assortment, services: [{ ...catalog, callers }] };
+  };
+  const dependencies = [{ team: "assortment", service: "catalog", maxConcurrentCalls: 40 }];
+  const asking = { ...ordering, services: [{ ...order, dependencies }] };
+  expect(await town.refusal("town-ordering", asking)).toEqual([
+    '  services[0].dependencies[0].maxConcurrentCalls: is 40, and "catalog" gives it 10: raise it in callers there',
+  ]);
+
+  const busy = new Town();
+  await busy.update("town", region);
+  const called = await busy.update("town-assortment", granting(40));
+  const rule = called.resources.find(
+    ({ props }) => props.kind === "DestinationRule" && textAt(props, "metadata", "name") === "catalog",
+  );
+  expect(listAt(rule?.props, "spec", "subsets").at(-1)).toMatchObject({
+    name: "standard-40",
+    trafficPolicy: { connectionPool: { tcp: { maxConnections: 40 } } },
+  });
+  await busy.update("town-ordering", asking);
+  expect(await busy.refusal("town-assortment", granting(39))).toEqual([
+    '  services[0].callers: must let it in with standard, maxConcurrentCalls 40 and 5000 ms: "order" of the team ordering calls "catalog"',
   ]);
 });
 
