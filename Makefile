@@ -107,7 +107,7 @@ bench-bulkhead: node_modules
 bench-runtime: node_modules
 	@node --require tsx/cjs tests/bench/runtime/main.ts $(ONLY)
 
-# Needs Linux. ONLY=<contenders of tests/bench/capacity/main.ts>. Default: all.
+# Needs Linux. ONLY=<contenders and measures of tests/bench/capacity/main.ts>. Default: all.
 bench-capacity: node_modules
 	@node --require tsx/cjs tests/bench/capacity/main.ts $(ONLY)
 

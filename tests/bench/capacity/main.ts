@@ -62,7 +62,8 @@ async function openedConnections({ gateways }: Site): Promise<number> {
 /** Answers are this slow so that two cores can carry all proxies. */
 const answerMilliseconds = 4000;
 /** Answers a second of two replicas with 80 places each. */
-const capacity = (2 * 80 * 1000) / answerMilliseconds;
+const capacityWith = (milliseconds: number): number => (2 * 80 * 1000) / milliseconds;
+const capacity = capacityWith(answerMilliseconds);
 
 async function belowLimit(site: Site): Promise<Figures> {
   const load = { perSecond: 0.9 * capacity, seconds: 16, milliseconds: answerMilliseconds };
@@ -71,15 +72,16 @@ async function belowLimit(site: Site): Promise<Figures> {
   const results = await send(site, load);
   const used = cpuMilliseconds(site) - before;
   return {
-    "below the limit: answered": share(results),
-    "below the limit: CPU ms a request": (used / results.length).toFixed(2),
+    answered: share(results),
+    "CPU ms a request": (used / results.length).toFixed(2),
   };
 }
 
 /** The burst outlasts an ejection. */
-async function overload(site: Site): Promise<Figures> {
-  const burst = { perSecond: 2.75 * capacity, seconds: 46, milliseconds: answerMilliseconds };
-  const steady = { ...burst, perSecond: 0.25 * capacity, seconds: burst.seconds + 10 };
+async function overload(site: Site, milliseconds: number): Promise<Figures> {
+  const room = capacityWith(milliseconds);
+  const burst = { perSecond: 2.75 * room, seconds: 46, milliseconds };
+  const steady = { ...burst, perSecond: 0.25 * room, seconds: burst.seconds + 10 };
   const beside = { ...steady, perSecond: 10, milliseconds: 100, path: "/neighbour" };
   const openedBefore = await openedConnections(site);
   const [ofBurst, ofSteady, ofNeighbour] = await Promise.all([
@@ -90,16 +92,14 @@ async function overload(site: Site): Promise<Figures> {
   const all = [...ofBurst, ...ofSteady];
   const refused = all.filter(({ status }) => status !== 200);
   const end = Math.max(...ofBurst.map(({ sentAt }) => sentAt));
-  const disturbed = ofSteady.filter(
-    ({ status, milliseconds }) => status !== 200 || milliseconds > 1.25 * steady.milliseconds,
-  );
+  const disturbed = ofSteady.filter((result) => result.status !== 200 || result.milliseconds > 1.25 * milliseconds);
   const lastDisturbed = Math.max(end, ...disturbed.map(({ sentAt }) => sentAt));
   return {
-    "overload: answers a second": answersPerSecond(all, burst),
-    "overload: ms to a refusal, p50 and p99": `${percentile(refused, 0.5)}, ${percentile(refused, 0.99)}`,
-    "overload: s until normal, of 10": ((lastDisturbed - end) / 1000).toFixed(1),
-    "overload: new connections": (await openedConnections(site)) - openedBefore,
-    "overload: neighbour answered": share(ofNeighbour),
+    "answers a second": answersPerSecond(all, burst),
+    "ms to a refusal, p50 and p99": `${percentile(refused, 0.5)}, ${percentile(refused, 0.99)}`,
+    "s until normal, of 10": ((lastDisturbed - end) / 1000).toFixed(1),
+    "new connections": (await openedConnections(site)) - openedBefore,
+    "neighbour answered": share(ofNeighbour),
   };
 }
 
@@ -117,17 +117,33 @@ async function growth(site: Site): Promise<Figures> {
   };
 }
 
+const measures: Record<string, (site: Site) => Promise<Figures>> = {
+  "below-limit": belowLimit,
+  overload: (site) => overload(site, answerMilliseconds),
+  // The time in which a full queue drains follows the time of an answer.
+  "overload-2s": (site) => overload(site, 2000),
+  growth,
+};
+
+/** The entries that are named, or all if none of them is. */
+function chosenOf<Value>(all: Record<string, Value>, names: string[]): [string, Value][] {
+  const named = Object.entries(all).filter(([name]) => names.includes(name));
+  return named.length > 0 ? named : Object.entries(all);
+}
+
 async function main(chosen: string[]): Promise<void> {
   const rows: Record<string, Figures> = {};
-  for (const [name, objects] of Object.entries(contenders)) {
-    if (chosen.length > 0 && !chosen.includes(name)) continue;
+  for (const [name, objects] of chosenOf(contenders, chosen)) {
     const site = new Site(objects());
     try {
       await site.start();
-      for (const measure of [belowLimit, overload, growth]) {
+      for (const [title, measure] of chosenOf(measures, chosen)) {
         const figures = await measure(site);
-        console.log(name, figures);
-        for (const [row, figure] of Object.entries(figures)) rows[row] = { ...rows[row], [name]: figure };
+        console.log(name, title, figures);
+        for (const [label, figure] of Object.entries(figures)) {
+          const row = `${title}: ${label}`;
+          rows[row] = { ...rows[row], [name]: figure };
+        }
       }
     } finally {
       await site.fixture.stop();

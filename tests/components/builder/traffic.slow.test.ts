@@ -1,5 +1,6 @@
 import { ApiGateway, Edge, Mesh, Service } from "../../../components";
 import { listAt, textAt, valueAt } from "../../../components/shared/stored-state";
+import { evaluate } from "../../policies/evaluate";
 import { frontEnds, type FrontEnd, orRefusal, type Update, updateOf } from "./next-update";
 
 const image = "registry.example.com/app:1.0.0";
@@ -67,7 +68,7 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
     expect(JSON.stringify(specOf(update, "EnvoyFilter", "rate-limiter-limits"))).toContain('"max_tokens":10000');
   });
 
-  test("targetConcurrency brings all that scaling by requests needs", async () => {
+  test("targetConcurrency brings all that scaling by requests needs, and passes the pack", async () => {
     const update = await planOf(frontEnd, { service: { targetConcurrency: 56 } });
     const charts = update.resources.map(({ props }) => props.chart);
     expect(charts).toEqual(expect.arrayContaining(["istiod", "keda", "kube-prometheus-stack", "metrics-server"]));
@@ -79,6 +80,7 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
     expect(specOf(update, "PodMonitor", "web.requests")).toBeDefined();
     expect(podOf(update, "web").proxy).toHaveProperty("proxyStatsMatcher");
     expect(update.warnings).not.toContain("targetConcurrency");
+    expect(evaluate(update.resources)).toEqual([]);
   });
 
   test("a targetConcurrency above the replica's limit gets a warning", async () => {

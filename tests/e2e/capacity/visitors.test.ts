@@ -129,7 +129,8 @@ test("full replicas refuse the rest, and both serve right after the overload", a
   expect(served([...(await running), ...(await waiting)])).toBe(320);
   expect(await ejected()).toBe(2);
   for (const application of applications) application.behaviour = asAsked;
-  // These requests are too many for one replica.
+  // These requests are too many for one replica. A few could all go to the same one: Envoy schedules a new replica's next turn by
+  // the square of its open requests at its last turn, and 160² outlasts 40 requests to the other replica.
   const later = await burst("gateway", 200, { path: "/slow", headers: { "x-milliseconds": "3000" } });
   expect(served(later)).toBe(200);
   expect(new Set(later.map(({ body }) => body))).toEqual(new Set(["web-0", "web-1"]));
