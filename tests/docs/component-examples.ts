@@ -29,9 +29,26 @@ export function componentExamples(): ComponentExample[] {
   });
 }
 
-/** The code of docs/guides/reuse.md by its headings. Together it is one program. */
+/** The first example of each page continues the program of the pages before it. */
+const componentPages = {
+  "Mesh and services": "mesh.md",
+  "Sharded database": "vitess.md",
+  Kafka: "events.md",
+  "Four-tier cache": "cache.md",
+  Gateway: "gateway.md",
+  Edge: "edge.md",
+};
+
+/** The code of the components' pages and of docs/guides/reuse.md, by its subject. Together it is one program. */
 export function manualSections(): Map<string, string> {
-  const page = readFileSync(join(components, "../docs/guides/reuse.md"), "utf8");
-  const found = page.matchAll(/^## (.*)\n\n```ts\n([^]*?)```/gm);
-  return new Map([...found].map(([, title = "", source = ""]) => [title, source]));
+  const read = (page: string): string => readFileSync(join(components, "../docs", page), "utf8");
+  const sections = new Map<string, string>();
+  for (const [title, page] of Object.entries(componentPages)) {
+    const [, source = ""] = /```ts\n([^]*?)```/.exec(read(`components/${page}`)) ?? [];
+    sections.set(title, source);
+  }
+  for (const [, title = "", source = ""] of read("guides/reuse.md").matchAll(/^## (.*)\n\n```ts\n([^]*?)```/gm)) {
+    sections.set(title, source);
+  }
+  return sections;
 }
