@@ -47,6 +47,8 @@ export function commandLineOf(command: string, stack: string): string[] {
 export class ProjectCopy {
   readonly root = mkdtempSync(join(tmpdir(), "omega-e2e-"));
   readonly rehearsal = join(this.root, ".rehearsal");
+  /** It runs the commands, and the rehearsal runs programs with it. */
+  protected nodeProgram = process.execPath;
 
   constructor() {
     const listed = execFileSync("git", ["ls-files", "-co", "--exclude-standard", "-z"], {
@@ -111,7 +113,7 @@ export class ProjectCopy {
     command: string,
     { stack = "dev", argv = [], environment = {} }: OmegaOptions,
   ): Promise<Outcome> {
-    return run(process.execPath, [...flags, ...commandLineOf(command, stack), ...argv], {
+    return run(this.nodeProgram, [...flags, ...commandLineOf(command, stack), ...argv], {
       cwd: this.root,
       // Writing the state at every step is for an engine that is killed, and a third of an update's work.
       env: this.environment({ PULUMI_SKIP_CHECKPOINTS: "true", ...environment }),

@@ -1,8 +1,10 @@
 import { type Sketch, withService } from "../../components/builder/front-ends";
 import { succeeded } from "../support";
-import { EditedProject, frontEnds } from "./edited-project";
+import { EditedProject } from "./edited-project";
+import { withoutNewPods } from "./no-pods";
 
 // The API server counts its writes, so the objects' resource versions tell their order. tests/e2e/long/update-order has real pods.
+// The files `targets` and `incidents` update programs.
 
 jest.setTimeout(900_000);
 
@@ -20,8 +22,8 @@ const shop: Sketch = {
 };
 const twoUpdates = "Run pulumi up again";
 
-describe.each(frontEnds)("a %s that 0.4.0 deployed", (frontEnd) => {
-  const project = new EditedProject(frontEnd);
+describe("a stack file that 0.4.0 deployed", () => {
+  const project = new EditedProject("stack file");
   let sketch = shop;
   beforeAll(() => succeeded(project.apply(shop, "0.4.0")));
   afterAll(() => project.remove());
@@ -40,15 +42,8 @@ describe.each(frontEnds)("a %s that 0.4.0 deployed", (frontEnd) => {
     expect(output).toContain("nothing changes");
     expect(output).not.toContain(twoUpdates);
   }
-  /** No new pod of the namespace starts meanwhile. */
   async function failingUpdate(next: Sketch): Promise<void> {
-    const inShop = (...argv: string[]) => project.kubectl("-n", "shop", ...argv);
-    await inShop("create", "quota", "no-pods", "--hard=pods=0");
-    const full = JSON.stringify({ status: { hard: { pods: "0" }, used: { pods: "0" } } });
-    await inShop("patch", "quota/no-pods", "--subresource=status", "--type=merge", "-p", full);
-    const { code, output } = await project.apply(next);
-    await inShop("delete", "quota/no-pods");
-    expect({ code, output }).toMatchObject({ code: 1 });
+    expect(await withoutNewPods(project, () => project.apply(next))).toMatchObject({ code: 1 });
   }
 
   test("changes nothing in its first update, except the folder of a local chart and the marks of its operators", async () => {
