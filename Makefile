@@ -23,7 +23,7 @@ export OMEGA_REGISTRY := $(REGISTRY)
 endif
 OMEGA := node bin/omega-platform.js
 
-.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-slow test-engines test-long bench-breaker bench-edge bench-plan bench-bulkhead bench-capacity bench-runtime bench-teams bench-failures
+.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-slow test-engines test-long test-parts bench-breaker bench-edge bench-plan bench-bulkhead bench-capacity bench-runtime bench-teams bench-failures
 
 # MANIFESTS=<folder> also writes the Kubernetes objects there.
 plan: node_modules
@@ -84,12 +84,16 @@ test-slow: node_modules
 
 # The end-to-end tests of CI, on the real engines.
 test-engines: node_modules
-	@node tests/run.js engines,week
+	@node tests/run.js engines,hello
 
 # The other end-to-end tests, in parts of less than an hour: PART=<names of tests/parts.ts, with commas between them>,
 # or a level: PART=weekly. Default: release, which is all.
 test-long: node_modules
 	@node tests/run.js "$(or $(PART),long)"
+
+# Names the long parts that cover your changes since SINCE=<commit>. Default: main.
+test-parts: node_modules
+	@node --require tsx/cjs tests/touched-parts.ts "$(or $(SINCE),main)"
 
 bench-breaker: node_modules
 	@node --require tsx/cjs tests/bench/breaker.ts

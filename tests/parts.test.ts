@@ -1,16 +1,17 @@
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { allTools } from "../cli/rehearsal/environment";
 import { releases } from "../scripts/upgrades/releases";
 import { catalog } from "./harness/tools";
 import { allFiles, ciParts, filesOf, levels, longParts } from "./parts";
+import { partsCovering } from "./touched-parts";
 
 const parts = Object.values({ ...ciParts, ...longParts });
 const ofCi = Object.values(ciParts).flatMap(filesOf);
 
-test("each end-to-end file runs in one part, but the upgrades in one for each release, and the week in three forms", () => {
+test("each end-to-end file runs in one part, unless further parts give it other variables", () => {
   const again = releases.slice(1).map(() => "long/upgrades");
-  expect(parts.flatMap(filesOf).sort()).toEqual([...allFiles, ...again, "week/week", "week/week"].sort());
+  expect(parts.flatMap(filesOf).sort()).toEqual([...allFiles, ...again, "week/week", "edits/targets"].sort());
 });
 
 test("a new file in tests/e2e/long needs a long part", () => {
@@ -21,6 +22,22 @@ test("a level names only long parts, and hides none by its own name", () => {
   const names = Object.keys(longParts);
   expect(names).toEqual(expect.arrayContaining(Object.values(levels).flat()));
   expect(Object.keys(levels).filter((level) => names.includes(level))).toEqual([]);
+});
+
+test("each path of a long part leads to a file", () => {
+  const files = execFileSync("git", ["ls-files"], { cwd: join(__dirname, ".."), encoding: "utf8" }).split("\n");
+  const paths = Object.values(longParts).flatMap((part) => part.paths);
+  expect(paths.filter((start) => !files.some((file) => file.startsWith(start)))).toEqual([]);
+});
+
+test.each([
+  ["policies/helm/cache.ts", ["charts", "baselines"]],
+  ["tests/e2e/edits/no-pods.ts", ["edits", "newest-sdk"]],
+  ["tests/e2e/ways-past-program.ts", ["ways-past"]],
+  ["tests/upgrades/differences.txt", [`upgrade-${releases[0]}`, `upgrade-${releases.at(-1)}`]],
+  ["LICENSE", []],
+])("a change of %s touches the long parts %j", (file, names) => {
+  expect([...partsCovering([file]).keys()]).toEqual(names);
 });
 
 test("each tool is installed before the tests of some part", () => {

@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { toolsOfNodes } from "../cli/rehearsal/cluster/nodes/tools";
+import { toolsOfEachNode, toolsOfNodes } from "../cli/rehearsal/cluster/nodes/tools";
 import { releases } from "../scripts/upgrades/releases";
 import type { ToolName } from "./harness/tools";
 
@@ -23,6 +23,8 @@ export interface Part {
 interface LongPart extends Part {
   /** Ends the sentence "Run it when you change …". `npm run tables` copies it into .github/long-tests.md. */
   covers: string;
+  /** How the paths of those sources begin, for `make test-parts`. Its own tests count without an entry. */
+  paths: readonly string[];
 }
 
 const kafka = ["kafka", "java-runtime"] as const;
@@ -41,6 +43,14 @@ const week: Part = { files: ["week/"], nodeTools: [...toolsOfWeek, ownProvider],
 export const longParts: Record<string, LongPart> = {
   updates: {
     covers: "how a program is run, planned or updated, the protection of data, jobs, previews, or `--manifests`",
+    paths: [
+      "cli/plan/",
+      "cli/rehearsal/pulumi/",
+      "stack-file/",
+      "stacks/protection.ts",
+      "stacks/previews/",
+      "components/service/service-job.ts",
+    ],
     files: [
       ...["changes", "program-endings", "data-safety", "manifests", "workloads", "own-program", "environments"],
       "classes",
@@ -50,12 +60,35 @@ export const longParts: Record<string, LongPart> = {
   },
   edits: {
     covers:
-      "a guard, or the order of an update, in `components/builder`. Each edit runs on a stack file and on a program",
+      "a guard, or the order of an update, in `components/builder`. Updates also fail, are killed, and lose their cluster",
+    paths: [
+      "components/builder/guards/",
+      "components/builder/history/",
+      "components/builder/order/",
+      "components/updates/",
+    ],
     files: ["edits/"],
+    tools: [ownProvider],
+  },
+  "newest-sdk": {
+    covers:
+      "what the components use of the private parts of Pulumi's SDK. The order of updates runs on its newest version",
+    paths: ["components/updates/", "components/builder/order/"],
+    files: ["edits/targets"],
+    tools: ["node-24"],
+    variables: { PULUMI_SDK: "latest" },
   },
   stacks: {
     covers:
       "teams, tenants, the sample production, a component's arguments, `doctor`, or how a rehearsal starts and recovers",
+    paths: [
+      "stacks/teams/",
+      "stacks/tenancy/",
+      "components/tenancy/",
+      "Pulumi.prod",
+      "cli/doctor/",
+      "cli/rehearsal/cluster/control-plane/",
+    ],
     files: [
       "recovery",
       "saas",
@@ -71,11 +104,13 @@ export const longParts: Record<string, LongPart> = {
   },
   regions: {
     covers: "updates of several regions, the order of an update's steps, or the edge's uploads and purges",
+    paths: ["stacks/global.ts", "stacks/edge/", "cli/rehearse/", "components/database/shard-layout.ts"],
     files: ["long/regions", "long/faults", "long/edge-releases", "long/resharding-order"],
     isSerial: true,
   },
   providers: {
     covers: "`cli/rehearsal/providers`, `components/updates` or `recover`",
+    paths: ["cli/rehearsal/providers/", "components/updates/", "cli/operate/recover/"],
     files: [
       "long/kubernetes-provider",
       "long/real-provider",
@@ -89,11 +124,22 @@ export const longParts: Record<string, LongPart> = {
   owners: {
     covers:
       "what a stack inherits, or who owns an operator. Three stacks share a cluster, and the first one is destroyed",
+    paths: ["components/builder/owners/", "components/builder/operators.ts", "stack-file/"],
     files: ["long/three-stacks", "long/vitess-operator"],
     tools: ["pulumi-resource-kubernetes"],
   },
   aws: {
     covers: "an AWS resource, `cli/plan/tables`, or the roles in `docs/roles`",
+    paths: [
+      "components/builder/aws/",
+      "components/foundation/",
+      "components/database/aurora/",
+      "components/database/amazon-rds/",
+      "components/events/msk/",
+      "components/cache/elasticache/",
+      "cli/plan/tables/",
+      "docs/roles/",
+    ],
     files: ["long/aws-provider", "long/team-rights", "long/linked-queue"],
     tools: ["terraform-provider-aws", "pulumi-with-clouds"],
     isSerial: true,
@@ -101,12 +147,25 @@ export const longParts: Record<string, LongPart> = {
   versions: {
     covers:
       "a pinned version, or the supported versions of Kubernetes and Node. It also fails when a pin is about to lose its support",
+    paths: ["components/shared/images.ts", "components/foundation/operators/", "cli/rehearsal/toolchain/"],
     files: ["long/newest-kubernetes", "long/pinned-versions", "node"],
     tools: ["newest-kube-apiserver", "newest-kube-controller-manager", "newest-kube-scheduler", "node-lts"],
   },
   packages: {
     covers:
       "a command, `package.json`, an export, how the pack is run, a template, an example, `provider/`, or `release.yml`",
+    paths: [
+      "package.json",
+      "bin/",
+      "cli/commands.ts",
+      "components/index.ts",
+      "templates/",
+      "examples/",
+      "provider/",
+      "policies/package.json",
+      "policies/crossguard.ts",
+      ".github/workflows/release.yml",
+    ],
     files: [
       ...["packages-commands", "examples", "policies-elsewhere", "packages", "packages-programs", "packages-projects"],
       ...["plain-up", "remote-component", "remote-hooks", "build", "release"],
@@ -117,17 +176,20 @@ export const longParts: Record<string, LongPart> = {
   readme: {
     covers:
       "the README, the Makefile, or what commands take from the machine. A user without root types its blocks in a clone of your last commit",
+    paths: ["README.md", "Makefile", "cli/rehearsal/toolchain/"],
     files: ["long/readme"],
     tools: ["pulumi-language-nodejs", "node-24", "npm-12"],
     isSerial: true,
   },
   "ways-past": {
     covers: "`policies/in-program`, or when the pack refuses. A bad workload tries each ordinary way past it",
+    paths: ["policies/in-program/", "policies/pack/", "policies/crossguard.ts"],
     files: ["ways-past"],
     tools: ["helm"],
   },
   pipelines: {
     covers: "a template's workflows or stack files, `init`, `pr`, `build`, or the settings in `docs/guides/ci.md`",
+    paths: ["templates/", "cli/init/", "cli/pull-request.ts", "cli/images/", "docs/guides/ci.md"],
     files: ["pipelines/"],
     tools: ["pulumi-with-clouds", "node-24"],
     nodeTools: [...builder, "busybox"],
@@ -135,6 +197,7 @@ export const longParts: Record<string, LongPart> = {
   },
   charts: {
     covers: "a chart's version or values, certificates, the shape of a Kubernetes object, or `policies/helm`",
+    paths: ["components/foundation/operators/", "components/certificates/", "components/kubernetes/", "policies/helm/"],
     files: [
       "validators",
       "longest-names",
@@ -153,6 +216,15 @@ export const longParts: Record<string, LongPart> = {
   },
   monitoring: {
     covers: "an alert, a metric, the log agent, or `improve`",
+    paths: [
+      "components/observability/",
+      "components/database/alerts.ts",
+      "components/events/alert-rules.ts",
+      "components/events/saga-alerts.ts",
+      "components/cache/",
+      "components/tenancy/",
+      "cli/assess/improve/",
+    ],
     files: [
       ...["improve", "log-agent", "chaos", "alerts", "release-gates"],
       ...["cache", "database", "event", "saga", "tenant"].map((area) => `${area}-alerts`),
@@ -162,6 +234,7 @@ export const longParts: Record<string, LongPart> = {
   pages: {
     covers:
       "receivers, monitors, or the values of Prometheus' chart. A crashing service pages through the real Alertmanager",
+    paths: ["components/observability/"],
     files: ["long/pages"],
     nodeTools: [
       ...[...toolsOfNodes, "opentelemetry-collector" as const],
@@ -171,16 +244,24 @@ export const longParts: Record<string, LongPart> = {
   },
   traffic: {
     covers: "rate limits, routing by zone, or the gateway's pages",
+    paths: ["components/gateway/", "components/mesh/routing.ts"],
     files: ["rate-limit", "pages", "locality", "counters"].map((name) => `data-plane/${name}`),
     tools: [...mesh, "ratelimit", "redis-server", "chromium"],
   },
   capacity: {
     covers: "a concurrency limit, a connection pool or the breaker of the mesh",
+    paths: ["components/mesh/"],
     files: ["capacity/"],
     tools: mesh,
   },
   controllers: {
     covers: "scale to zero, chaos experiments, canaries or External Secrets",
+    paths: [
+      "components/chaos/",
+      "components/service/autoscaling.ts",
+      "components/service/release.ts",
+      "components/service/secrets.ts",
+    ],
     files: ["long/keda", "long/chaos", "long/releases", "long/rollbacks", "long/external-secrets"],
     tools: [
       ...kafka,
@@ -195,12 +276,19 @@ export const longParts: Record<string, LongPart> = {
   },
   scaling: {
     covers: "`targetConcurrency`, `drainSeconds` or the proxies' statistics. KEDA adds pods for waiting requests",
+    paths: [
+      "components/service/autoscaling.ts",
+      "components/service/concurrency.ts",
+      "components/builder/draining.ts",
+      "components/mesh/telemetry.ts",
+    ],
     files: ["long/scaling"],
     nodeTools: [...toolsOfNodes, "prometheus", "keda-operator", "keda-adapter"],
     isSerial: true,
   },
   data: {
     covers: "`runtime/`, the schema registry or the contract for other languages",
+    paths: ["runtime/", "components/events/registry/"],
     files: [
       ...["long/outbox", "long/kafka-sessions", "runtime/tenants"],
       ...["kafka/outbox", "kafka/dead-letters", "kafka/contract", "kafka/registry", "edge/drivers"],
@@ -210,18 +298,27 @@ export const longParts: Record<string, LongPart> = {
   },
   "kafka-users": {
     covers: "Kafka's users and their passwords, the dated defaults, or what a service does when its sign-in is refused",
+    paths: ["components/events/strimzi/", "components/shared/dated-defaults.ts"],
     files: ["long/kafka-users", "long/kafka-sign-in", "long/dated-defaults"],
     tools: [...kafka, ownProvider],
     isSerial: true,
   },
   events: {
     covers: "the library's consumer, producer, outbox or inbox. Databases, brokers and replicas fail under load",
+    paths: ["runtime/events/"],
     files: ["long/event-faults"],
     tools: [...kafka, "postgres", "mysqld"],
   },
   "aws-stores": {
     covers:
       "how services reach MSK, ElastiCache or Aurora: their variables, their hosts in the mesh, or the library's clients",
+    paths: [
+      "components/mesh/external-store.ts",
+      "components/database/aurora/",
+      "components/events/msk/",
+      "components/cache/elasticache/",
+      "runtime/",
+    ],
     files: ["long/aws-stores"],
     nodeTools: [
       ...kafka,
@@ -240,6 +337,7 @@ export const longParts: Record<string, LongPart> = {
   "two-regions": {
     covers:
       "`Pulumi.prod.yaml`, where the edge sends writes, what the library does in a reading region, or the runbook for a lost region",
+    paths: ["Pulumi.prod", "components/edge/worker/", "runtime/", "docs/operations/disaster-recovery.md"],
     files: ["long/two-regions"],
     tools: [...kafka, "mirror-maker", "postgres", "redis-server"],
     isSerial: true,
@@ -247,55 +345,70 @@ export const longParts: Record<string, LongPart> = {
   library: {
     covers:
       "the Kafka client, the library's cache, or what the library returns. It runs beside Kafka's Java consumer, and beside each release",
+    paths: ["runtime/"],
     files: ["long/kafka-reference", "long/released-library", "long/released-cache"],
     tools: [...kafka, "kafka-tools", "postgres", "redis-server"],
     isSerial: true,
   },
   vitess: {
     covers: "resharding, edits of tables, or Vitess' backups",
+    paths: ["components/database/vitess/", "components/database/programs/"],
     files: ["long/resharding", "long/table-edits", "long/vitess-backups"],
     tools: [...kafka, ...vitess, "weed", "awscli", "python"],
     isSerial: true,
   },
   "vitess-recovery": {
     covers: "Vitess' restore drill, its flags, or how it reaches etcd. The zone of a primary falls silent under writes",
+    paths: ["components/database/vitess/", "components/database/drill"],
     files: ["long/vitess-zones", "long/vitess-drill"],
     tools: [...vitess, "vtorc", "mysqlctld", "mysql-client", "weed", "awscli", "python"],
     isSerial: true,
   },
   pods: {
     covers: "a service's pod or rollout, links, egress, or image builds",
-    files: ["nodes/", "long/links", "long/rollback", "long/images"],
+    paths: ["components/service/", "stacks/links/", "cli/images/", "cli/rehearsal/cluster/nodes/"],
+    files: ["nodes/add-ons", "nodes/pulls", "long/links", "long/rollback", "long/images"],
     nodeTools: [...toolsOfNodes, ...builder, "containerd-2"],
     isSerial: true,
   },
   "week-long": {
     ...week,
     covers:
-      "pull requests' stacks, or how jobs are awaited, failures explained or passwords rotated. It goes on where CI's week ends",
-    variables: { WEEK: "long" },
+      "pull requests' stacks, or how jobs are awaited, failures explained or passwords rotated. A team's first week runs in pods, under traffic",
+    paths: [
+      "templates/service/",
+      "components/updates/",
+      "components/service/",
+      "components/database/cloudnative-pg/",
+      "stacks/previews/",
+      "cli/operate/",
+      "docs/guides/getting-started.md",
+    ],
   },
   "week-rehearsed": {
     ...week,
-    covers: "`rehearse up` on real nodes, or the commands of Getting started",
+    covers: "`rehearse up` on real nodes. It runs Monday of that week",
+    paths: ["cli/rehearse/", "cli/rehearsal/builder/", "cli/rehearsal/cluster/nodes/"],
     nodeTools: toolsOfWeek,
     variables: { WEEK: "rehearsed" },
   },
   releases: {
-    covers:
-      "how a Deployment is awaited, or image pulls. Twenty crashing and twenty good releases go through plain `pulumi up`",
+    covers: "how a Deployment is awaited, or image pulls. Crashing and good releases go through plain `pulumi up`",
+    paths: ["components/updates/", "components/service/availability.ts"],
     files: ["long/green-releases", "long/private-registry"],
     nodeTools: [...toolsOfNodes, ...builder, ownProvider],
     isSerial: true,
   },
   stores: {
     covers: "PostgreSQL and its backups, or how stores run in a rehearsal's pods",
+    paths: ["components/database/cloudnative-pg/", "cli/rehearsal/operators/"],
     files: ["long/postgres", "long/stores-in-pods"],
     nodeTools: [...toolsOfNodes, ...cloudNativePg, ...backups, ...kafka, ...vitess, "django"],
     isSerial: true,
   },
   moving: {
     covers: "`run` or the `database` commands. Miniflux moves in with its data",
+    paths: ["cli/operate/run", "cli/operate/database/"],
     files: ["long/miniflux", "long/run"],
     nodeTools: [...toolsOfNodes, ...cloudNativePg, ...backups, "miniflux"],
     isSerial: true,
@@ -303,6 +416,7 @@ export const longParts: Record<string, LongPart> = {
   ingress: {
     covers:
       "`init --from` or `omega:ingress`. A Compose file answers through Traefik, with a certificate by ACME and a preview beside it",
+    paths: ["cli/compose/", "stacks/ingress"],
     files: ["long/ingress"],
     nodeTools: [...toolsOfNodes, "traefik", "pebble", "cert-manager-acme", ownProvider],
     isSerial: true,
@@ -310,6 +424,7 @@ export const longParts: Record<string, LongPart> = {
   "own-cluster": {
     covers:
       "what objects need of an operator, the gateway's certificate, or how the commands reach a cluster. Pebble issues a certificate",
+    paths: ["components/builder/operator-needs.ts", "components/certificates/", "cli/operate/kubectl.ts"],
     files: ["long/gateway-certificate", "long/runner-in-cluster", "long/operator-needs"],
     tools: ["helm", "istio-charts", "cert-manager-chart"],
     nodeTools: [...toolsOfNodes, ...cloudNativePg, "pebble", "cert-manager-acme"],
@@ -318,35 +433,45 @@ export const longParts: Record<string, LongPart> = {
   compose: {
     covers:
       "`init --from`, `podSecurity`, `headless` or `sharedVolumes`. Images with the usual habits start without an edit",
+    paths: ["cli/compose/", "components/service/pod.ts"],
     files: ["long/compose"],
     nodeTools: [...toolsOfNodes, ...builder],
     isSerial: true,
   },
   kind: {
     covers: "`--nodes kind`, or the version of kind",
+    paths: ["cli/rehearsal/cluster/nodes/kind.ts"],
     files: ["long/kind"],
     tools: ["kind", "helm"],
   },
   starts: {
     covers: "what a new pod waits for, `minReadySeconds`, or `after-update` jobs",
+    paths: [
+      "components/service/startup-wait.ts",
+      "components/service/after-update.ts",
+      "components/builder/job-order.ts",
+    ],
     files: ["long/starts"],
     nodeTools: [...toolsOfNodes, ...cloudNativePg],
     isSerial: true,
   },
   shop: {
     covers: "`examples/shop`, or the mesh and gateway as pods use them",
+    paths: ["examples/shop/", "Pulumi.shop.yaml", "components/mesh/", "components/gateway/"],
     files: ["shop/"],
     nodeTools: shop,
     isSerial: true,
   },
   connected: {
     covers: "`components/connected` or `components/builder`. The example with all six components answers from pods",
+    paths: ["components/connected/", "components/builder/"],
     files: ["long/six-components"],
     nodeTools: [...toolsOfNodes, ...kafka, ...vitess, "redis-server"],
     isSerial: true,
   },
   "to-program": {
     covers: "`fromStackFile`, `connect` or `Job`. A stack file with rows becomes a program",
+    paths: ["components/connected/"],
     files: ["long/to-program"],
     nodeTools: toolsOfWeek,
     isSerial: true,
@@ -354,6 +479,7 @@ export const longParts: Record<string, LongPart> = {
   "two-projects": {
     covers:
       "`Team`, `readPlatform` or `components/builder/teams`. An application joins a platform, and answers from pods",
+    paths: ["components/builder/team"],
     files: ["long/two-projects"],
     nodeTools: [...toolsOfNodes, ...cloudNativePg],
     isSerial: true,
@@ -361,12 +487,14 @@ export const longParts: Record<string, LongPart> = {
   "update-order": {
     covers:
       "when routes, rights or network paths are granted or revoked, or Strimzi's emulator. Services change under traffic",
+    paths: ["components/builder/order/", "cli/rehearsal/operators/"],
     files: ["long/update-order", "kafka/changes"],
     nodeTools: [...toolsOfNodes, ...kafka, "vtctldclient"],
     isSerial: true,
   },
   orders: {
     covers: "events, the outbox or sagas. The shop takes orders while pods and a broker are killed",
+    paths: ["runtime/events/", "components/events/saga"],
     files: ["long/shop"],
     nodeTools: shop,
     isSerial: true,
@@ -374,11 +502,13 @@ export const longParts: Record<string, LongPart> = {
   baselines: {
     covers:
       "a policy, a container or image of the platform, or a page's path. Each release's stacks pass with its strictest baseline",
+    paths: ["policies/", "components/shared/images.ts", "components/service/pod.ts"],
     files: ["long/baselines", "long/released-pages"],
   },
   rights: {
     covers:
       "what a preview or an update reads in the cluster. Released stacks are upgraded with the manual's least rights",
+    paths: ["components/updates/", "components/builder/owners/"],
     files: ["long/upgrade-rights"],
     tools: [ownProvider],
   },
@@ -387,7 +517,8 @@ export const longParts: Record<string, LongPart> = {
       `upgrade-${release}`,
       {
         covers:
-          "a resource's name or immutable input, or anything stored. There is one for each commit in `scripts/upgrades/releases.ts`",
+          "a resource's name or immutable input, or anything stored. A release runs those of the oldest and the newest commit in `scripts/upgrades/releases.ts`",
+        paths: ["tests/upgrades/"],
         files: ["long/upgrades"],
         variables: { RELEASE: release },
         isSerial: true,
@@ -396,10 +527,14 @@ export const longParts: Record<string, LongPart> = {
   ),
 };
 
+/** CI compares the recorded plans of these releases too. */
+const upgradesBetween = releases.slice(1, -1).map((release) => `upgrade-${release}`);
+
 /** `make test-long PART=<level>`. For a single change, run the parts that cover it. */
 export const levels: Record<string, string[]> = {
   /** What users do most, what can lose data, and what ages without a change. */
   weekly: [
+    "week-long",
     "packages",
     "updates",
     "edits",
@@ -408,9 +543,10 @@ export const levels: Record<string, string[]> = {
     "events",
     "shop",
     "versions",
+    "newest-sdk",
     `upgrade-${releases.at(-1)}`,
   ],
-  release: Object.keys(longParts),
+  release: Object.keys(longParts).filter((name) => !upgradesBetween.includes(name)),
 };
 
 /** All files of tests/e2e, named as in a part. */
@@ -422,7 +558,9 @@ export const allFiles: string[] = readdirSync(join(__dirname, "e2e"), { recursiv
 export const filesOf = ({ files }: Part): string[] =>
   files.flatMap((name) => (name.endsWith("/") ? allFiles.filter((file) => file.startsWith(name)) : name));
 
-const elsewhere = new Set([week, ...Object.values(longParts)].flatMap(filesOf));
+/** The README's first update, which ends with a pod's answer. */
+const hello: Part = { files: ["nodes/nodes"], nodeTools: [...toolsOfEachNode, "kube-router", "busybox", "podinfo"] };
+const elsewhere = new Set([hello, ...Object.values(longParts)].flatMap(filesOf));
 const longest = ["up", "released-plans", "kafka/broker"];
 /** These share a control plane. They come last, so that it doesn't run idle beside the others. */
 const sharing = filesOf({ files: ["data-plane/", "definitions", "kafka/rehearsed"] });
@@ -437,5 +575,5 @@ export const ciParts: Record<string, Part> = {
       ...(["redis-server", "postgres", "chromium", "wirefilter", "actionlint", "shellcheck", "node-24"] as const),
     ],
   },
-  week,
+  hello,
 };

@@ -1,5 +1,5 @@
 // Runs tests: `node tests/run.js <names, with commas between them> [options for jest]`. A name is a project of jest.config.js, or a
-// part or level of parts.ts. Ends with the times, the names of skipped and failed tests, and one line that counts all
+// part or level of parts.ts. Ends with the slowest files, the names of skipped and failed tests, and one line that counts all
 // tests. A project or part that runs no test fails.
 const { spawnSync } = require("node:child_process");
 const { existsSync, mkdtempSync, readFileSync, rmSync } = require("node:fs");
@@ -9,13 +9,15 @@ const { stripVTControlCharacters } = require("node:util");
 
 // A worker keeps the modules of its files: a new one takes over before Node's heap is full.
 const unit = ["--maxWorkers=100%", "--workerIdleMemoryLimit=2GB"];
-const projects = { unit, slow: unit, e2e: ["--maxWorkers=2"] };
+const quiet = `--reporters=${join(__dirname, "failure-reporter.js")}`;
+const projects = { unit: [quiet, ...unit], slow: [quiet, ...unit], e2e: ["--maxWorkers=2"] };
 // In MiB. A plan makes many objects that are gone at its end: with Node's own 16, a fifth of its time goes into them.
 const youngSpace = "--max-semi-space-size=128";
 // With a worker on each core, the threads of V8's compiler and collector take a third of the time. These flags give them less to do.
 const fewerThreads = ["--no-turbo-inlining", "--single-threaded-gc"];
+const slowestShown = 10;
 
-const [names = "unit,slow,engines,week", ...further] = process.argv.slice(2);
+const [names = "unit,slow,engines,hello", ...further] = process.argv.slice(2);
 const runs = names.split(",").flatMap(runsOf);
 // Jest reports the tests that such a filter leaves out as skipped.
 const filtersTitles = further.some((option) => /^(-t|--testNamePattern)(=|$)/.test(option));
@@ -108,7 +110,7 @@ const folder = mkdtempSync(join(tmpdir(), "omega-results-"));
 for (const run of runs) timed(run.name, () => jest(run, folder));
 rmSync(folder, { recursive: true });
 times.sort(([one], [other]) => other - one);
-for (const [seconds, name] of times) console.log(`${seconds.toFixed(1).padStart(7)} s  ${name}`);
+for (const [seconds, name] of times.slice(0, slowestShown)) console.log(`${seconds.toFixed(1).padStart(7)} s  ${name}`);
 console.log(`Time: ${durations.join(", ")}`);
 if (!filtersTitles) for (const skip of skips) console.log(`skipped: ${skip}`);
 for (const failure of failures) console.log(`failed: ${failure}`);

@@ -60,7 +60,10 @@ afterAll(async () => {
   await project.remove();
 });
 
-describe.each(Array.from({ length: 20 }, (_, index) => index + 1))("round %i", (round) => {
+// Each service crashes once. After a change of the provider or of the wait, look for rare races with ROUNDS=20.
+const rounds = Number(process.env.ROUNDS ?? services.length);
+
+describe.each(Array.from({ length: rounds }, (_, index) => index + 1))("round %i", (round) => {
   const crashing = services[round % services.length]?.name;
 
   test(`a release in which ${crashing} crashes fails, with its exit code and the command for its log`, async () => {

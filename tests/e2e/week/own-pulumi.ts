@@ -53,8 +53,7 @@ export class OwnPulumi {
     await this.select(stack, line.includes("--no-build") || operation === "down" ? "--no-build" : "");
     if (operation === "preview") return this.attempt("pulumi preview --expect-no-changes");
     if (operation === "down") return this.attempt("pulumi destroy --yes --skip-preview");
-    // CI's week has previews only after its interruptions.
-    return this.attempt(process.env.WEEK === "long" ? "pulumi up --yes" : "pulumi up --yes --skip-preview");
+    return this.attempt("pulumi up --yes");
   };
 
   /** Starts an update, which the test can watch and interrupt. */

@@ -11,8 +11,7 @@ import { Site, Visitors } from "./visitors";
 
 // docs/guides/getting-started.md on real pods, in a project from `init`. Each day goes on from the one before it. Requests run from the
 // first release to the end, and none may fail. Its updates are plain `pulumi up` with Pulumi's own Kubernetes provider, and some
-// of them are killed. CI's week ends with the rollback. WEEK=long has all days, and further troubles. With WEEK=rehearsed the page's
-// commands run as they are written.
+// of them are killed. With WEEK=rehearsed the page's commands run as they are written, until Monday's end.
 
 const isRehearsed = process.env.WEEK === "rehearsed";
 
@@ -92,6 +91,8 @@ function week(): void {
     expect(await greetingOf(dev)).toBe("Hi");
   });
 
+  if (isRehearsed) return;
+
   step("Tuesday: a rotated secret restarts its users, and no others", async () => {
     await type(
       "echo second-token | npx omega-platform rehearse config set --secret --path omega:secrets.web.API_TOKEN",
@@ -143,7 +144,7 @@ function week(): void {
     const impatient = "  omega:serviceOverrides: { web: { rolloutSeconds: 30 }, worker: { rolloutSeconds: 120 } }\n";
     project.write("Pulumi.dev.yaml", project.read("Pulumi.dev.yaml") + impatient);
     await type(`git commit -am "A bad release"`);
-    if (!isRehearsed) await killRollout(project, pulumi, "--no-build");
+    await killRollout(project, pulumi, "--no-build");
     const update = await attempt("npx omega-platform rehearse up --stack dev --no-build");
     expect(update.code).not.toBe(0);
     expect(update.output).toMatch(/The Deployment "web" didn't become ready in time.*Error: broken.*Read its log: /s);
@@ -161,12 +162,10 @@ function week(): void {
     await type("npx omega-platform rehearse up --stack dev --no-build");
     expect(await project.imagesOf("notes-dev")).toEqual([project.released("staging")]);
     expect((await dev.page()).notes.map(({ text }) => text)).toEqual(["call the bank on Friday", "buy oat milk"]);
-    if (isRehearsed) return;
     await pulumi.type("pulumi preview --expect-no-changes");
     await pulumi.type("npx omega-platform status --stack dev --wait --timeout 3m");
   });
 
-  if (process.env.WEEK === undefined) return;
   step("a promotion gives staging the digest that dev runs", async () => {
     await type("perl -pi -e s/Hi/Welcome/ app/web.js");
     await type("npx omega-platform build --stack dev --no-push");
@@ -213,7 +212,6 @@ function week(): void {
     );
   });
 
-  if (isRehearsed) return;
   step("a migration outlives a killed update, and runs once", () =>
     interruptMigration(project, pulumi, dev, "SIGKILL"),
   );
