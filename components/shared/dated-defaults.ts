@@ -73,7 +73,7 @@ export const datedDefaults = {
     since: "0.6.0",
     before: false,
     value: true,
-    effect: "`service.cached` gives each caller its own value, parsed from JSON. A `Date` is always a string.",
+    effect: "`service.cached` keeps up to 32 MiB of JSON, and parses it for each caller. A `Date` is always a string.",
   }),
   cacheStaleIfError: row<boolean>({
     since: "0.6.0",

@@ -95,11 +95,7 @@ export class ServiceCache {
   ) {
     this.store = new CacheStore(settings, prefix, client);
     this.trustMilliseconds = 1_000 * settings.CACHE_GENERATION_SECONDS;
-    this.copies = new LRUCache<string, Copy>({
-      max: maxCopies,
-      maxSize: (settings.CACHE_MEMORY_MEBIBYTES ?? defaultMebibytes) * 2 ** 20,
-      sizeCalculation: ({ held }, key) => bytesPerCopy + bytesPerCharacter * (key.length + held.characters),
-    });
+    this.copies = emptyCopies(settings);
   }
 
   /**
@@ -283,6 +279,18 @@ export class ServiceCache {
     const message = "a cached value failed to load, so an older copy serves";
     this.log?.({ level: "warning", message, name: counts.name, error: messageOf(error) });
   }
+}
+
+/** The default bound in bytes is only for JSON values, whose size is known. */
+function emptyCopies(settings: CacheSettings): LRUCache<string, Copy> {
+  const byDefault = settings.CACHE_JSON_VALUES === true ? defaultMebibytes : undefined;
+  const mebibytes = settings.CACHE_MEMORY_MEBIBYTES ?? byDefault;
+  if (mebibytes === undefined) return new LRUCache({ max: maxCopies });
+  return new LRUCache<string, Copy>({
+    max: maxCopies,
+    maxSize: mebibytes * 2 ** 20,
+    sizeCalculation: ({ held }, key) => bytesPerCopy + bytesPerCharacter * (key.length + held.characters),
+  });
 }
 
 const isWithin = ({ stamp }: Copy, secondsAfterExpiry: number): boolean =>

@@ -133,6 +133,16 @@ test.each([true, false])("memory is bounded in bytes, and keeps what is used (JS
 });
 
 test.each([
+  [true, 15],
+  [undefined, 20],
+])("only the dated defaults bound memory by themselves (JSON values: %p)", async (isJson, kept) => {
+  const cache = replica({ CACHE_JSON_VALUES: isJson });
+  isStoreDown = true;
+  for (let index = 0; index < 20; index += 1) await cache.get(`page-${index}`, async () => "x".repeat(2 ** 20));
+  expect(cache.metrics).toContain(`omega_cache_keys{name="unnamed"} ${kept}\n`);
+});
+
+test.each([
   [false, "Atlas"],
   [true, "Emma"],
 ])("a late caller joins a slow load, unless the key was forgotten since (%p)", async (isForgotten, expected) => {
