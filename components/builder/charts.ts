@@ -1,3 +1,4 @@
+import { prometheus, unpinnedPrometheus } from "../foundation/operators/monitoring";
 import type { ArgumentProblem } from "../shared/arguments";
 import { unwrapped } from "../shared/inputs";
 import { fieldOf, isFields } from "../shared/patch";
@@ -31,10 +32,13 @@ export class ChartChanges {
         "can't be chosen, because the chart is a part of the package: turn it off in operators, and install your own";
       this.failures.push({ path: `charts.${name}.version`, reason });
     }
+    // A chosen chart may have a newer Prometheus, which the platform's pin would downgrade.
+    const isUnpinned = name === prometheus.chart && version !== undefined;
+    const own = isUnpinned ? mergedValues(release.values, unpinnedPrometheus) : release.values;
     return {
       ...release,
       version: version ?? release.version,
-      values: values === undefined ? release.values : mergedValues(release.values, values),
+      values: values === undefined ? own : mergedValues(own, values),
     };
   }
 

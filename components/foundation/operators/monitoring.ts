@@ -70,6 +70,9 @@ export const prometheus: OperatorDefinition<PrometheusArgs> = {
     ),
 };
 
+/** A change of the values that leaves the version of Prometheus to its chart. */
+export const unpinnedPrometheus = { prometheus: { prometheusSpec: { image: { tag: null } } } };
+
 /** Where Prometheus is, and what reports to it. */
 export const monitoringNamespace = prometheus.namespace;
 const namespace = monitoringNamespace;
@@ -129,6 +132,9 @@ export function prometheusValues(
       },
       prometheusSpec: {
         ...replicated,
+        // The chart's own Prometheus gets no more fixes.
+        // renovate: datasource=docker depName=quay.io/prometheus/prometheus
+        image: { tag: "v3.16.0-distroless" },
         // Monitors and rules of every namespace, whatever their labels.
         podMonitorSelectorNilUsesHelmValues: false,
         probeSelectorNilUsesHelmValues: false,
