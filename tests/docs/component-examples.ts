@@ -32,7 +32,7 @@ export function componentExamples(): ComponentExample[] {
 /** The first example of each page continues the program of the pages before it. */
 const componentPages = {
   "Mesh and services": "mesh.md",
-  "Sharded database": "vitess.md",
+  "Sharded database": "databases.md",
   Kafka: "events.md",
   "Four-tier cache": "cache.md",
   Gateway: "gateway.md",
