@@ -16,6 +16,7 @@ const rootPages = readdirSync(projectRoot).filter((name) => name.endsWith(".md")
 const pages = [
   ...rootPages,
   ...["docs", "policies", "examples", "provider", ".github"].flatMap((folder) => filesOf(folder, /\.md$/)),
+  "components/README.md",
   "tests/README.md",
   "tests/real/README.md",
 ];

@@ -25,12 +25,10 @@ function blocksOf(heading: string, language = "sh"): string {
   return blocks.map(([, , text]) => text).join("");
 }
 
-describe("the first block", () => {
-  const makeTest = /^make test\b.*$/m;
-
+describe("a new clone", () => {
   test("deploys hello, and leaves the clone clean", async () => {
     expect(await user.type("id -u; node --version; npm --version")).toMatch(/^[1-9]\d*\nv24\..*\n12\./);
-    const printed = await user.type(blocksOf("Omega Platform").replace(makeTest, ""));
+    const printed = await user.type(blocksOf("Omega Platform"));
     expect(printed).toContain("nodes: simulated, because only root");
     expect(await user.type("make kubectl STACK=hello")).toMatch(/podinfo-\S+ +1\/1 +Running/);
     expect(await user.type("git status --short")).toBe("");
@@ -38,9 +36,8 @@ describe("the first block", () => {
   });
 
   test("passes make test, even without .git", async () => {
-    const [line = ""] = makeTest.exec(blocksOf("Omega Platform")) ?? [];
     await user.type("mv .git ~/git");
-    const printed = await user.type(line).finally(() => user.type("mv ~/git .git"));
+    const printed = await user.type(blocksOf("Tests")).finally(() => user.type("mv ~/git .git"));
     expect(printed).toMatch(/^\d+ passed, 0 failed/m);
   });
 });
@@ -75,7 +72,7 @@ describe("the three uses", () => {
 
     test("import the components", async () => {
       await user.type(blocksOf("Import the components"), books);
-      writeFileSync(join(books, "index.ts"), blocksOf("Import the components", "ts"));
+      writeFileSync(join(books, "index.ts"), blocksOf("Omega Platform", "ts"));
       expect(await user.type("pulumi preview", books)).toMatch(/ApiGateway +gateway[^]*\d+ to create/);
     });
 
