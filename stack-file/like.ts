@@ -9,6 +9,7 @@ const neverTaken = [
   "callers",
   "tierPools",
   "consumes",
+  "consumer",
   "consumerLag",
   "targetConcurrency",
   "owns",

@@ -45,7 +45,12 @@ export interface EventDeclarations {
 /** Topics and contracts, as declared and with what entities add. */
 export function eventDeclarations(sections: Sections): EventDeclarations {
   const { topics, contracts } = expand(sections);
-  const declared = sections.services.map(({ name, publishes, consumes }) => ({ name, publishes, consumes }));
+  const declared = sections.services.map(({ name, publishes, consumes, consumer }) => ({
+    name,
+    publishes,
+    consumes,
+    consumer,
+  }));
   // A tier's pool is its service once more: it makes the same changes and publishes the same events.
   const ofPools = sections.services.flatMap(({ name, pool }) =>
     contracts.filter((each) => each.name === pool?.of).map(({ publishes }) => ({ name, publishes, consumes: [] })),

@@ -290,7 +290,7 @@ export const longParts: Record<string, LongPart> = {
     covers: "`runtime/`, the schema registry or the contract for other languages",
     paths: ["runtime/", "components/events/registry/"],
     files: [
-      ...["long/outbox", "long/kafka-sessions", "runtime/tenants"],
+      ...["long/outbox", "long/kafka-sessions", "long/kafka-webhooks", "runtime/tenants"],
       ...["kafka/outbox", "kafka/dead-letters", "kafka/contract", "kafka/registry", "edge/drivers"],
     ],
     tools: [...kafka, ...vitess, "postgres", "apicurio-registry", "prometheus", "envoy"],

@@ -18,7 +18,9 @@ export function serviceDrainSeconds(service: Workload, calls: Calls, model: Regi
   const incoming = calls.callersOf(service).flatMap((caller) => caller.calls ?? []);
   const ofCalls = incoming.map((call) => callPolicy(call).timeoutMilliseconds);
   const ofRoutes = calls.routesTo(service).map(timeoutOf);
-  return service.settings.drainSeconds ?? secondsFor([...ofCalls, ...ofRoutes], model);
+  const consumer = model.events?.contracts.find(({ name }) => name === service.name)?.consumer;
+  const ofHandlers = 1000 * (consumer?.timeoutSeconds ?? 0);
+  return service.settings.drainSeconds ?? secondsFor([...ofCalls, ...ofRoutes, ofHandlers], model);
 }
 
 export const gatewayDrainSeconds = (model: RegionModel): number =>

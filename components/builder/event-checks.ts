@@ -3,6 +3,7 @@
 import { brokerSettings } from "../events/brokers";
 import { EventBusEngine } from "../events/event-bus";
 import { clusterName } from "../events/strimzi/cluster";
+import { replicatedNameProblem } from "../events/topic-names";
 import { watchedNamespaceVariable } from "../foundation/operators/strimzi";
 import { Protocol } from "../mesh/bulkheads";
 import { probes } from "../service/health";
@@ -14,15 +15,26 @@ import type { EventsModel, RegionModel } from "./model";
 
 const zones = 3;
 
-/** @throws the reporter's refusal if the users would leave the brokers' namespace */
+/** @throws the reporter's refusal if a topic can't be replicated, or the users would leave the brokers' namespace */
 export function checkEvents(model: RegionModel, history: History, reporter: Reporter): void {
   const { events } = model;
   if (events === undefined) return;
+  const problems = replicatedNameProblems(events);
+  if (problems.length > 0) throw reporter.refusal(problems);
   const isStrimzi = events.settings.engine === EventBusEngine.Strimzi;
   const moves = isStrimzi ? userWarnings(events, history, reporter) : [];
   if (moves.length > 0) reporter.warn(moves, riskyChange);
   const warnings = [...probeWarnings(events, model), ...(isStrimzi ? brokerWarnings(events) : [])];
   if (warnings.length > 0) reporter.warn(warnings);
+}
+
+function replicatedNameProblems({ topics, mirror }: EventsModel): ArgumentProblem[] {
+  if (mirror === undefined) return [];
+  const regions = [mirror, ...mirror.sources].map(({ region }) => region);
+  return topics.flatMap(({ name }, index) => {
+    const reason = replicatedNameProblem(name, regions);
+    return reason === undefined ? [] : { path: `events.topics[${index}].name`, reason };
+  });
 }
 
 /** The library listens before it signs in, and says only in its answers that Kafka refuses it. */

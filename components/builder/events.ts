@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { DataNamespace } from "../data/data-namespace";
 import type { AwsPlacement } from "../data/placement";
 import { DatabaseEngine } from "../database/capabilities";
+import { longestWatchedDelayMilliseconds } from "../events/alert-rules";
 import type { ArchivedTopic } from "../events/engine";
 import { EventAlerts } from "../events/event-alerts";
 import { EventBus, type EventBusArgs, EventBusEngine } from "../events/event-bus";
@@ -209,7 +210,11 @@ function createAlerts(bus: EventBus, { events, site: { model, operators }, subsc
     .filter((each) => each.scalesToZero === true)
     .map(({ group, topic, retryTopics }) => ({ group, topics: [topic, ...retryTopics.map((each) => each.topic)] }));
   const mirroredRegions = events.mirror?.sources.map(({ region }) => region) ?? [];
-  const args = { bus, groups, sleepingGroups, mirroredRegions, runbooksUrl: model.runbooksUrl };
+  const delayedTopics = subscriptions
+    .flatMap(({ retryTopics }) => retryTopics)
+    .filter(({ delayMilliseconds }) => delayMilliseconds > longestWatchedDelayMilliseconds)
+    .map(({ topic }) => topic);
+  const args = { bus, groups, sleepingGroups, delayedTopics, mirroredRegions, runbooksUrl: model.runbooksUrl };
   new EventAlerts(events.name, args, pulumi.mergeOptions(options, { dependsOn: operators.prometheus }));
 }
 

@@ -19,7 +19,7 @@ import type { EntityDefinition } from "../entities/entity";
 import type { EventBusArgs } from "../events/event-bus";
 import type { EventMirrorArgs } from "../events/event-mirror";
 import type { EventContract } from "../events/event-plan";
-import type { TopicDeclaration } from "../events/topics";
+import type { SizedTopic } from "../events/topics";
 import type { FlagStoreArgs } from "../flags/flag-store";
 import type { OperatorsArgs } from "../foundation/operators";
 import type { Operator } from "../foundation/operators/charts";
@@ -266,7 +266,7 @@ export interface EventsModel {
     | "alarmTopicArn"
     | "usersWithBrokers"
   > & { namespace: string };
-  topics: TopicDeclaration[];
+  topics: SizedTopic[];
   /** What each client publishes and consumes. */
   contracts: EventContract[];
   /** Pods that may connect, and whose accounts others create. @default none */

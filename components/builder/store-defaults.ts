@@ -3,12 +3,13 @@
 import { DatabaseEngine } from "../database/capabilities";
 import { etcdMembers } from "../database/vitess/topology";
 import { EventBusEngine } from "../events/event-bus";
+import { partitionsFor } from "../events/topics";
 import type { ArgumentProblem } from "../shared/arguments";
 import type { Defaults } from "../shared/dated-defaults";
 import { isPending } from "../shared/inputs";
 import type { Reporter } from "./guards/guards";
 import { deletedExpiredBackups, hadEtcdAcrossZones } from "./history/database";
-import { hadUsersWithBrokers } from "./history/events";
+import { formerPartitions, hadUsersWithBrokers } from "./history/events";
 import type { History } from "./history/history";
 import type { DatabaseModel, EventsModel, RegionModel } from "./model";
 
@@ -35,7 +36,7 @@ const headline = "This change leaves deployed stores without some defaults of de
 /** Fills in the stores' switches that aren't set, and warns of each that a deployed store keeps off. */
 export function withStoreDefaults(model: RegionModel, history: History, reporter: Reporter): RegionModel {
   const context: Context = { defaults: model.defaults, history, warnings: [] };
-  const events = model.events && withStrimziDefaults(model.events, context);
+  const events = model.events && withExactPartitions(withStrimziDefaults(model.events, context), context);
   const databases = model.databases.map((each, index) => withVitessDefaults(each, `databases[${index}]`, context));
   if (context.warnings.length > 0) reporter.warn(context.warnings, headline);
   return { ...model, events, databases };
@@ -61,6 +62,21 @@ function withStrimziDefaults(events: EventsModel, context: Context): EventsModel
     page: "docs/components/events.md#move-the-users-of-a-deployed-stack",
   });
   return { ...events, settings: { ...settings, usersWithBrokers } };
+}
+
+/** A deployed topic whose partitions were rounded up keeps them. */
+function withExactPartitions(events: EventsModel, { defaults, history, warnings }: Context): EventsModel {
+  if (!defaults.exactPartitions) return events;
+  const deployed = formerPartitions(events, history);
+  const topics = events.topics.map((topic, index) => {
+    const exact = { ...topic, hasExactPartitions: true };
+    const rounded = partitionsFor(topic);
+    if (deployed[topic.name] !== rounded || partitionsFor(exact) === rounded) return exact;
+    const reason = `stays ${rounded} in this deployed topic, because Kafka can't remove partitions. Set it to ${rounded} to end this warning`;
+    warnings.push({ path: `events.topics[${index}].partitions`, reason });
+    return topic;
+  });
+  return { ...events, topics };
 }
 
 function withVitessDefaults(database: DatabaseModel, at: string, context: Context): DatabaseModel {

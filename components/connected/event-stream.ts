@@ -4,7 +4,7 @@ import type { EventsModel } from "../builder/model";
 import type { Region } from "../builder/region";
 import type { DataNamespace } from "../data/data-namespace";
 import { type EventBus, type EventBusArgs, EventBusEngine, eventBusProblems } from "../events/event-bus";
-import { eventProblems } from "../events/event-plan";
+import { type EventContract, eventProblems } from "../events/event-plan";
 import type { EventTopic } from "../events/event-topic";
 import { operatorName } from "../events/operator-rights";
 import type { TopicDeclaration } from "../events/topics";
@@ -93,7 +93,7 @@ export class EventStream extends MeshComponent {
       ],
     });
     const model = (): EventsModel => {
-      const contracts = relations.usersOf(this).map(({ workload }) => workload.contract);
+      const contracts = relations.usersOf(this).map(contractOf);
       return withReplication({ name, settings, topics, contracts, redriveImage }, relations.mesh.region, {
         regions,
         localTopics,
@@ -115,10 +115,15 @@ export class EventStream extends MeshComponent {
   }
 }
 
+const contractOf = ({ workload, events }: DeclaredService): EventContract => ({
+  ...workload.contract,
+  consumer: events?.consumer,
+});
+
 function useProblems(topics: readonly TopicDeclaration[], services: readonly DeclaredService[]): ArgumentProblem[] {
   const users = services.map(({ workload }) => workload);
   const names = users.map(({ name }) => name);
-  const contracts = users.map(({ contract }) => contract);
+  const contracts = services.map(contractOf);
   const problems = placed(listPlaces("services", names), eventProblems(topics, contracts));
   for (const { name, contract, consumerLag } of users.filter((user) => user.contract.consumes.length === 0)) {
     if (contract.publishes.length === 0)

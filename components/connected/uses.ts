@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { CallOfOtherStack } from "../builder/teams/parties";
 import type { CacheUse } from "../cache/regional-cache";
 import type { DatabaseClient } from "../database/engine";
+import type { ConsumerSettings } from "../events/consumer-settings";
 import { Bulkhead } from "../mesh/bulkheads";
 import type { CallPolicyArgs } from "../mesh/call-policy";
 import type { ConsumerLag } from "../service/autoscaling";
@@ -46,6 +47,8 @@ export interface EventUse {
   publishes?: string[];
   /** Event types that it handles, e.g. `order.created`. It gets topics for their retries and dead letters. @default none */
   consumes?: string[];
+  /** Delays of retries, and the time and concurrency of its handlers. */
+  consumer?: ConsumerSettings;
   /** Adds replicas when events wait, with KEDA. `{}` is enough. @default only CPU counts */
   consumerLag?: Pick<ConsumerLag, "messagesPerReplica" | "pollingSeconds" | "cooldownSeconds">;
 }

@@ -119,6 +119,7 @@ export function mergeContracts(contracts: readonly EventContract[]): EventContra
       name,
       publishes: [...new Set(same.flatMap(({ publishes }) => publishes))],
       consumes: [...new Set(same.flatMap(({ consumes }) => consumes))],
+      consumer: same.find(({ consumer }) => consumer !== undefined)?.consumer,
     };
   });
 }

@@ -19,6 +19,8 @@ export interface EventAlertRulesArgs {
   groups?: string[];
   /** Consumer groups of services that scale to zero. They must have a member while events wait. @default none */
   sleepingGroups?: SleepingGroup[];
+  /** Retry topics in which events wait for so long that their lag is no sign of trouble. @default none */
+  delayedTopics?: string[];
   /** Regions whose topics MirrorMaker replicates here. @default none */
   mirroredRegions?: string[];
   runbooksUrl: string;
@@ -27,14 +29,22 @@ export interface EventAlertRulesArgs {
 const ticket = { severity: Severity.Ticket };
 const page = { severity: Severity.Page };
 
+/** A retry topic with a longer delay is one of `delayedTopics`. It is half of what ConsumerStalled allows. */
+export const longestWatchedDelayMilliseconds = 300_000;
+
+const anyTopicOf = (topics: readonly string[]): string => topics.map((topic) => topic.replaceAll(".", "[.]")).join("|");
+
 /** Lag of a subscription's groups, over all partitions. A group that never committed reports -1, which counts as 0. */
-const lag = "sum by (consumergroup, topic) (clamp_min(kafka_consumergroup_lag, 0))";
+function lagWithout(topics: readonly string[]): string {
+  const others = topics.length === 0 ? "" : `{topic!~"${anyTopicOf(topics)}"}`;
+  return `sum by (consumergroup, topic) (clamp_min(kafka_consumergroup_lag${others}, 0))`;
+}
 
 /** Whether a series is missing. The result of `absent` has no labels, so this adds them. */
 const missing = (series: string, label: string, value: string): string =>
   `label_replace(absent(${series}), "${label}", "${value}", "", "")`;
 
-const consumers = (groups: string[], sleeping: SleepingGroup[]): Alert[] => [
+const consumers = (groups: string[], sleeping: SleepingGroup[], lag: string): Alert[] => [
   ...(groups.length + sleeping.length === 0 ? [] : [consumerMissing(groups, sleeping)]),
   {
     alert: "ConsumerLagGrowing",
@@ -65,7 +75,7 @@ const consumers = (groups: string[], sleeping: SleepingGroup[]): Alert[] => [
     for: "1m",
     labels: ticket,
     summary: "{{ $labels.topic }} is not empty",
-    description: "{{ $value | humanize }} messages in {{ $labels.topic }} failed three times and need attention.",
+    description: "{{ $value | humanize }} messages in {{ $labels.topic }} failed in every attempt and need attention.",
   },
 ];
 
@@ -74,7 +84,7 @@ const memberless = (group: string): string =>
 
 /** Whether events wait for a group. In a partition for which it never committed, all of them do. */
 function waitingFor({ group, topics }: SleepingGroup): string {
-  const own = `topic=~"${topics.map((topic) => topic.replaceAll(".", "[.]")).join("|")}"`;
+  const own = `topic=~"${anyTopicOf(topics)}"`;
   const byPartition = (series: string) => `max by (topic, partition) (${series})`;
   const committed = `kafka_consumergroup_current_offset{consumergroup="${group}"}`;
   const next = byPartition(`${committed} or kafka_topic_partition_oldest_offset{${own}}`);
@@ -225,9 +235,9 @@ function ownBrokers({ namespace, mirroredRegions = [] }: EventAlertRulesArgs): A
 }
 
 export function eventAlertGroups(args: EventAlertRulesArgs): RuleGroup[] {
-  const { hasOwnBrokers, groups = [], sleepingGroups = [], runbooksUrl } = args;
+  const { hasOwnBrokers, groups = [], sleepingGroups = [], delayedTopics = [], runbooksUrl } = args;
   return [
-    alertGroup("omega-events-consumers", consumers(groups, sleepingGroups), runbooksUrl),
+    alertGroup("omega-events-consumers", consumers(groups, sleepingGroups, lagWithout(delayedTopics)), runbooksUrl),
     alertGroup("omega-events-brokers", [...partitions(args), ...(hasOwnBrokers ? ownBrokers(args) : [])], runbooksUrl),
     alertGroup("omega-events-outbox", [outboxStalled], runbooksUrl),
   ];

@@ -7,7 +7,7 @@ import { type EventAlertRulesArgs, eventAlertGroups } from "./alert-rules";
 import type { EventBus } from "./event-bus";
 
 export interface EventAlertsArgs extends FieldInputs<
-  Pick<EventAlertRulesArgs, "groups" | "sleepingGroups" | "mirroredRegions">
+  Pick<EventAlertRulesArgs, "groups" | "sleepingGroups" | "delayedTopics" | "mirroredRegions">
 > {
   bus: EventBus;
   /** Address at which docs/runbooks.md is served. @default its path in the repository */

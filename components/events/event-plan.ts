@@ -2,12 +2,14 @@ import { type ArgumentProblem, placed } from "../shared/arguments";
 import { append } from "../shared/grouping";
 import { withEnums, type WithLiterals } from "../shared/literals";
 import type { ServiceContract } from "../service/contract";
+import { consumerProblems, type ConsumerSettings } from "./consumer-settings";
 import { BySubject, common, commonTypes } from "./event-types";
 import { type Subscription, subscriptionOf } from "./subscriptions";
+import { metricNameOf } from "./topic-names";
 import { type TopicDeclaration, topicDefaults, topicProblems } from "./topics";
 
 /** The part of a contract about events. */
-export type EventContract = Pick<ServiceContract, "name" | "publishes" | "consumes">;
+export type EventContract = Pick<ServiceContract, "name" | "publishes" | "consumes"> & { consumer?: ConsumerSettings };
 
 export enum TopicRight {
   Publish = "publish",
@@ -37,6 +39,8 @@ export interface EventClientPlan {
   /** Largest message of each topic that it publishes to. @default its publisher checks no size */
   maxMessageBytes?: Record<string, number>;
   subscriptions: Subscription[];
+  /** Time and concurrency of its handlers. @default those of the library */
+  consumer?: ConsumerSettings;
 }
 
 export interface EventPlan {
@@ -53,7 +57,9 @@ export function eventPlan(
   const topics = withEnums<readonly TopicDeclaration[]>(declared);
   const bySubject = new BySubject([...topics.entries()], ([, { events }]) => events);
   const clients = services
-    .map(({ name, publishes = [], consumes = [] }) => clientPlan(bySubject, { name, publishes, consumes }))
+    .map(({ name, publishes = [], consumes = [], consumer }) =>
+      clientPlan(bySubject, { name, publishes, consumes, consumer }),
+    )
     .filter(({ topics: granted }) => granted.length > 0);
   const subscriptions = new Map<string, Subscription[]>();
   for (const subscription of clients.flatMap((client) => client.subscriptions)) {
@@ -85,7 +91,7 @@ function clientPlan(bySubject: BySubject<Numbered>, service: EventContract): Eve
   );
   const subscriptions = topicsNear(bySubject, service.consumes).flatMap(({ name, events }) => {
     const types = commonTypes(service.consumes, events);
-    return types.length === 0 ? [] : [subscriptionOf(service.name, name, types)];
+    return types.length === 0 ? [] : [subscriptionOf(service.name, name, types, service.consumer)];
   });
   return {
     service: service.name,
@@ -97,6 +103,7 @@ function clientPlan(bySubject: BySubject<Numbered>, service: EventContract): Eve
     publishes: Object.fromEntries(published),
     maxMessageBytes: limits.length === 0 ? undefined : Object.fromEntries(limits),
     subscriptions,
+    ...(service.consumer === undefined ? {} : { consumer: service.consumer }),
   };
 }
 
@@ -115,7 +122,8 @@ function grants(published: string[], subscriptions: Subscription[]): TopicGrant[
 }
 
 /** `OMEGA_EVENTS`: what the runtime of a service needs to publish and consume. */
-export function eventsVariable({ publishes, maxMessageBytes, subscriptions }: EventClientPlan): string {
+export function eventsVariable({ publishes, maxMessageBytes, subscriptions, consumer = {} }: EventClientPlan): string {
+  const { timeoutSeconds, concurrency } = consumer;
   return JSON.stringify({
     publishes,
     maxMessageBytes,
@@ -127,6 +135,8 @@ export function eventsVariable({ publishes, maxMessageBytes, subscriptions }: Ev
       deadLetterTopic,
       scalesToZero,
     })),
+    handlerMilliseconds: timeoutSeconds === undefined ? undefined : timeoutSeconds * 1000,
+    concurrency,
   });
 }
 
@@ -141,9 +151,14 @@ export function eventProblems(
   const before = new BySubject<{ topic: TopicDeclaration; event: string }>();
   topics.forEach((topic, index) => {
     const { name, events } = topic;
-    const first = firstOf.get(name);
-    if (first === undefined) firstOf.set(name, index);
-    else report(`topics[${index}].name`, `"${name}" is taken by topics[${first}]`);
+    const first = firstOf.get(metricNameOf(name));
+    if (first === undefined) firstOf.set(metricNameOf(name), index);
+    else if (topics[first]?.name === name) report(`topics[${index}].name`, `"${name}" is taken by topics[${first}]`);
+    else
+      report(
+        `topics[${index}].name`,
+        `"${name}" differs from topics[${first}] only in dots and underscores, which Kafka refuses: rename one`,
+      );
     events.forEach((type, position) => {
       const path = `topics[${index}].events[${position}]`;
       const other = before.near(type).find(({ event }) => common(event, type) !== undefined);
@@ -158,7 +173,12 @@ export function eventProblems(
   const alone = (patterns: string[]) => new BySubject(patterns, (pattern) => [pattern]);
   const carried = alone(topics.flatMap(({ events }) => events));
   const published = alone(services.flatMap(({ publishes }) => publishes));
-  services.forEach(({ publishes, consumes }, index) => {
+  services.forEach(({ publishes, consumes, consumer }, index) => {
+    if (consumer !== undefined) {
+      const path = `services[${index}].consumer`;
+      problems.push(...placed(path, consumerProblems(consumer)));
+      if (consumes.length === 0) report(path, "is for a service that consumes events: add consumes, or remove it");
+    }
     const check = (key: string, types: string[], isKnown: (type: string) => boolean, reason: string) => {
       types.forEach((type, position) => {
         if (!isKnown(type)) report(`services[${index}].${key}[${position}]`, `"${type}" ${reason}`);

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { ArgumentProblem } from "../shared/arguments";
 import { sourceFolder } from "../shared/sources";
 import { type DataSchema, dataSchemaProblems, DataType, isDataSchema } from "./data-schema";
-import { isEventPattern } from "./event-types";
+import { eventTypeForm } from "./event-types";
 import { unreadable } from "./schema-compatibility";
 
 /** Schema of an event type's data, in one version. */
@@ -23,7 +23,10 @@ export interface EventSchemas {
 
 export const eventSchemasFolder = join(sourceFolder, "events/schemas");
 
-export const isEventType = (name: string): boolean => isEventPattern(name) && !name.endsWith("*");
+/** The registry has the envelope's schema under this name, beside those of the types. */
+export const envelopeName = "envelope";
+
+export const isEventType = (name: string): boolean => eventTypeForm.test(name) && name !== envelopeName;
 const fileName = /^([1-9]\d{0,3})\.json$/;
 
 let packaged: EventSchemas | undefined;

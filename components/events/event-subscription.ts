@@ -10,6 +10,8 @@ export interface EventSubscriptionArgs {
   subscription: Subscription;
   /** Largest message of the topic that it reads. @default 1,048,576 bytes */
   maxMessageBytes?: pulumi.Input<number>;
+  /** Partitions of the topic that it reads. Its own topics get as many, but 6 at most. @default 6 */
+  topicPartitions?: number;
 }
 
 /** Who has created the topics of each subscription, by its bus and its dead-letter topic. */
@@ -67,7 +69,7 @@ export class EventSubscription extends pulumi.ComponentResource {
     const { bus, subscription } = args;
     creatorsOn(bus).set(subscription.deadLetterTopic, "program");
     const sized = derived(picked(args, "maxMessageBytes"), (size) => subscriptionTopics(subscription, size));
-    this.topics = subscriptionTopics(subscription, {}).map((topic, index) => {
+    this.topics = subscriptionTopics(subscription, {}, args.topicPartitions).map((topic, index) => {
       const configuration = derived(sized, (all) => (all[index] ?? topic).configuration);
       // Dead letters wait for a person. Retry topics come and go with the consumer's pauses.
       const options = topic.name === subscription.deadLetterTopic ? { parent: this } : { parent: this, ...disposable };

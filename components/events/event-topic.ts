@@ -9,8 +9,8 @@ import { type TopicDeclaration, topicProblems, topicSettings } from "./topics";
 
 export interface EventTopicArgs extends ProtectionArgs {
   bus: EventBus;
-  /** One of your own, or of `eventPlan`, which has its subscriptions. */
-  topic: TopicDeclaration & { subscriptions?: Subscription[] };
+  /** One of your own, or of `eventPlan`, which has its subscriptions. With `hasExactPartitions` its `partitions` aren't rounded up. */
+  topic: TopicDeclaration & { subscriptions?: Subscription[]; hasExactPartitions?: boolean };
   /** Subscriptions of its consumers, as `eventPlan` returns them. @default those of the topic */
   subscriptions?: Subscription[];
 }
@@ -40,7 +40,7 @@ export class EventTopic extends pulumi.ComponentResource {
     this.topic = bus.createTopic(`${name}-topic`, settings, { parent: this, ...dataOptions(args) });
     for (const subscription of subscriptions ?? topic.subscriptions ?? []) {
       const child = `${name}-${subscription.consumer}`;
-      const own = { bus, subscription, maxMessageBytes: topic.maxMessageBytes };
+      const own = { bus, subscription, maxMessageBytes: topic.maxMessageBytes, topicPartitions: settings.partitions };
       if (subscriptions === undefined) createIfMissing(child, own, this);
       else new EventSubscription(child, own, { parent: this });
     }

@@ -1,11 +1,13 @@
 import { append } from "../shared/grouping";
 
-/**
- * An event type is `<subject>.<event>`, e.g. `order.created`. A pattern is a type, or `<subject>.*` for all types of a subject.
- */
-const pattern = /^[a-z][a-z-]*\.([a-z][a-z-]*|\*)$/;
+const words = String.raw`[A-Za-z][\w-]*(\.[\w-]+)*`;
 
-export const isEventPattern = (text: string): boolean => pattern.test(text);
+/** Words with dots between them, e.g. `invoice.payment_failed` or `OrderCreated`. The first word is the type's subject. */
+export const eventTypeForm = new RegExp(`^${words}$`);
+/** A type, or `<words>.*` for all types that begin with these words. */
+export const eventPatternForm = new RegExp(String.raw`^${words}(\.\*)?$`);
+
+export const isEventPattern = (text: string): boolean => eventPatternForm.test(text);
 
 export const covers = (wide: string, narrow: string): boolean =>
   wide === narrow || (wide.endsWith(".*") && narrow.startsWith(wide.slice(0, -1)));

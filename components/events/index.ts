@@ -10,6 +10,7 @@ export { ArchiveDelivery, type ArchiveDeliveryArgs } from "./archive-delivery";
 export { EventArchive, type EventArchiveArgs } from "./event-archive";
 export { type Brokers, BrokerSize } from "./brokers";
 export type { ClientQuotas, MskSource, RegionalAccess, RegionalBus } from "./engine";
+export type { ConsumerSettings } from "./consumer-settings";
 export { type DataSchema, DataType } from "./data-schema";
 export { EventAlerts, type EventAlertsArgs } from "./event-alerts";
 export { EventBus, type EventBusArgs, EventBusEngine } from "./event-bus";

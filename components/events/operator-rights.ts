@@ -31,7 +31,7 @@ export const operatorGroup = ({ group }: Pick<Subscription, "group">): string =>
 /**
  * The same rights as patterns. All policies of a role have 10,240 characters together, which some twenty subscriptions would
  * fill: https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_iam-quotas.html The patterns don't match event topics, whose
- * names contain no dot.
+ * names must end otherwise.
  */
 export function operatorPatterns(plan: EventClientPlan): Pick<EventClientPlan, "topics" | "groups" | "managedGroups"> {
   const { topics, subscriptions } = plan;

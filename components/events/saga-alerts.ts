@@ -68,7 +68,7 @@ export function sagaAlertGroup(
       for: "1m",
       labels: { severity: Severity.Page, saga: name },
       summary: `A saga ${name} lost a step: {{ $labels.topic }} is not empty`,
-      description: `{{ $value | humanize }} messages in {{ $labels.topic }} failed three times: sagas ${name} wait for what they should have caused.`,
+      description: `{{ $value | humanize }} messages in {{ $labels.topic }} failed in every attempt: sagas ${name} wait for what they should have caused.`,
     },
   ];
   return alertGroup(`omega-saga-${name}`, alerts, runbooksUrl);

@@ -1,3 +1,4 @@
+import { consumerDefaults, type ConsumerSettings } from "./consumer-settings";
 import { Compression, hours, topicDefaults, type TopicDeclaration, type TopicSettings } from "./topics";
 
 /**
@@ -15,6 +16,8 @@ export interface Subscription {
   /** In the order in which a failed message passes through them. */
   retryTopics: RetryTopic[];
   deadLetterTopic: string;
+  /** Hours after which dead letters are deleted. @default 336 */
+  deadLetterRetentionHours?: number;
   /** Whether the consumer has no pods until events wait. Dead letters may then be resent while it has none. @default false */
   scalesToZero?: boolean;
 }
@@ -25,40 +28,56 @@ export interface RetryTopic {
   delayMilliseconds: number;
 }
 
-/** Three attempts in all, 2^attempt seconds apart. */
-const retryDelays = [2_000, 4_000];
+/** @param retry counts from 1 */
+export const retryTopicOf = (consumer: string, topic: string, retry: number): string =>
+  `${topic}.${consumer}.retry-${retry}`;
 
-export function subscriptionOf(consumer: string, topic: string, types: string[]): Subscription {
-  const own = `${topic}.${consumer}`;
+export function subscriptionOf(
+  consumer: string,
+  topic: string,
+  types: string[],
+  settings: ConsumerSettings = {},
+): Subscription {
+  const { retryDelaysSeconds = consumerDefaults.retryDelaysSeconds, deadLetterRetentionHours } = settings;
   return {
     consumer,
     topic,
     types,
     group: `${consumer}.${topic}`,
-    retryTopics: retryDelays.map((delayMilliseconds, index) => ({
-      topic: `${own}.retry-${index + 1}`,
-      delayMilliseconds,
+    retryTopics: retryDelaysSeconds.map((seconds, index) => ({
+      topic: retryTopicOf(consumer, topic, index + 1),
+      delayMilliseconds: seconds * 1000,
     })),
-    deadLetterTopic: `${own}.dead-letter`,
+    deadLetterTopic: `${topic}.${consumer}.dead-letter`,
+    ...(deadLetterRetentionHours === undefined ? {} : { deadLetterRetentionHours }),
   };
 }
 
 /** A consumer may be down for a weekend. This is the retention of retries only: new messages stay in the topic itself. */
 const retryRetention = hours(72);
-const deadLetterRetention = hours(14 * 24);
 /** Room for the headers of a failed message: the time of the next attempt, the number of attempts, and the error. */
 const headerBytes = 65_536;
 /** Failures are rare, and the delay matters more than throughput. */
-const partitions = 6;
+const mostPartitions = 6;
 
-/** The retry and dead-letter topics of a subscription. */
+/**
+ * The retry and dead-letter topics of a subscription.
+ *
+ * @param topicPartitions of the topic that it reads
+ */
 export function subscriptionTopics(
-  { retryTopics, deadLetterTopic }: Pick<Subscription, "retryTopics" | "deadLetterTopic">,
+  subscription: Pick<Subscription, "retryTopics" | "deadLetterTopic" | "deadLetterRetentionHours">,
   { maxMessageBytes = topicDefaults.maxMessageBytes }: Pick<TopicDeclaration, "maxMessageBytes">,
+  topicPartitions: number = mostPartitions,
 ): TopicSettings[] {
+  const {
+    retryTopics,
+    deadLetterTopic,
+    deadLetterRetentionHours = consumerDefaults.deadLetterRetentionHours,
+  } = subscription;
   const settings = (name: string, retention: number): TopicSettings => ({
     name,
-    partitions,
+    partitions: Math.min(mostPartitions, topicPartitions),
     configuration: {
       "cleanup.policy": "delete",
       "retention.ms": retention,
@@ -68,6 +87,6 @@ export function subscriptionTopics(
   });
   return [
     ...retryTopics.map(({ topic }) => settings(topic, retryRetention)),
-    settings(deadLetterTopic, deadLetterRetention),
+    settings(deadLetterTopic, hours(deadLetterRetentionHours)),
   ];
 }

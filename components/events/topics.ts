@@ -1,7 +1,7 @@
 import { applyDefaults, type ArgumentProblem, boundsProblems } from "../shared/arguments";
-import { dnsLabel } from "../kubernetes/names";
 import { eventStoreSettings } from "./event-store";
 import { isEventPattern } from "./event-types";
+import { topicNameProblem } from "./topic-names";
 
 export enum TopicKind {
   /** Keeps all events for the topic's retention. */
@@ -35,7 +35,7 @@ export interface PeakThroughput {
 
 /** A topic as it is declared. */
 export interface TopicDeclaration {
-  /** Name of the topic, e.g. orders. Changing it replaces the data: the new topic is empty. */
+  /** Name of the topic, e.g. orders or billing.invoices.v1. Changing it replaces the data: the new topic is empty. */
   name: string;
   /** Event types in this topic, e.g. order.*. Each type belongs to one topic only. */
   events: string[];
@@ -46,14 +46,25 @@ export interface TopicDeclaration {
   kind?: TopicKind;
   /** Highest load that you expect. The number of partitions follows from it. */
   peak?: PeakThroughput;
-  /** Fewest partitions, rounded up to a multiple of 6. Kafka can't remove partitions. From 1 to 600. */
+  /**
+   * Number of partitions, unless peak needs more. Before defaultsVersion 0.6.0 it is rounded up to a multiple of 6. Kafka can't remove partitions.
+   * From 1 to 600.
+   */
   partitions?: number;
   /** stream: hours after which messages are deleted. From 1 to 8760. @default 168 */
   retentionHours?: number;
-  /** Largest message in bytes, after compression. From 1024 to 4,194,304. @default 1,048,576 */
+  /** Largest message in bytes, after compression. From 1024 to 8,388,608. @default 1,048,576 */
   maxMessageBytes?: number;
   /** How brokers store messages. producer: as they come, but services on Node can't read Snappy, LZ4 and Zstandard. @default gzip */
   compression?: Compression;
+  /** Further settings of the topic by Kafka's names, e.g. retention.bytes. Those that have a key of their own are refused. @default none */
+  config?: Record<string, string | number | boolean>;
+}
+
+/** A topic with the builder's decision about its partitions. */
+export interface SizedTopic extends TopicDeclaration {
+  /** Whether `partitions` isn't rounded up. @default false */
+  hasExactPartitions?: boolean;
 }
 
 /** Settings of a topic in Kafka. */
@@ -85,10 +96,10 @@ export const topicDefaults = {
 export const topicBounds = {
   partitions: [1, maxPartitions],
   retentionHours: [1, 8760],
-  maxMessageBytes: [1024, 4_194_304],
+  maxMessageBytes: [1024, 8_388_608],
 } as const;
 
-/** Partitions come in steps of 6. So leaders are spread evenly over 3 or 6 brokers, and a slightly higher peak moves no keys. */
+/** Partitions for a peak come in steps of 6. So leaders are spread evenly over 3 or 6 brokers, and a slightly higher peak moves no keys. */
 const partitionStep = 6;
 /**
  * Throughput of one partition: max(t/p, t/c) after
@@ -97,19 +108,22 @@ const partitionStep = 6;
 const partitionBytesPerSecond = 10 * 1_048_576;
 
 /** Enough for the consumers and the brokers, and at least the configured number. */
-export function partitionsFor({ peak = {}, partitions = 1 }: Pick<TopicDeclaration, "peak" | "partitions">): number {
+export function partitionsFor(topic: Pick<SizedTopic, "peak" | "partitions" | "hasExactPartitions">): number {
+  const { peak = {}, partitions = 1 } = topic;
   const { messagesPerSecond, messageBytes, consumerMessagesPerSecond } = applyDefaults(peakDefaults, peak);
   const needed = Math.max(
     partitions,
     messagesPerSecond / consumerMessagesPerSecond,
     (messagesPerSecond * messageBytes) / partitionBytesPerSecond,
   );
+  if (topic.hasExactPartitions === true && needed === topic.partitions) return needed;
   return Math.ceil(needed / partitionStep) * partitionStep;
 }
 
 /** @param isTiered whether brokers can move old segments to an object store */
-export function topicSettings(topic: TopicDeclaration, isTiered = false): TopicSettings {
-  const { name, kind, maxMessageBytes, compression } = applyDefaults(topicDefaults, topic);
+export function topicSettings(topic: SizedTopic, isTiered = false): TopicSettings {
+  const { name, kind, maxMessageBytes, compression, config = {} } = applyDefaults(topicDefaults, topic);
+  const further = Object.entries(config).map(([key, value]) => [key, String(value)] as const);
   return {
     name,
     partitions: partitionsFor(topic),
@@ -118,6 +132,7 @@ export function topicSettings(topic: TopicDeclaration, isTiered = false): TopicS
       ...retentionSettings(topic, isTiered),
       "max.message.bytes": maxMessageBytes,
       "compression.type": compression,
+      ...Object.fromEntries(further),
     },
   };
 }
@@ -138,7 +153,8 @@ function retentionSettings(topic: TopicDeclaration, isTiered: boolean): Record<s
 export function topicProblems(topic: TopicDeclaration): ArgumentProblem[] {
   const { name, events, kind, peak = {}, retentionHours } = topic;
   const problems: ArgumentProblem[] = [];
-  if (!dnsLabel.test(name)) problems.push({ path: "name", reason: `"${name}" must be a DNS label such as "orders"` });
+  const nameProblem = topicNameProblem(name);
+  if (nameProblem !== undefined) problems.push({ path: "name", reason: nameProblem });
   if (events.length === 0) problems.push({ path: "events", reason: "must have at least one event type" });
   events.forEach((type, index) => {
     if (isEventPattern(type)) return;
@@ -153,5 +169,27 @@ export function topicProblems(topic: TopicDeclaration): ArgumentProblem[] {
   if (kind !== undefined && kind !== TopicKind.Stream && retentionHours !== undefined) {
     problems.push({ path: "retentionHours", reason: `is for streams: ${kind} is kept for ever` });
   }
-  return problems;
+  return [...problems, ...configProblems(topic)];
+}
+
+/** Guards, alerts, retry topics and the archive follow these keys, so `config` must not contradict them. */
+const ownKeys = new Map([
+  ["cleanup.policy", "kind"],
+  ["retention.ms", "retentionHours"],
+  ["max.message.bytes", "maxMessageBytes"],
+  ["compression.type", "compression"],
+  ["min.insync.replicas", "brokers.minInSyncReplicas"],
+]);
+
+function configProblems({ config = {}, kind }: TopicDeclaration): ArgumentProblem[] {
+  return Object.keys(config).flatMap((setting) => {
+    const path = `config.${setting}`;
+    if (!/^[a-z]+(\.[a-z0-9]+)*$/.test(setting))
+      return { path, reason: "must be a name of Kafka's, such as retention.bytes" };
+    if (ownKeys.has(setting)) return { path, reason: `has a key of its own: set ${ownKeys.get(setting)} instead` };
+    if (kind === TopicKind.EventStore && /^(retention|remote)\./.test(setting)) {
+      return { path, reason: "could delete events, and an event store keeps all: remove it, or use the kind stream" };
+    }
+    return [];
+  });
 }

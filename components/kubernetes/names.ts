@@ -20,11 +20,18 @@ export const isLabelValue = (text: string): boolean => labelValue.test(text);
 /** Its Jobs get eleven characters more. */
 export const longestCronJob = 52;
 
+const digestOf = (name: string): string => createHash("sha256").update(name).digest("hex").slice(0, 8);
+
 /** A name that fits stays as it is. Another one is cut, and ends with a digest of the whole. */
 export const shortened = (name: string, most: number): string =>
-  name.length <= most
-    ? name
-    : `${name.slice(0, most - 9).replace(/[-.]+$/, "")}-${createHash("sha256").update(name).digest("hex").slice(0, 8)}`;
+  name.length <= most ? name : `${name.slice(0, most - 9).replace(/[-.]+$/, "")}-${digestOf(name)}`;
+
+/** The name of the object for something outside Kubernetes. A name with capitals or underscores gets a digest, so that it stays unique. */
+export function objectNameFor(name: string): string {
+  if (isDnsSubdomain(name)) return name;
+  const words = name.toLowerCase().match(/[a-z0-9]+/g) ?? [];
+  return shortened([...words, digestOf(name)].join("-"), 253);
+}
 
 /** The HorizontalPodAutoscaler that KEDA makes for a service. KEDA refuses a longer name. */
 export const kedaAutoscalerName = (service: string): string => shortened(`keda-hpa-${service}`, 63);

@@ -95,6 +95,12 @@ export const datedDefaults = {
     key: "events.usersWithBrokers",
     effect: "A new Kafka on Strimzi has its users in the brokers' namespace.",
   }),
+  exactPartitions: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    effect: "A topic's `partitions` aren't rounded up to a multiple of 6. A deployed topic keeps those that it has.",
+  }),
   etcdAcrossZones: row<boolean>({
     since: "0.6.0",
     before: false,

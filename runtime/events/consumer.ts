@@ -21,11 +21,11 @@ export interface EventConsumerOptions extends EventSettings {
   schemas: EventSchemas;
   /** Handlers by event type, or `<subject>.*`. Each subscription needs at least one. Events without a handler are skipped. */
   handlers: Readonly<Record<string, EventHandler>>;
-  /** Partitions of a subscription that are handled at the same time. Default 10, as many as calls of the standard bulkhead. */
+  /** Partitions of a subscription that are handled at the same time. Default: the stack's `consumer.concurrency`, or 10. */
   concurrency?: number;
   /**
    * Longest time that a handler takes. When replicas come or go, the group waits so long for it before another replica gets its
-   * events. Default 60,000.
+   * events. Default: the stack's `consumer.timeoutSeconds`, or 60,000.
    */
   handlerMilliseconds?: number;
   /**
@@ -83,7 +83,7 @@ export class EventConsumer {
     const unhandled = types.filter((type) => !handled.some((key) => covers(type, key) || covers(key, type)));
     if (unhandled.length > 0) throw new Error(`${service} subscribes to ${unhandled.join(", ")} and has no handler.`);
     this.log = log;
-    this.handlerMilliseconds = options.handlerMilliseconds ?? 60_000;
+    this.handlerMilliseconds = options.handlerMilliseconds ?? routes.handlerMilliseconds ?? 60_000;
     const waits = () => this.groups.flatMap((group) => group.waits);
     this.stalls = new Stalls("consumer", waits, log, this.handlerMilliseconds + stallMilliseconds);
     this.records = new RecordStore(new Brokers(service, connection, log));
@@ -128,7 +128,8 @@ export class EventConsumer {
   }
 
   private groupOf(subscription: Subscription): Group {
-    const { service, connection, handlers, concurrency = 10, isLost, onFailure } = this.options;
+    const { service, connection, routes, handlers, isLost, onFailure } = this.options;
+    const concurrency = this.options.concurrency ?? routes.concurrency ?? 10;
     const { log, handlerMilliseconds } = this;
     // Of its own, because a fetch occupies its connection while it waits.
     const brokers = new Brokers(service, connection, log);

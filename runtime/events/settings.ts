@@ -19,6 +19,9 @@ const events = z.object({
   /** By topic. The publisher doesn't check the size of events for other topics. */
   maxMessageBytes: z.record(z.string(), z.int().positive()).optional(),
   subscriptions: z.array(subscription),
+  /** From the service's `consumer` in the stack. */
+  handlerMilliseconds: z.int().positive().optional(),
+  concurrency: z.int().positive().optional(),
 });
 
 /** A subscription to a topic, with the topics for failed events. */

@@ -66,11 +66,15 @@ export class EventWork {
   private readonly inWriterRegion: WriterWork | undefined;
   /** By the event that is being handled, what its handler publishes without an outbox. */
   private readonly publishing = new WeakMap<EventEnvelope, Set<Promise<unknown>>>();
+  /** A handler has as much time as a request, unless the stack says otherwise. */
+  private readonly milliseconds: number;
   private isStopping = false;
 
   constructor(private readonly options: EventWorkOptions) {
     const { settings, environment, schemas, database, log, onFailure } = options;
     const events = eventSettings(environment);
+    const ofRequests = settings.accepts[settings.bulkhead]?.timeoutMilliseconds ?? 0;
+    this.milliseconds = events.routes.handlerMilliseconds ?? ofRequests;
     const common = { service: settings.name, schemas, log, ...events };
     this.publisher = new EventPublisher({
       ...common,
@@ -203,12 +207,6 @@ export class EventWork {
     return async (event) => {
       for (const handle of all) await handle(event);
     };
-  }
-
-  /** A handler has as much time as a request. */
-  private get milliseconds(): number {
-    const { accepts, bulkhead } = this.options.settings;
-    return accepts[bulkhead]?.timeoutMilliseconds ?? 0;
   }
 
   /** Runs a handler with the event's tenant and trace, once, and with a time limit. */

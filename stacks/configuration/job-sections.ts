@@ -30,6 +30,7 @@ const own = [
   "ports",
   "targetPort",
   "volumes",
+  "consumer",
   "consumerLag",
   "targetConcurrency",
   "drainSeconds",

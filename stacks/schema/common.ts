@@ -3,6 +3,7 @@ import type { Bounds } from "../../components/shared/arguments";
 import { imageReason, imageReference } from "../../components/kubernetes/image-reference";
 import { dataKey, dataKeyReason, dnsLabel as dnsLabelPattern, subdomain } from "../../components/kubernetes/names";
 import { portBounds } from "../../components/service/ports";
+import { eventPatternForm } from "../../components/events/event-types";
 
 export const whole = ([least, most]: Bounds) => z.int().min(least).max(most);
 export const within = ([least, most]: Bounds) => z.number().min(least).max(most);
@@ -39,7 +40,7 @@ export const namespaceFor = (section: keyof typeof sectionNamespaces, what: stri
 export const hostName = z.string().regex(/^[a-z0-9.-]+\.[a-z0-9-]+$/, "must be a host name such as shop.example");
 export const eventType = z
   .string()
-  .regex(/^[a-z][a-z-]*\.([a-z][a-z-]*|\*)$/, 'must be an event type such as "product.created" or "product.*"');
+  .regex(eventPatternForm, 'must be an event type such as "product.created" or "product.*"');
 export const path = z.string().regex(/^\//, 'must start with "/"');
 export const percent = z.int().min(1).max(100);
 export const portNumber = whole(portBounds);

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { BrokerSize, Compression, DataType, EventBusEngine, TopicKind } from "../../components";
 import { brokerBounds, brokerDefaults } from "../../components/events/brokers";
+import { consumerBounds, consumerDefaults, retryDelayBounds } from "../../components/events/consumer-settings";
 import { quotaDefaults, quotasBounds } from "../../components/events/strimzi/client";
 import { peakBounds, peakDefaults, topicBounds, topicDefaults } from "../../components/events/topics";
 import { argumentsOf, dnsLabel, eventType, image, namespaceFor, snsTopics, storageClassName, whole } from "./common";
@@ -9,7 +10,7 @@ const peak = (name: keyof typeof peakBounds) => whole(peakBounds[name]).default(
 const quota = (name: keyof typeof quotasBounds) => whole(quotasBounds[name]).default(quotaDefaults[name]);
 
 const topicSchema = argumentsOf("TopicDeclaration", {
-  name: dnsLabel,
+  name: z.string(),
   events: z.array(eventType).min(1),
   kind: z.enum(TopicKind).default(topicDefaults.kind),
   peak: argumentsOf("PeakThroughput", {
@@ -25,7 +26,19 @@ const topicSchema = argumentsOf("TopicDeclaration", {
     .default(true)
     .describe("false: this topic isn't replicated to the other regions of events.regions"),
   compression: z.enum(Compression).default(topicDefaults.compression),
+  config: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).exactOptional(),
 });
+
+export const consumerSchema = argumentsOf("ConsumerSettings", {
+  retryDelaysSeconds: z.array(whole(retryDelayBounds)).default(consumerDefaults.retryDelaysSeconds),
+  deadLetterRetentionHours: whole(consumerBounds.deadLetterRetentionHours).default(
+    consumerDefaults.deadLetterRetentionHours,
+  ),
+  timeoutSeconds: whole(consumerBounds.timeoutSeconds).exactOptional(),
+  concurrency: whole(consumerBounds.concurrency).exactOptional(),
+})
+  .exactOptional()
+  .describe("How it handles the events that it consumes");
 
 const regionSchema = z.strictObject({
   region: dnsLabel.describe("Name of the region"),

@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { Finality } from "../../components";
+import { eventTypeForm } from "../../components/events/event-types";
 import { deadlineBounds, defaultDeadlineSeconds } from "../../components/events/saga-definition";
 import { argumentsOf, dnsLabel, whole } from "./common";
 
-const eventType = z.string().regex(/^[a-z][a-z-]*\.[a-z][a-z-]*$/, 'must be an event type such as "order.created"');
+const eventType = z.string().regex(eventTypeForm, 'must be an event type such as "order.created"');
 
 const sagaEvent = {
   type: eventType.describe("Event that is published, e.g. inventory.reserve"),

@@ -38,6 +38,7 @@ import {
 import { secretVariable } from "./external-secrets";
 import { serviceCacheSchema } from "./cache";
 import { serviceDatabaseSchema } from "./database";
+import { consumerSchema } from "./events";
 import { routeSchema } from "./gateway";
 import { buildSchema } from "./images";
 import { objectiveSchema } from "./observability";
@@ -246,7 +247,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
   like: dnsLabel
     .exactOptional()
     .describe(
-      "Service whose settings this one takes, except routes, callers, tierPools, consumes, consumerLag, targetConcurrency, owns, volumes and capabilities. Its own keys replace them, and its variables are added",
+      "Service whose settings this one takes, except routes, callers, tierPools, consumes, consumer, consumerLag, targetConcurrency, owns, volumes and capabilities. Its own keys replace them, and its variables are added",
     ),
   port: z
     .union([portNumber, z.literal("none")], { error: "must be the number of a port, or none" })
@@ -286,6 +287,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
     .describe("Services of other stacks that may call it, and how"),
   publishes: z.array(eventType).default([]),
   consumes: z.array(eventType).default([]),
+  consumer: consumerSchema,
   volumes: z
     .array(
       argumentsOf("ServiceVolume", {

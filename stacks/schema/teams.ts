@@ -6,6 +6,7 @@ import { stackReference } from "../references";
 import { serviceCacheSchema } from "./cache";
 import { argumentsOf, dnsLabel, eventType, path } from "./common";
 import { serviceDatabaseSchema } from "./database";
+import { consumerSchema } from "./events";
 
 const quantity = (form: RegExp, reason: string) =>
   z
@@ -66,6 +67,7 @@ export const teamsSchema = z
               .describe("Its replicas at most, which share connections"),
             publishes: z.array(eventType).default([]).describe("Event types that it publishes"),
             consumes: z.array(eventType).default([]).describe("Event types that it subscribes to"),
+            consumer: consumerSchema,
             database: serviceDatabaseSchema,
             cache: serviceCacheSchema,
           }),

@@ -48,7 +48,7 @@ function grantErrors(sections: PlatformSections, party: Party): ConfigurationErr
 }
 
 /** What a service uses of the region's stores is said there, once. */
-const ofStores = ["publishes", "consumes", "database", "cache", "consumerLag"] as const;
+const ofStores = ["publishes", "consumes", "consumer", "database", "cache", "consumerLag"] as const;
 
 function joinedErrors({ services }: PlatformSections, joined: JoinedRegion): ConfigurationError[] {
   const { gateway, hasDedicatedNodes = false } = joined.platform;

@@ -35,6 +35,7 @@ function poolsOf(service: ServiceSection): PoolSection[] {
       pool: { of: service.name, tier },
     };
     // A pool consumes no events, so it has no lag.
+    delete made.consumer;
     delete made.consumerLag;
     if (own.replicas.min === own.replicas.max) delete made.targetConcurrency;
     return [made];

@@ -3,7 +3,7 @@ import { gunzipSync } from "node:zlib";
 import { z } from "zod";
 import type { ClusterObject, OperatedCluster } from "./cluster";
 import { setPasswords } from "./kafka/accounts";
-import { type Administrator, applyObjects, deleteObjects } from "./kafka/operators";
+import { type Administrator, applyObjects, deleteObjects, topicNameOf } from "./kafka/operators";
 
 export const strimziApiVersion = "kafka.strimzi.io/v1";
 
@@ -104,7 +104,7 @@ export class EntityOperator {
   private async applyChanges(kafka: ClusterObject, changed: ClusterObject[]): Promise<void> {
     const refusals = await this.brokers.apply(changed);
     for (const object of changed) {
-      const refusal = object.kind === "KafkaTopic" ? refusals.get(object.metadata.name) : undefined;
+      const refusal = object.kind === "KafkaTopic" ? refusals.get(topicNameOf(object)) : undefined;
       if (refusal === undefined) await this.cluster.setReady(object);
       else await this.cluster.setNotReady(object, "NotSupported", refusal);
       this.applied.set(keyOf(object), object);

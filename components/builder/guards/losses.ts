@@ -1,6 +1,7 @@
 /** Changes that are often meant, and cost something that the preview doesn't show. They get a warning. */
 
 import { eventPlan } from "../../events/event-plan";
+import { retryTopicOf } from "../../events/subscriptions";
 import { noPort } from "../../service/ports";
 import type { ArgumentProblem } from "../../shared/arguments";
 import { textAt, valueAt } from "../../shared/stored-state";
@@ -12,6 +13,7 @@ import type { RegionModel } from "../model";
 export function losses(model: RegionModel, history: History, renames: readonly ArgumentProblem[]): ArgumentProblem[] {
   return [
     ...lostDeadLetters(model, history, renames),
+    ...lostRetries(model, history),
     ...changedPorts(model, history),
     ...formerCanaries(model, history),
   ];
@@ -33,6 +35,21 @@ function lostDeadLetters(
       path: "events",
       reason: `the topic ${name} goes with its subscription: redrive its dead letters first (docs/components/events.md#dead-letters)`,
     }));
+}
+
+/** A consumer that stays has fewer delays than before. */
+function lostRetries({ events }: RegionModel, history: History): ArgumentProblem[] {
+  const stored = new Set(events === undefined ? [] : formerSubscriptionTopics(events, history));
+  if (events === undefined || stored.size === 0) return [];
+  const subscriptions = eventPlan(events.topics, events.contracts).clients.flatMap((client) => client.subscriptions);
+  return subscriptions.flatMap(({ consumer, topic, retryTopics }) => {
+    const firstLost = retryTopicOf(consumer, topic, retryTopics.length + 1);
+    if (!stored.has(firstLost)) return [];
+    const reason =
+      `${consumer} has fewer retryDelaysSeconds than before, so the topics from ${firstLost} on go with the events that wait in them: ` +
+      "update while their lag is 0";
+    return { path: "events", reason };
+  });
 }
 
 /** A caller in the same stack gets the new port in the same update. */

@@ -14,7 +14,7 @@ function topicsBelow(parent: string, { settings }: EventsModel, history: History
 }
 
 const nameOf = ({ outputs }: StoredResource): string =>
-  textAt(outputs, "metadata", "name") ?? textAt(outputs, "name") ?? "";
+  textAt(outputs, "spec", "topicName") ?? textAt(outputs, "metadata", "name") ?? textAt(outputs, "name") ?? "";
 
 /** By topic, without those for retries and dead letters. */
 export function formerPartitions(events: EventsModel, history: History): Record<string, number> {
@@ -28,7 +28,7 @@ function partitionsOf(topic: StoredResource, { stack }: History): number {
   const types = topic.types.slice(0, topic.types.lastIndexOf("$"));
   const component = stack.get(types, topic.name.replace(/-topic$/, ""));
   const declared = Number(component?.outputs.partitions ?? Infinity);
-  return Math.min(declared, Number(valueAt(topic.outputs, "spec", "partitions") ?? 0));
+  return Math.min(declared, Number(valueAt(topic.outputs, "spec", "partitions") ?? topic.outputs.partitionCount ?? 0));
 }
 
 /** By topic, what each kept. */

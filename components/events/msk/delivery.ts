@@ -8,6 +8,7 @@ import { TopicKind } from "../topics";
 import { mskArn } from "./access";
 import { iamRole } from "../../foundation/iam-role";
 import { disposable } from "../../shared/protection";
+import { shortened } from "../../kubernetes/names";
 
 export interface MskDeliveryArgs extends DeliveryRequest {
   clusterArn: pulumi.Input<string>;
@@ -96,7 +97,8 @@ export class MskDelivery extends pulumi.ComponentResource {
       );
       const folder = kind === TopicKind.EventStore ? archiveFolders.kept : archiveFolders.expiring;
       const stream = new aws.kinesis.FirehoseDeliveryStream(
-        `${name}-${topic}`,
+        // Firehose allows 64 characters, and Pulumi adds 8.
+        shortened(`${name}-${topic}`, 56),
         {
           destination: "extended_s3",
           mskSourceConfiguration: {

@@ -24,7 +24,9 @@ const total = (numbers: readonly number[]): number => numbers.reduce((sum, each)
 
 /** Partitions of a plan's topics, with those for retries and dead letters. */
 export function ownPartitions({ topics }: EventPlan): number {
-  const forFailures = topics.flatMap((topic) => topic.subscriptions.flatMap((each) => subscriptionTopics(each, topic)));
+  const forFailures = topics.flatMap((topic) =>
+    topic.subscriptions.flatMap((each) => subscriptionTopics(each, topic, partitionsFor(topic))),
+  );
   return total(topics.map(partitionsFor)) + total(forFailures.map(({ partitions }) => partitions));
 }
 

@@ -6,6 +6,8 @@ import type { MirrorRequest } from "../engine";
 import { mskArn } from "./access";
 import { iamRole } from "../../foundation/iam-role";
 import { disposable } from "../../shared/protection";
+import { derived } from "../../shared/inputs";
+import { literalPattern } from "../topic-names";
 
 export interface MskReplicatorArgs extends MirrorRequest {
   clusterArn: pulumi.Input<string>;
@@ -69,7 +71,7 @@ export class MskReplicator extends pulumi.ComponentResource {
             targetCompressionType: "NONE",
             topicReplications: [
               {
-                topicsToReplicates: topics,
+                topicsToReplicates: derived(topics, (names) => names.map(literalPattern)),
                 // By default it starts with the latest message, so older ones would never be copied.
                 startingPosition: { type: "EARLIEST" },
                 topicNameConfiguration: { type: "PREFIXED_WITH_SOURCE_CLUSTER_ALIAS" },

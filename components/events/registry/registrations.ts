@@ -2,7 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { shellScript } from "../../shared/script-files";
 import { shortened } from "../../kubernetes/names";
-import { type EventSchema, eventSchemasFolder } from "../event-schemas";
+import { sourceFolder } from "../../shared/sources";
+import { envelopeName, type EventSchema } from "../event-schemas";
 
 /** The registry's group for all schemas. register.sh has it in its paths. */
 const registryGroup = "omega";
@@ -16,7 +17,7 @@ export type Registrations = Record<string, string>;
  * answers with an error. The stack checks that before it creates anything.
  */
 export function registrations(schemas: readonly EventSchema[]): Registrations {
-  const all = [{ type: "envelope", version: 1, content: envelope() }, ...schemas.map(artifact)];
+  const all = [...envelopes(), ...schemas.map(artifact)];
   const ofSchemas = all.map(({ type, version, content }, index): [string, unknown] => [
     // A ConfigMap's key has 253 characters at most.
     `${String(index + 1).padStart(4, "0")}-${shortened(`${type}-${version}`, 234)}.artifact.json`,
@@ -49,7 +50,15 @@ const artifact = (schema: EventSchema) => ({
   content: JSON.stringify(schemaDocument(schema)),
 });
 
-const envelope = () => readFileSync(join(eventSchemasFolder, "envelope.json"), "utf8");
+/** A registered version can't change. Version 2 allows more names of types. */
+const envelopeFiles = ["events/registry/envelope-1.json", "events/schemas/envelope.json"];
+
+const envelopes = (): ReturnType<typeof artifact>[] =>
+  envelopeFiles.map((file, index) => ({
+    type: envelopeName,
+    version: index + 1,
+    content: readFileSync(join(sourceFolder, file), "utf8"),
+  }));
 
 /**
  * Sends them, as a POSIX shell script with curl. It may run at any time: what is already there stays as it is, and a version that

@@ -4,6 +4,7 @@ import { Certificate, type IssuerReference, serverCertificateSpec } from "../../
 import { dataOptions, disposable, keptForEverAnnotations, type ProtectionArgs } from "../../shared/protection";
 import { recoveryAnnotations, type RecoveryObjectives } from "../../data/recovery";
 import { charts } from "../../foundation/operators/charts";
+import { objectNameFor } from "../../kubernetes/names";
 import { PodMonitor } from "../../observability/prometheus-operator";
 import { waitingFor } from "../../updates/waits";
 import type { BrokerSettings } from "../brokers";
@@ -199,16 +200,18 @@ export class StrimziEngine extends pulumi.ComponentResource implements EventEngi
 
   createTopic(name: string, topic: TopicArgs, options: pulumi.CustomResourceOptions): KafkaTopic {
     const { namespace, brokers } = this.args;
+    const objectName = objectNameFor(topic.name);
     return new KafkaTopic(
       name,
       {
         metadata: {
-          name: topic.name,
+          name: objectName,
           namespace,
           labels: clusterLabel,
           annotations: { ...whenReady, ...keptForEverAnnotations(topic.keptForEver) },
         },
         spec: {
+          ...(objectName === topic.name ? {} : { topicName: topic.name }),
           partitions: topic.partitions,
           replicas: brokers.replicationFactor,
           config: derived(topic.configuration, (own) => ({ ...own, "min.insync.replicas": brokers.minInSyncReplicas })),

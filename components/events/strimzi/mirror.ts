@@ -10,6 +10,7 @@ import { heap, podTemplate, restrictedContainer } from "./cluster";
 import { KafkaMirrorMaker2, type KafkaMirrorMaker2Args } from "./mirror-maker";
 import type { Acl } from "./resources";
 import type { StrimziUsers } from "./users";
+import { literalPattern } from "../topic-names";
 
 export interface StrimziMirrorArgs extends MirrorRequest {
   namespace: pulumi.Input<string>;
@@ -234,4 +235,4 @@ const copiedBy = (args: StrimziMirrorArgs) => ({
   sources: args.sources.map(({ region, domain }) => ({ region, domain })),
 });
 
-const anyOf = (names: string[]): string => names.map((name) => name.replaceAll(".", "\\.")).join("|");
+const anyOf = (names: string[]): string => names.map(literalPattern).join("|");

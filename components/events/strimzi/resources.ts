@@ -119,7 +119,7 @@ export class KafkaNodePool extends kubernetes.apiextensions.CustomResource {
 
 export interface KafkaTopicArgs {
   metadata: Metadata;
-  spec: { partitions: number; replicas: number; config: Record<string, string | number> };
+  spec: { topicName?: string; partitions: number; replicas: number; config: Record<string, string | number> };
 }
 
 export class KafkaTopic extends kubernetes.apiextensions.CustomResource {

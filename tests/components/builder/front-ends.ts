@@ -11,6 +11,7 @@ export interface ServiceSketch {
   cache?: boolean;
   publishes?: string[];
   consumes?: string[];
+  consumer?: omega.ConsumerSettings;
   paths?: string[];
   volume?: string;
   configuration?: Record<string, string>;
@@ -78,6 +79,7 @@ export function sectionsOf(sketch: Sketch): Record<string, unknown> {
       name: service.name,
       publishes: service.publishes,
       consumes: service.consumes,
+      consumer: service.consumer,
       dependencies: service.calls?.map((called) => ({ service: called })),
       database: service.keyspace && { keyspace: service.keyspace },
       cache: service.cache && {},
@@ -110,12 +112,12 @@ export function declare(sketch: Sketch, classes: typeof omega): void {
   const cache = sketch.cache && new classes.TieredCache("cache", { mesh, ...sketch.cache });
   const services = new Map<string, omega.Service>();
   for (const service of sketch.services) {
-    const { name, calls = [], keyspace, publishes, consumes } = service;
+    const { name, calls = [], keyspace, publishes, consumes, consumer } = service;
     const uses = [
       ...calls.map((called) => services.get(called)!),
       ...(keyspace === undefined ? [] : [database!.with({ keyspace })]),
       ...(service.cache === true ? [cache!] : []),
-      ...((publishes ?? consumes) === undefined ? [] : [events!.with({ publishes, consumes })]),
+      ...((publishes ?? consumes) === undefined ? [] : [events!.with({ publishes, consumes, consumer })]),
     ];
     // A user's own order between components must not make an update wait for itself.
     const dependsOn = [...calls.map((called) => services.get(called)!), ...(events === undefined ? [] : [events])];

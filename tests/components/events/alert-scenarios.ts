@@ -50,6 +50,7 @@ const stopsAfter = (reports: string) => `0x39 ${reports} stale`;
 export const watched = {
   groups: ["shipping.orders"],
   sleepingGroups: [{ group: "mailer.mails", topics: ["mails", "mails.mailer.retry-1"] }],
+  delayedTopics: ["orders.shipping.retry-3"],
   mirroredRegions: ["eu-west"],
 };
 
@@ -114,6 +115,13 @@ export const scenarios: Scenario[] = [
     changes: { [lag]: always(20), [committed]: from(20, 1000, 1000) },
     minutes: 60,
     fires: ["ConsumerStalled"],
+  },
+  {
+    name: "events wait for a retry after an hour",
+    changes: { [lag.replace('"orders"', '"orders.shipping.retry-3"')]: counter([2, 360]) },
+    minutes: 60,
+    fires: [],
+    almost: "ConsumerStalled",
   },
   {
     name: "nothing comes, so nothing is committed",

@@ -61,7 +61,7 @@ describe("the envelope", () => {
 
   test.each([
     ["an id that is none", { id: "1" }],
-    ["a type without a subject", { type: "created" }],
+    ["a type with an empty word", { type: "order..created" }],
     ["a pattern for a type", { type: "order.*" }],
     ["a version that is none", { version: 0 }],
     ["a local time", { timestamp: "2026-11-25 10:00" }],
@@ -122,7 +122,7 @@ describe("a folder with mistakes", () => {
 
   test("names, gaps and what is no schema are all reported at once", () => {
     const files = {
-      "Order/1.json": order,
+      "An order/1.json": order,
       "order.created/first.json": order,
       "order.placed/1.json": "{",
       "cart.updated/1.json": { type: "object", oneOf: [order], properties: { id: { type: ["string", "null"] } } },
@@ -140,7 +140,7 @@ describe("a folder with mistakes", () => {
       },
     };
     expect(problemsOf(files)).toEqual([
-      'Order: must be an event type such as "order.created"',
+      'An order: must be an event type such as "order.created"',
       "cart.updated/1.json.oneOf: is not among the keywords of object: type, properties, required, additionalProperties",
       "cart.updated/1.json.properties.id.type: must be one of object, array, string, integer, number, boolean",
       "order.cancelled/1.json.additionalProperties: must be a schema, or left out: readers skip what they do not know",

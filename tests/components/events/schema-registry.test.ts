@@ -96,7 +96,7 @@ test("each schema is told with its type and its version, in an order that never 
   const names = Object.keys(bodies);
   expect(names).toEqual([...names].sort());
   expect(names.slice(0, 3)).toEqual(["0000-group.json", "0000-rule.json", "0001-envelope-1.artifact.json"]);
-  expect(names).toHaveLength(schemas.length + 3);
+  expect(names).toHaveLength(schemas.length + 4);
   for (const { type, version, schema } of schemas) {
     const [name = ""] = names.filter((each) => each.endsWith(`-${type}-${version}.artifact.json`));
     const body = JSON.parse(bodies[name] ?? "") as { firstVersion: { content: { content: string } } };

@@ -132,8 +132,8 @@ test("what a topic takes, its retries and dead letters take too, with the header
 
 test("everything that is wrong with a topic is found at once, each with its path", () => {
   const wrong: TopicDeclaration = {
-    name: "Orders.new",
-    events: ["order", "order.*"],
+    name: "new orders",
+    events: ["order.", "order.*"],
     kind: TopicKind.State,
     peak: { messagesPerSecond: 0, messageBytes: 0.5, consumerMessagesPerSecond: 100_001 },
     partitions: 601,

@@ -133,7 +133,7 @@ test("all schemas are registered, a second time changes nothing, and a replica t
     expect(await answer.json()).toEqual(schema);
   }
   const envelope: unknown = JSON.parse(readFileSync(join(eventSchemasFolder, "envelope.json"), "utf8"));
-  expect(await (await read(url, "envelope/versions/1/content")).json()).toEqual(envelope);
+  expect(await (await read(url, "envelope/versions/2/content")).json()).toEqual(envelope);
 });
 
 test("a version that was registered can't be changed, and the next one comes beside it", async () => {

@@ -17,3 +17,9 @@ test("a type's own entry goes before that of its subject", () => {
   expect(entryFor(entries, "payment.completed")).toBeUndefined();
   expect(entryFor({}, "constructor")).toBeUndefined();
 });
+
+test("of several patterns that cover a type, the longest counts", () => {
+  const entries = { "customer.*": "wide", "customer.subscription.*": "narrow" };
+  const types = ["customer.subscription.trial_will_end", "customer.card.created", "customer.subscription", "customer"];
+  expect(types.map((type) => entryFor(entries, type))).toEqual(["narrow", "wide", "wide", undefined]);
+});

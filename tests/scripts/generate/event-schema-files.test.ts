@@ -5,6 +5,7 @@ import { readEventSchemas } from "../../../runtime/events";
 import { EventValidator } from "../../../runtime/events/schemas";
 import { writeEventSchemas } from "../../../scripts/generate/event-schema-files";
 import { planned } from "../../stacks/planned";
+import firstEnvelope from "../../../components/events/registry/envelope-1.json";
 
 const folder = mkdtempSync(join(tmpdir(), "event-schemas-"));
 beforeAll(() => writeEventSchemas("dev", folder));
@@ -17,7 +18,7 @@ test("services read what the registry is told", async () => {
     .flatMap((text) => (typeof text === "string" && text.includes('"firstVersion"') ? [JSON.parse(text)] : []))
     .map(({ artifactId, firstVersion }) => [`${artifactId}/${firstVersion.version}`, firstVersion.content.content]);
   const { envelope, data } = readEventSchemas(folder);
-  const read = [["envelope/1", envelope], ...Object.entries(data)];
+  const read = [["envelope/1", firstEnvelope], ["envelope/2", envelope], ...Object.entries(data)];
   const registered = told.map(([name, content]) => [name, JSON.parse(content)]);
   expect(read.length).toBeGreaterThan(1);
   expect(Object.fromEntries(read)).toEqual(Object.fromEntries(registered));

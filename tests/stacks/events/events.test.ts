@@ -101,7 +101,7 @@ test.each<[string, object, string[]]>([
       ...dev,
       services: [
         service("order", { publishes: ["order.*", "invoice.sent"], consumes: ["payment.failed"] }),
-        service("shipping", { consumes: ["stock.low", "nonsense"] }),
+        service("shipping", { consumes: ["stock.low", "no sense"] }),
       ],
       events: {
         engine: "pulsar",

@@ -15,6 +15,7 @@ import { KafkaCluster } from "./cluster";
 
 /** Strict: a field that is not translated here is an error, so that nothing declared counts as tried that wasn't. */
 const topic = z.strictObject({
+  topicName: z.string().optional(),
   partitions: z.int(),
   replicas: z.int(),
   config: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).default({}),
@@ -57,6 +58,12 @@ export interface DeclaredObject {
 export type TopicSpec = z.infer<typeof topic>;
 type UserSpec = z.infer<typeof user>;
 
+const namedTopic = z.object({ topicName: z.string() });
+
+/** The name in Kafka of a KafkaTopic. */
+export const topicNameOf = ({ metadata, spec }: DeclaredObject): string =>
+  namedTopic.safeParse(spec).data?.topicName ?? metadata.name;
+
 /** A right as Kafka has it. */
 export interface Right {
   principal: string;
@@ -86,7 +93,7 @@ const operations = {
 };
 
 export function topicsIn(objects: readonly DeclaredObject[]): Map<string, TopicSpec> {
-  return new Map(ofKind(objects, "KafkaTopic").map(({ metadata, spec }) => [metadata.name, topic.parse(spec)]));
+  return new Map(ofKind(objects, "KafkaTopic").map((object) => [topicNameOf(object), topic.parse(object.spec)]));
 }
 
 /** Configuration of the brokers that a Kafka object declares, which Strimzi hands on. */
@@ -172,7 +179,7 @@ export async function deleteObjects(
   objects: readonly DeclaredObject[],
 ): Promise<void> {
   const users = ofKind(objects, "KafkaUser").map(({ metadata }) => metadata.name);
-  const topics = ofKind(objects, "KafkaTopic").map(({ metadata }) => metadata.name);
+  const topics = ofKind(objects, "KafkaTopic").map(topicNameOf);
   await withAdmin(client, async (admin) => {
     await setRights(admin, users, []);
     await deleteTopics(admin, topics);
