@@ -53,7 +53,8 @@ export function buildGateway(
   const inNamespace = inCluster(placement, place, [namespace, ...operators.gatewayApi, ...operators.certManager]);
   const issuer = createIssuer(gateway, prefix, namespace, inNamespace);
   const limiter = { name: settings.namespace, namespace, options: inNamespace };
-  const rateLimiter = createRateLimiter(gateway, prefix, limiter, cache);
+  const rateLimits = { ...gateway.rateLimits, ownTiersOnly: model.defaults.ownTiersOnly };
+  const rateLimiter = createRateLimiter(rateLimits, prefix, limiter, cache);
   const args = {
     ...settings,
     hosts:
@@ -121,7 +122,7 @@ function createIssuer(
 }
 
 function createRateLimiter(
-  { rateLimits }: GatewayModel,
+  rateLimits: GatewayModel["rateLimits"],
   prefix: string,
   limiter: LimiterPlace,
   cache: RegionCache | undefined,

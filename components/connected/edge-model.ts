@@ -16,6 +16,7 @@ import type { EdgeZoneArgs } from "../edge/edge-zone";
 import type { OriginTrustArgs } from "../edge/origin-trust";
 import type { FlagStoreArgs } from "../flags/flag-store";
 import type { ArgumentProblem } from "../shared/arguments";
+import { tierLimits } from "../gateway/rate-limits";
 import { derived, picked } from "../shared/inputs";
 import type { PlatformZone } from "../shared/platform-zone";
 import type { Tenant } from "../tenancy/tenant";
@@ -166,7 +167,8 @@ export function edgeModel(
     flags = {},
   } = args;
   const behaviour = behaviourOf(args, served);
-  const { authentication, requestsPerMinute } = served;
+  const { authentication, requestsPerMinute, ownTiersOnly } = served;
+  const tiers = derived(requestsPerMinute, (rates) => tierLimits(rates, ownTiersOnly).map(({ tier }) => tier));
   const regions = behaviour.regions.map(({ name }) => name);
   const bypassedHosts = [assetsHost ?? [], otherHosts].flat();
   const [dataRegion = ""] = regions;
@@ -196,8 +198,9 @@ export function edgeModel(
       regions,
       hosts: [...behaviour.hosts, ...bypassedHosts],
       requestsPerMinute,
+      ownTiersOnly,
     },
-    flags: { flags, tenants: tenants.map(({ id }) => id) },
+    flags: { flags, tiers, tenants: tenants.map(({ id }) => id) },
   };
 }
 

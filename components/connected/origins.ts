@@ -21,7 +21,7 @@ export interface EdgeOrigin extends Pick<EdgeRegionSettings, "name" | "latitude"
 }
 
 /** The servers behind an edge, and what they serve. */
-export interface EdgeOrigins extends Pick<RateLimiterArgs, "requestsPerMinute"> {
+export interface EdgeOrigins extends Pick<RateLimiterArgs, "requestsPerMinute" | "ownTiersOnly"> {
   /** In the order that holds for visitors of unknown location. */
   regions: EdgeOrigin[];
   /** Hosts at which visitors reach the edge. */
@@ -46,7 +46,7 @@ export interface EdgeOrigins extends Pick<RateLimiterArgs, "requestsPerMinute"> 
 
 /** All but the addresses, as a mesh's own components say it. Its hosts may be Outputs. */
 export function servedBy(declared: Declarations): Omit<EdgeOrigins, "regions" | "hosts"> {
-  const { workloads, routes, databases, cache, gateway } = declared.regionModel();
+  const { workloads, routes, databases, cache, gateway, defaults } = declared.regionModel();
   const services = workloads
     .filter(({ job }) => job === undefined)
     .map(({ name, cache: use, dependencies, settings }): OriginService => ({
@@ -67,6 +67,7 @@ export function servedBy(declared: Declarations): Omit<EdgeOrigins, "regions" | 
     maxBodyBytes: unwrapped(gateway?.settings.limits, (limits) => limits?.maxBodyBytes),
     tiers: cache?.settings.tiers,
     requestsPerMinute: gateway?.rateLimits?.requestsPerMinute,
+    ownTiersOnly: defaults.ownTiersOnly ? true : undefined,
     sharedKeyspaces: keyspaces.filter(({ spansRegions = true }) => spansRegions).map(({ name }) => name),
     writerRegion: declared.databases.find(({ soleWriter }) => soleWriter !== undefined)?.soleWriter,
   };

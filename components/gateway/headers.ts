@@ -1,6 +1,6 @@
 /** Request headers with the tenant. The gateway sets them from the token's claims, and removes those that a client sent. */
 export const tenantHeader = "x-omega-tenant";
-/** Tier of the tenant: free, pro or enterprise. */
+/** Tier of the tenant, e.g. pro. */
 export const tierHeader = "x-omega-tier";
 /** Issuer of the verified token, at a gateway with previews. It tells a preview that the request had a token. */
 export const issuerHeader = "x-omega-issuer";

@@ -1,5 +1,6 @@
 import { stringify } from "yaml";
 import { type ArgumentProblem, wholeNumberProblems } from "../shared/arguments";
+import { isDefaultTier } from "../shared/tenant-tier";
 
 export interface TierLimit {
   /** The tier's name in the header. */
@@ -11,12 +12,15 @@ export interface TierLimit {
 /** Requests a minute of each tenant. A tier has ten times the rate of the one below. */
 export const defaultTierLimits: Readonly<Record<string, number>> = { free: 60, pro: 600, enterprise: 6000 };
 
-/** The default tiers, replaced or extended by the given ones. */
-export function tierLimits(given: Readonly<Record<string, number>> = {}): TierLimit[] {
-  return Object.entries({ ...defaultTierLimits, ...given }).map(([tier, requestsPerMinute]) => ({
-    tier,
-    requestsPerMinute,
-  }));
+/**
+ * The default tiers, replaced or extended by the given ones.
+ *
+ * @param ownTiersOnly whether a given tier with another name takes the default tiers away
+ */
+export function tierLimits(given: Readonly<Record<string, number>> = {}, ownTiersOnly = false): TierLimit[] {
+  const isComplete = ownTiersOnly && !Object.keys(given).every(isDefaultTier);
+  const rates = isComplete ? given : { ...defaultTierLimits, ...given };
+  return Object.entries(rates).map(([tier, requestsPerMinute]) => ({ tier, requestsPerMinute }));
 }
 
 export const rateBounds = [1, 10_000_000] as const;
@@ -26,8 +30,11 @@ export function rateLimitProblems(
   backstopRequestsPerSecond?: number,
 ): ArgumentProblem[] {
   const names = Object.keys(given)
-    .filter((tier) => !/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(tier))
-    .map((tier) => ({ path: `requestsPerMinute.${tier}`, reason: "must be named by a-z, 0-9 and -" }));
+    .filter((tier) => !/^[A-Za-z0-9][\w.-]*$/.test(tier))
+    .map((tier) => ({
+      path: `requestsPerMinute.${tier}`,
+      reason: "must begin with a letter or digit, and have only letters, digits, dots, dashes and underscores",
+    }));
   return [
     ...names,
     ...Object.entries(given).flatMap(([tier, value]) =>

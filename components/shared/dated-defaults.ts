@@ -95,6 +95,13 @@ export const datedDefaults = {
     key: "events.usersWithBrokers",
     effect: "A new Kafka on Strimzi has its users in the brokers' namespace.",
   }),
+  ownTiersOnly: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    effect:
+      "If `requestsPerMinute` names a tier other than free, pro and enterprise, only the tiers that it names exist.",
+  }),
   exactPartitions: row<boolean>({
     since: "0.6.0",
     before: false,

@@ -36,6 +36,8 @@ export interface TenantDirectoryArgs extends ProtectionArgs {
   customDomainTarget?: pulumi.Input<string>;
   /** Requests a minute by tier. They replace or extend the defaults: free 60, pro 600, enterprise 6000. */
   requestsPerMinute?: DeepInput<Record<string, number>>;
+  /** true: if `requestsPerMinute` names a tier other than the defaults, only the tiers that it names exist. @default false */
+  ownTiersOnly?: boolean;
   /**
    * Whether Workers of release 0.1 read the store too, such as the stable version of a canary. They need an entry for each tenant and host.
    * @default false
@@ -90,9 +92,10 @@ export class TenantDirectory extends pulumi.ComponentResource {
         [...tenantParts(records), ...single].map(([key, value]) => [key, JSON.stringify(value)]),
       );
     };
-    // The keys don't depend on the rates.
     const values = derived(args.requestsPerMinute, entriesBy);
-    const entries = Object.keys(isPending(values) ? entriesBy() : values).map(
+    // The keys don't depend on the rates.
+    const anyRates = Object.fromEntries(tenants.map(({ tier }) => [tier, 1]));
+    const entries = Object.keys(isPending(values) ? entriesBy(anyRates) : values).map(
       (keyName) =>
         new cloudflare.WorkersKv(
           `${name}-${keyName.replace(":", "-")}`,
@@ -204,8 +207,10 @@ export function directoryProblems(
   ];
 }
 
-const limitsOf = (rates?: Record<string, number>): TierLimits =>
-  Object.fromEntries(tierLimits(rates).map((each) => [each.tier, each.requestsPerMinute]));
+const limitsOf = (rates?: Record<string, number>, ownTiersOnly?: boolean): TierLimits =>
+  Object.fromEntries(tierLimits(rates, ownTiersOnly).map((each) => [each.tier, each.requestsPerMinute]));
 
 const argumentProblems = ({ accountId, title, zone, ...args }: TenantDirectoryArgs): ArgumentProblem[] =>
-  ifKnown(args, (known) => directoryProblems({ ...known, zone }, limitsOf(known.requestsPerMinute)));
+  ifKnown(args, (known) =>
+    directoryProblems({ ...known, zone }, limitsOf(known.requestsPerMinute, known.ownTiersOnly)),
+  );

@@ -1,7 +1,6 @@
 import type { ArgumentProblem } from "../shared/arguments";
-import { tiers } from "../shared/tenant-tier";
 import { isDnsLabel } from "../kubernetes/names";
-import { type Tenant, tenantHosts, tierFeatures, type TierLimits } from "./tenant";
+import { type Tenant, tenantHosts, type TierLimits } from "./tenant";
 
 /** Settings to which tenants must fit. */
 export interface TenantContext {
@@ -64,15 +63,15 @@ function customDomainAt({ id }: Tenant, domain: string | undefined, position: nu
   return position < first ? "id" : `customDomains[${position - first}]`;
 }
 
+export const unknownTierReason = (tier: string, known: readonly string[]): string =>
+  `"${tier}" must be one of ${known.join(", ")}. To add a tier, name it in the gateway's rateLimits.requestsPerMinute`;
+
 function ownProblems(path: string, tenant: Tenant, around: TenantContext): ArgumentProblem[] {
   const { id, tier, dataRegion, customDomains = [], features = [] } = tenant;
   const problems: ArgumentProblem[] = [];
   const report = (field: string, reason: string) => problems.push({ path: `${path}.${field}`, reason });
   if (!isDnsLabel(id)) report("id", `"${id}" must be a DNS label: 1 to 63 of a-z, 0-9 and inner hyphens`);
-  if (!tiers.includes(tier)) report("tier", `"${tier}" must be one of ${tiers.join(", ")}`);
-  else if (around.limits[tier] === undefined) {
-    report("tier", `"${tier}" has no limit: set gateway.rateLimits.requestsPerMinute.${tier}`);
-  }
+  if (!Object.hasOwn(around.limits, tier)) report("tier", unknownTierReason(tier, Object.keys(around.limits)));
   if (!around.regions.includes(dataRegion)) {
     report("dataRegion", `"${dataRegion}" must be one of ${around.regions.join(", ")}`);
   }
@@ -83,9 +82,6 @@ function ownProblems(path: string, tenant: Tenant, around: TenantContext): Argum
   features.forEach((feature, index) => {
     const field = `features[${index}]`;
     if (!isDnsLabel(feature)) report(field, `"${feature}" must be named by a-z, 0-9 and inner hyphens`);
-    else if (tiers.includes(tier) && tierFeatures(tier).includes(feature)) {
-      report(field, `"${feature}" comes with tier ${tier}: leave it out`);
-    }
   });
   return problems;
 }

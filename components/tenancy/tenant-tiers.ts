@@ -1,6 +1,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, checked, wholeNumberProblems } from "../shared/arguments";
+import { isDnsLabel } from "../kubernetes/names";
 import { Bulkhead, bulkheads, tierPriorityClassName } from "../mesh/bulkheads";
 import { containerResources, Size } from "../service/size";
 import { TenantTier } from "../shared/tenant-tier";
@@ -17,7 +18,7 @@ export interface TierQuota {
 export interface TenantTiersArgs {
   /** Name of the services' namespace. */
   namespace: pulumi.Input<string>;
-  /** Tiers with pools of their own: at least one, each once. */
+  /** Tiers with pools of their own: at least one, each once. With names of your own, list the lowest first. */
   tiers: TierQuota[];
 }
 
@@ -41,6 +42,7 @@ export class TenantTiers extends pulumi.ComponentResource {
     super("omega:index:TenantTiers", name, {}, checked(`TenantTiers "${name}"`, args, tierProblems, options));
     const { namespace, tiers } = args;
     const child = { parent: this };
+    const listed = tiers.map(({ tier }) => tier);
     for (const { tier, computeUnits } of tiers) {
       const labels = { "omega-platform/tier": tier };
       for (const bulkhead of bulkheads) {
@@ -49,7 +51,7 @@ export class TenantTiers extends pulumi.ComponentResource {
           {
             metadata: { name: tierPriorityClassName(bulkhead, tier), labels },
             description: `Pods that serve ${bulkhead} requests of ${tier} tenants alone`,
-            value: tierPodPriority(bulkhead, tier),
+            value: tierPodPriority(bulkhead, tier, listed),
             preemptionPolicy: bulkhead === Bulkhead.Background ? "Never" : "PreemptLowerPriority",
           },
           child,
@@ -109,6 +111,9 @@ function tierProblems({ tiers }: TenantTiersArgs): ArgumentProblem[] {
       ...(names.indexOf(tier) === index
         ? []
         : [{ path: `tiers[${index}].tier`, reason: `"${tier}" is already in the list` }]),
+      ...(isDnsLabel(tier)
+        ? []
+        : [{ path: `tiers[${index}].tier`, reason: `"${tier}" must be a DNS label such as "team"` }]),
       ...wholeNumberProblems(`tiers[${index}].computeUnits`, computeUnits, 1, most),
     ]),
   ];

@@ -1,4 +1,4 @@
-import { TenantTier, tiers } from "../shared/tenant-tier";
+import { defaultTierIndex, TenantTier, tiers } from "../shared/tenant-tier";
 import type { TenantIsolation } from "../database/tenancy";
 import { murmur3 } from "../flags/evaluate";
 
@@ -6,7 +6,7 @@ import { murmur3 } from "../flags/evaluate";
 export interface Tenant {
   /** Unique DNS label. Never use it again for another tenant. */
   id: string;
-  /** Price plan, which sets the tenant's allowance. */
+  /** Price plan: free, pro, enterprise, or another name in the gateway's rateLimits.requestsPerMinute. */
   tier: TenantTier;
   /** How the tenant's data is separated from that of others. It can't be changed later. */
   isolation: TenantIsolation;
@@ -41,9 +41,9 @@ const ownFeatures: Readonly<Record<TenantTier, readonly string[]>> = {
   [TenantTier.Enterprise]: ["sso", "audit"],
 };
 
-/** Features that a tenant of this tier may use. */
-export function tierFeatures(tier: TenantTier): string[] {
-  return tiers.slice(0, tiers.indexOf(tier) + 1).flatMap((each) => ownFeatures[each]);
+/** Features that a tenant of this tier may use by default. A tier with a name of its own has none. */
+export function tierFeatures(tier: string): string[] {
+  return tiers.slice(0, defaultTierIndex(tier) + 1).flatMap((each) => ownFeatures[each]);
 }
 
 /** Requests a minute by tier. There may be tiers without tenants. */

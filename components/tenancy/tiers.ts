@@ -2,7 +2,7 @@ import { quantity } from "../kubernetes/quantity";
 import { type Bulkhead, podPriority } from "../mesh/bulkheads";
 import { podsInRollout } from "../service/availability";
 import { containerResources, proxyResources, type Size } from "../service/size";
-import { TenantTier, tiers } from "../shared/tenant-tier";
+import { isDefaultTier, TenantTier, tiers } from "../shared/tenant-tier";
 
 /** What each tenant of a tier may use in a region. */
 export interface TierAllowance {
@@ -12,7 +12,7 @@ export interface TierAllowance {
   gibibytes: number;
 }
 
-export type TierAllowances = Readonly<Record<TenantTier, TierAllowance>>;
+type TierAllowances = Readonly<Record<TenantTier, TierAllowance>>;
 
 export const allowanceBounds = [1, 1_000_000] as const;
 export const defaultAllowances: TierAllowances = {
@@ -42,7 +42,7 @@ export function replicaUnits(size: Size): number {
 export const poolUnits = (replicas: number, size: Size): number => podsInRollout(replicas) * replicaUnits(size);
 
 /** Compute units of a tier's pools together. A tier without tenants has room for its first one. */
-export const tierUnits = ({ computeUnits }: TierAllowance, tenants: number): number =>
+export const tierUnits = ({ computeUnits }: Pick<TierAllowance, "computeUnits">, tenants: number): number =>
   computeUnits * Math.max(1, tenants);
 
 /** Compute units as a ResourceQuota, in the API server's own format. Another one would look like a change. */
@@ -54,9 +54,16 @@ export function quotaOf(units: number): Record<string, string> {
   };
 }
 
+/** Tiers above it share a priority, so that none reaches the next class. */
+const highestRank = 89;
+
 /**
  * Within a class of requests, pods of a higher tier are placed first. They never come before a higher class, because classes are
  * ten times apart.
+ *
+ * @param listed the tiers with pools, the lowest first. The default tiers alone have fixed priorities
  */
-export const tierPodPriority = (bulkhead: Bulkhead, tier: TenantTier): number =>
-  podPriority(bulkhead) + 100 * (1 + tiers.indexOf(tier));
+export function tierPodPriority(bulkhead: Bulkhead, tier: string, listed: readonly string[] = tiers): number {
+  const ascending: readonly string[] = listed.every(isDefaultTier) ? tiers : listed;
+  return podPriority(bulkhead) + 100 * Math.min(highestRank, 1 + ascending.indexOf(tier));
+}

@@ -6,7 +6,6 @@ import { engineFacts } from "../../components/database/engines";
 import { excessOf } from "../../components/database/pools";
 import { databaseProblems } from "../../components/database/problems";
 import { reshardingsOf, shardLayout } from "../../components/database/shard-layout";
-import { tierLimits } from "../../components/gateway/rate-limits";
 import { bulkheads } from "../../components/mesh/bulkheads";
 import { isSingle } from "../../components/service/autoscaling";
 import { podsInRollout } from "../../components/service/availability";
@@ -27,7 +26,7 @@ import {
 } from "../schema";
 import { apartTenants, isolationsOf } from "../tenancy/lifecycle";
 import { withStorageTables } from "../tenancy/storage";
-import { allowancesOf } from "../tenancy/tier-pools";
+import { type TierSections, tiersOf } from "../tenancy/tiers";
 import { ownClusterErrors } from "./aurora";
 import type { EngineSections } from "./engine";
 import { stackEngineOf } from "./engines";
@@ -39,7 +38,8 @@ type DatabaseService = Pick<Workload, "name" | "isolation" | "ofTeam" | "replica
 type FurtherTables = DatabaseModel["furtherTables"];
 
 type DatabaseSections = EngineSections &
-  Pick<PlatformSections, "region" | "gateway" | "namespace" | "database" | "services" | "tenants" | "tenancy">;
+  TierSections &
+  Pick<PlatformSections, "region" | "namespace" | "database" | "services" | "tenants">;
 
 /** Services that use the database, in their original order. */
 const usersOf = (services: readonly DatabaseService[]) =>
@@ -54,7 +54,7 @@ function modelOf(
   region: string,
   furtherTables: FurtherTables,
 ): DatabaseModel {
-  const { scope, regions, gateway, tenants } = sections;
+  const { scope, regions, tenants } = sections;
   const { engine, size, gibibytes, drillDays, storageClassName, keyspaces, namespace } = section;
   const settings = {
     engine,
@@ -68,7 +68,7 @@ function modelOf(
     // A stack with the scope `single` has one region, even if the file names more.
     regions: scope === Scope.Single ? [region] : regions.map((each) => each.name),
     keyspaces,
-    tiers: tierLimits(gateway?.rateLimits.requestsPerMinute),
+    tiers: tiersOf(sections),
     ...stackEngineOf(section).argsOf(section, sections, region),
   };
   const { eventTables: hasEventTables = false } = section;
@@ -189,11 +189,11 @@ function placesOf({ section, services, keyspaceIndexes }: DatabasePart, all: rea
 function tenantEnvironment(
   name: string,
   { keyspaces }: DatabaseSection,
-  { tenants, tenancy }: DatabaseSections,
+  sections: DatabaseSections,
 ): Record<string, string> {
   const keyspace = keyspaces.find((each) => each.name === name);
-  if (keyspace?.tenantIsolation === undefined || tenants.length === 0) return {};
-  const limits = Object.entries(allowancesOf(tenancy)).map(([tier, { gibibytes }]) => [tier, gibibytes]);
+  if (keyspace?.tenantIsolation === undefined || sections.tenants.length === 0) return {};
+  const limits = tiersOf(sections).map(({ tier, gibibytes }) => [tier, gibibytes]);
   return { DATABASE_TENANT_GIBIBYTES: JSON.stringify(Object.fromEntries(limits)) };
 }
 

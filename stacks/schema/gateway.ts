@@ -143,7 +143,7 @@ export const gatewaySchema = argumentsOf("GatewayArgs", {
     requestsPerMinute: z
       .record(z.string(), whole(rateBounds))
       .default({ ...defaultTierLimits })
-      .describe("Requests per minute that each tenant may send, by tier. More get 429"),
+      .describe("Requests per minute that each tenant may send, by tier. More get 429. Its keys name the tiers"),
     backstopRequestsPerSecond: whole(rateBounds).exactOptional(),
     redis: argumentsOf("RedisAddress", {
       host: z.string().min(1),

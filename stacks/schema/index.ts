@@ -1,5 +1,4 @@
 import { z } from "zod";
-import type { TenantTier } from "../../components";
 import { clusterNames } from "../../components/foundation/cluster-problems";
 import { defaultsVersions, unknownVersionReason } from "../../components/shared/dated-defaults";
 import { stackReference } from "../references";
@@ -317,7 +316,7 @@ type WorkloadOf<Own extends Partial<Record<Kind, unknown>>> = z.output<typeof se
 /** A service of the stack file. */
 export type ServiceSection = WorkloadOf<Record<never, unknown>>;
 /** A service's own replicas for the tenants of a tier. */
-export type PoolSection = WorkloadOf<{ pool: { of: string; tier: TenantTier } }>;
+export type PoolSection = WorkloadOf<{ pool: { of: string; tier: string } }>;
 /** Work that ends. To stores and networks it is a service that nobody calls. */
 export type JobWorkload = WorkloadOf<{ job: JobRun }>;
 /** A service of another team, which only gets access to this stack's stores. */

@@ -101,7 +101,6 @@ const tierPool = z
       .describe("Bounds of the pool's autoscaler"),
     size: z.enum(Size).exactOptional().describe("CPU and memory of each replica. Default: the service's size"),
   })
-  .exactOptional()
   .describe("Replicas for the tenants of this tier");
 
 const healthSchema = argumentsOf("HealthCheck", {
@@ -359,7 +358,7 @@ export const serviceSchema = argumentsOf(["AgenticServiceArgs", "ServiceContract
     ),
   immutableConfiguration: z.boolean().exactOptional(),
   tierPools: z
-    .strictObject({ free: tierPool, pro: tierPool, enterprise: tierPool })
+    .record(z.string(), tierPool)
     .prefault({})
     .describe("Own replicas for the tenants of a tier, e.g. enterprise: {}. Default: all tenants share the replicas"),
   isolation: z

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { TenantIsolation } from "../../components";
-import { TenantTier } from "../../components/shared/tenant-tier";
+import { tiers } from "../../components/shared/tenant-tier";
 import { StorageQuota } from "../../components/tenancy/storage";
-import { allowanceBounds, defaultAllowances } from "../../components/tenancy/tiers";
+import { allowanceBounds, defaultAllowances, type TierAllowance } from "../../components/tenancy/tiers";
 import { argumentsOf, dnsLabel, hostName, storeSecretKey, whole } from "./common";
 
 const bucketSchema = argumentsOf("ExportBucket", {
@@ -29,28 +29,35 @@ const offboardingSchema = z.strictObject({
     ),
 });
 
-const allowance = (tier: TenantTier) =>
-  z
-    .strictObject({
-      computeUnits: whole(allowanceBounds)
-        .exactOptional()
-        .describe(
-          `Compute units for each tenant, each 0.1 vCPU and 256 MiB. Their sum is the quota of the tier's pools. Default: ${defaultAllowances[tier].computeUnits}`,
-        ),
-      gibibytes: whole(allowanceBounds)
-        .exactOptional()
-        .describe(
-          `GiB of data of each tenant, in all services together. Default: ${defaultAllowances[tier].gibibytes}`,
-        ),
-    })
-    .prefault({})
-    .describe("What each tenant of this tier may use");
+const defaultsOf = (key: keyof TierAllowance): string =>
+  tiers.map((tier) => `${tier} ${defaultAllowances[tier][key]}`).join(", ");
+
+const allowanceSchema = z
+  .strictObject({
+    computeUnits: whole(allowanceBounds)
+      .exactOptional()
+      .describe(
+        `Compute units for each tenant, each 0.1 vCPU and 256 MiB. Their sum is the quota of the tier's pools. Default: ${defaultsOf("computeUnits")}`,
+      ),
+    gibibytes: whole(allowanceBounds)
+      .exactOptional()
+      .describe(
+        `GiB of data of each tenant, in all services together. Default: ${defaultsOf("gibibytes")}, otherwise no limit`,
+      ),
+    features: z
+      .array(dnsLabel)
+      .exactOptional()
+      .describe(
+        "All features of the tier. Each is a flag. Default: those in docs/guides/tenants.md for free, pro and enterprise, otherwise none",
+      ),
+  })
+  .describe("What each tenant of this tier may use");
 
 const tenantSchema = argumentsOf("Tenant", {
   id: dnsLabel.describe(
     "Unique id. Never use it again for another tenant. With tenancy.domain, `<id>.<domain>` is the tenant's host",
   ),
-  tier: z.enum(TenantTier),
+  tier: z.string(),
   isolation: z.enum(TenantIsolation).default(TenantIsolation.SharedDatabase),
   dataRegion: dnsLabel,
   staysInRegion: z.boolean().default(false),
@@ -92,14 +99,7 @@ export const tenancySchema = z
       .describe(
         "warn: with the section observability, each tenant's data is counted, for a metric and alerts. enforce: the library also refuses writes past the tier's gibibytes. none: nothing is counted. Details: docs/guides/tenants.md",
       ),
-    tiers: z
-      .strictObject({
-        free: allowance(TenantTier.Free),
-        pro: allowance(TenantTier.Pro),
-        enterprise: allowance(TenantTier.Enterprise),
-      })
-      .prefault({})
-      .describe("What each tenant may use, by tier"),
+    tiers: z.record(z.string(), allowanceSchema).default({}).describe("What each tenant may use, by tier"),
   })
   .prefault({})
   .describe("Hosts of the tenants, and what each tier may use");

@@ -20,6 +20,8 @@ import { librarySettings } from "./settings";
 import { podWithSharedVolumes, sharesVolumes } from "./shared-volumes";
 import { releaseDigest } from "../../components/builder/job-order";
 import { dataChanges } from "../patches/restarts";
+import { withEnums } from "../../components/shared/literals";
+import type { TenantTier } from "../../components/shared/tenant-tier";
 
 /** The part of a service that other services see. */
 export function contractOf(service: Workload): ServiceContract {
@@ -89,7 +91,7 @@ function serviceSettings(service: Workload, config: PlatformConfig): Partial<Wor
     replicas: isAwaited(service.image) ? { min: 0, max: 0 } : service.replicas,
     release: releaseInRegion(service, config),
     serviceAnnotations: backendAnnotations(service.name, config),
-    tier: service.pool?.tier,
+    tier: withEnums<TenantTier | undefined>(service.pool?.tier),
     faults: takesFaults ? requestFaults(chaos.faults) : undefined,
   };
 }

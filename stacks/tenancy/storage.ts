@@ -3,14 +3,13 @@ import { monitoringNamespace, PrometheusRule, type StoreConnection, TenantIsolat
 import type { TableDefinition } from "../../components/database/tables";
 import { entityTable } from "../../components/entities/expansion";
 import { defaultRunbooksUrl } from "../../components/observability/alerts";
-import { tiers } from "../../components/shared/tenant-tier";
 import { storageGroups, StorageQuota, storageTable } from "../../components/tenancy/storage";
 import { createStorageTotals, totalsConnection, totalsUrl } from "../../components/tenancy/storage-totals";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { namespaceOf } from "../configuration/isolation";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { PlatformSections, Workload } from "../schema";
-import { allowancesOf } from "./tier-pools";
+import { tiersOf } from "./tiers";
 
 type Sections = Pick<PlatformSections, "tenants" | "tenancy" | "database" | "entities" | "observability">;
 type User = Pick<Workload, "name" | "database">;
@@ -107,12 +106,10 @@ export function buildStorage(
   const options = { ...inCluster, provider };
   const { observability, tenants, tenancy, services } = config;
   if (observability === undefined || tenants.length === 0 || tenancy.storageQuota === StorageQuota.None) return;
-  const allowances = allowancesOf(tenancy);
-  const quotas = tiers.map((tier) => ({
-    tier,
-    gibibytes: allowances[tier].gibibytes,
-    tenants: staying(config).flatMap((tenant) => (tenant.tier === tier ? [tenant.id] : [])),
-  }));
+  const quotas = tiersOf(config).flatMap(({ tier, gibibytes }) => {
+    const ids = staying(config).flatMap((tenant) => (tenant.tier === tier ? [tenant.id] : []));
+    return gibibytes === undefined ? [] : { tier, gibibytes, tenants: ids };
+  });
   const groups = storageGroups(quotas, observability.runbooksUrl ?? defaultRunbooksUrl);
   const metadata = { name: "omega-tenant-storage", namespace: monitoringNamespace };
   new PrometheusRule("tenant-storage", { metadata, spec: { groups } }, options);

@@ -1,16 +1,17 @@
-import { tierLimits } from "../../components/gateway/rate-limits";
 import { placed } from "../../components/shared/arguments";
-import { tenantProblems } from "../../components/tenancy/tenant-problems";
+import { withEnums } from "../../components/shared/literals";
+import type { Tenant } from "../../components/tenancy/tenant";
+import { tenantProblems, unknownTierReason } from "../../components/tenancy/tenant-problems";
 import { directoryProblems, type TenantDirectoryArgs } from "../../components/tenancy/tenant-directory";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformSections } from "../schema";
 import { tenantIsolationErrors } from "./lifecycle";
 import { storageErrors } from "./storage";
-import type { TenancySection, TenantsSection } from "../schema/tenants";
+import { type TierSections, tiersOf } from "./tiers";
+import type { TenantsSection } from "../schema/tenants";
 
-interface Sections extends Pick<PlatformSections, "regions" | "gateway" | "database" | "entities" | "observability"> {
+interface Sections extends TierSections, Pick<PlatformSections, "regions" | "database" | "entities" | "observability"> {
   tenants: TenantsSection;
-  tenancy: TenancySection;
 }
 
 /** Settings of the edge to which tenants must fit. */
@@ -31,7 +32,7 @@ export function tenantErrors(sections: Sections, edge: EdgeContext | undefined):
   if (edge !== undefined) {
     const args = { ...directoryArgs(sections), hosts: edge.hosts, zone: { name: edge.zone } };
     const errors = placed({ "": "tenancy", tenants: "tenants" }, directoryProblems(args, ratesByTier(sections)));
-    return [...errors, ...tenantIsolationErrors(sections), ...storageErrors(sections)];
+    return [...errors, ...allowanceErrors(sections), ...tenantIsolationErrors(sections), ...storageErrors(sections)];
   }
   const around = { hosts: [], regions: sections.regions.map(({ name }) => name), limits: ratesByTier(sections) };
   return [
@@ -41,7 +42,8 @@ export function tenantErrors(sections: Sections, edge: EdgeContext | undefined):
         path: `tenancy.${key}`,
         reason: "needs the section edge, which is missing",
       })),
-    ...tenantProblems(tenants, around),
+    ...tenantProblems(withEnums<Tenant[]>(tenants), around),
+    ...allowanceErrors(sections),
     ...tenants.flatMap(({ customDomains }, index) =>
       customDomains.length === 0
         ? []
@@ -52,17 +54,22 @@ export function tenantErrors(sections: Sections, edge: EdgeContext | undefined):
   ];
 }
 
-const ratesByTier = ({ gateway }: Pick<Sections, "gateway">) =>
-  Object.fromEntries(
-    tierLimits(gateway?.rateLimits.requestsPerMinute).map(({ tier, requestsPerMinute }) => [tier, requestsPerMinute]),
-  );
+const ratesByTier = (sections: TierSections): Record<string, number> =>
+  Object.fromEntries(tiersOf(sections).map(({ tier, requestsPerMinute }) => [tier, requestsPerMinute]));
+
+function allowanceErrors(sections: TierSections): ConfigurationError[] {
+  const known = tiersOf(sections).map(({ tier }) => tier);
+  return Object.keys(sections.tenancy.tiers)
+    .filter((tier) => !known.includes(tier))
+    .map((tier) => ({ path: `tenancy.tiers.${tier}`, reason: unknownTierReason(tier, known) }));
+}
 
 function directoryArgs({ tenants, tenancy, regions }: Pick<Sections, "tenants" | "tenancy" | "regions">) {
   const { domain, customDomainTarget } = tenancy;
   return {
     // A tenant that leaves is treated as suspended until all of its data is deleted.
     tenants: tenants.map(({ offboarding, ...tenant }) => ({
-      ...tenant,
+      ...withEnums<Tenant>(tenant),
       suspended: tenant.suspended || offboarding !== undefined,
     })),
     domain,

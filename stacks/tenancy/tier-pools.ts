@@ -1,15 +1,18 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { type MeshNamespace, TenantTier, TenantTiers } from "../../components";
+import { type MeshNamespace, TenantTiers } from "../../components";
+import { isDnsLabel } from "../../components/kubernetes/names";
 import { listPlaces, placed, type Places } from "../../components/shared/arguments";
 import { withoutRepeats } from "../../stack-file/like-repeats";
-import { tiers } from "../../components/shared/tenant-tier";
-import { defaultAllowances, poolUnits, type TierAllowances, tierUnits } from "../../components/tenancy/tiers";
+import { defaultTierIndex } from "../../components/shared/tenant-tier";
+import { unknownTierReason } from "../../components/tenancy/tenant-problems";
+import { poolUnits, tierUnits } from "../../components/tenancy/tiers";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformSections, PoolSection, ServiceSection, Workload } from "../schema";
+import { type Tier, type TierSections, tiersOf } from "./tiers";
 
-type Sections = Pick<PlatformSections, "services" | "tenants" | "tenancy">;
+type Sections = TierSections & Pick<PlatformSections, "services" | "tenants">;
 
-export const poolName = (service: string, tier: TenantTier): string => `${service}-${tier}`;
+export const poolName = (service: string, tier: string): string => `${service}-${tier}`;
 
 /**
  * The services, followed by one for each tier's pool: the same program with its own replicas, limits, connections and Kafka
@@ -20,6 +23,9 @@ export function withTierPools(services: readonly ServiceSection[]): (ServiceSect
 }
 
 function poolsOf(service: ServiceSection): PoolSection[] {
+  // The order of the gateway's rules follows this one, so it doesn't depend on that of the keys.
+  const names = Object.keys(service.tierPools).filter(isDnsLabel).sort();
+  const tiers = names.sort((one, other) => defaultTierIndex(one) - defaultTierIndex(other));
   return tiers.flatMap((tier) => {
     const own = service.tierPools[tier];
     if (own === undefined) return [];
@@ -68,26 +74,40 @@ export const placedOnce = (
     ),
   );
 
-/** What each tier may use. */
-export const allowancesOf = ({ tiers: given }: PlatformSections["tenancy"]): TierAllowances => ({
-  [TenantTier.Free]: { ...defaultAllowances.free, ...given.free },
-  [TenantTier.Pro]: { ...defaultAllowances.pro, ...given.pro },
-  [TenantTier.Enterprise]: { ...defaultAllowances.enterprise, ...given.enterprise },
-});
+/** The compute units that each tier needs for its tenants. Only tiers with pools of their own, the one with the lowest rate first. */
+function budgets(sections: Sections): { tier: string; computeUnits: number }[] {
+  const { services, tenants } = sections;
+  return tiersOf(sections)
+    .filter(({ tier }) => services.some(({ pool }) => pool?.tier === tier))
+    .sort((one, other) => one.requestsPerMinute - other.requestsPerMinute)
+    .flatMap(({ tier, computeUnits }) => {
+      const count = tenants.filter((tenant) => tenant.tier === tier).length;
+      return computeUnits === undefined ? [] : { tier, computeUnits: tierUnits({ computeUnits }, count) };
+    });
+}
 
-/** The compute units that each tier needs for its tenants. Only tiers with pools of their own. */
-function budgets({ services, tenants, tenancy }: Sections): { tier: TenantTier; computeUnits: number }[] {
-  const allowances = allowancesOf(tenancy);
-  return tiers
-    .filter((tier) => services.some(({ pool }) => pool?.tier === tier))
-    .map((tier) => ({
-      tier,
-      computeUnits: tierUnits(allowances[tier], tenants.filter((tenant) => tenant.tier === tier).length),
-    }));
+export function tierPoolErrors(sections: Sections): ConfigurationError[] {
+  const tiers = tiersOf(sections);
+  const ofNames = sections.services.flatMap(({ tierPools }, index) =>
+    Object.keys(tierPools).flatMap((name) => {
+      const reason = poolRefusal(name, tiers);
+      return reason === undefined ? [] : { path: `services[${index}].tierPools.${name}`, reason };
+    }),
+  );
+  return [...ofNames, ...budgetErrors(sections)];
+}
+
+function poolRefusal(name: string, tiers: readonly Tier[]): string | undefined {
+  const known = tiers.map(({ tier }) => tier);
+  const found = tiers.find(({ tier }) => tier === name);
+  if (found === undefined) return unknownTierReason(name, known);
+  if (!isDnsLabel(name))
+    return "becomes part of a service's name: give the tier a name of lower-case letters, digits and dashes";
+  return found.computeUnits === undefined ? `needs a quota: set tenancy.tiers.${name}.computeUnits` : undefined;
 }
 
 /** All pools of a tier, with their most replicas, must fit into its tenants' compute units. */
-export function tierPoolErrors(sections: Sections): ConfigurationError[] {
+function budgetErrors(sections: Sections): ConfigurationError[] {
   const { services } = sections;
   return budgets(sections).flatMap(({ tier, computeUnits }) => {
     const pools = services.flatMap((service, index) => (service.pool?.tier === tier ? [{ ...service, index }] : []));

@@ -105,7 +105,7 @@ test.each<[Record<string, number>, number | undefined, string[]]>([
   [
     { "": 1, Gold: 1, "a b": 1, "gold*": 1 },
     10_000_001,
-    ["", "Gold", "a b", "gold*"].map(pathOf).concat("backstopRequestsPerSecond"),
+    ["", "a b", "gold*"].map(pathOf).concat("backstopRequestsPerSecond"),
   ],
 ])("limits %j and a backstop of %j are refused, each problem with its path", (limits, backstop, paths) => {
   expect(rateLimitProblems(limits, backstop).map(({ path }) => path)).toEqual(paths);

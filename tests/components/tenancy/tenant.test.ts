@@ -68,14 +68,13 @@ test("all that is wrong is told at once, with where", () => {
   };
   expect(told([wrong, { ...acme, features: ["core"] }, acme])).toEqual([
     'tenants[0].id: "Acme" must be a DNS label: 1 to 63 of a-z, 0-9 and inner hyphens',
-    'tenants[0].tier: "gold" must be one of free, pro, enterprise',
+    `tenants[0].tier: "gold" must be one of free, pro, enterprise. To add a tier, name it in the gateway's rateLimits.requestsPerMinute`,
     'tenants[0].dataRegion: "mars" must be one of us-east, eu-west',
     'tenants[0].customDomains[0]: "Shop.acme-tenant.net" must be a host name in small letters, such as shop.example.net',
     "tenants[0].customDomains[1]: x.shop.example is in shop.example, where each tenant has only <id>.shop.example",
     'tenants[0].customDomains[2]: "10.0.0.1" must be a host name in small letters, such as shop.example.net',
     "tenants[0].customDomains[3]: shop.customer.example is in example, which no certificate is issued for",
     'tenants[0].features[0]: "Big" must be named by a-z, 0-9 and inner hyphens',
-    'tenants[1].features[0]: "core" comes with tier pro: leave it out',
     'tenants[2].id: "acme" is another tenant\'s too',
   ]);
 });
