@@ -25,8 +25,11 @@ export function cacheErrors(sections: PlatformSections, stored: StoreVolumes | u
         : [{ path: `services[${index}].cache`, reason: "needs the section cache, which is missing" }],
     );
   }
-  const { gibibytes, snapshots, countersName = defaultCountersName } = cache;
-  const errors = placed("cache", cacheProblems({ ...placeholderArgs, ...settingsOf(cache), gibibytes, snapshots }));
+  const { gibibytes, evictionPolicy, snapshots, countersName = defaultCountersName } = cache;
+  const errors = placed(
+    "cache",
+    cacheProblems({ ...placeholderArgs, ...settingsOf(cache), gibibytes, evictionPolicy, snapshots }),
+  );
   if (cache.engine === CacheEngine.ElastiCache && cluster.source !== ClusterSource.Eks) {
     errors.push({ path: "cache.engine", reason: "is elasticache, which runs only on AWS: set cluster.source to eks" });
   }
@@ -66,11 +69,18 @@ const placeholderArgs = {
 };
 
 export function cacheModel(section: CacheSection, config: PlatformConfig, region: RegionSection): CacheModel {
-  const { namespace, gibibytes, snapshots, ecpuPerSecond, countersName = defaultCountersName } = section;
+  const {
+    namespace,
+    gibibytes,
+    evictionPolicy,
+    snapshots,
+    ecpuPerSecond,
+    countersName = defaultCountersName,
+  } = section;
   return {
     name: cacheName,
     countersName,
-    settings: { ...settingsOf(section), namespace, gibibytes, snapshots },
+    settings: { ...settingsOf(section), namespace, gibibytes, evictionPolicy, snapshots },
     isMonitored: config.observability !== undefined,
     elastiCache: { prefix: cachePrefix(config.environment, region.name), ecpuPerSecond },
   };

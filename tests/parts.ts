@@ -244,8 +244,11 @@ export const longParts: Record<string, LongPart> = {
   },
   traffic: {
     covers: "rate limits, routing by zone, or the gateway's pages",
-    paths: ["components/gateway/", "components/mesh/routing.ts"],
-    files: ["rate-limit", "pages", "locality", "counters"].map((name) => `data-plane/${name}`),
+    paths: ["components/gateway/", "components/mesh/routing.ts", "components/tenancy/tenant.ts"],
+    files: [
+      ...["rate-limit", "pages", "locality", "counters"].map((name) => `data-plane/${name}`),
+      "long/tenant-plans",
+    ],
     tools: [...mesh, "ratelimit", "redis-server", "chromium"],
   },
   capacity: {

@@ -189,7 +189,7 @@ export interface LibrarySettings {
   connections?: StoreConnection[];
 }
 
-export interface JobModel extends Pick<ServiceJobArgs, "timeoutSeconds" | "retries" | "isIdle"> {
+export interface JobModel extends Pick<ServiceJobArgs, "timeoutSeconds" | "retries" | "timeZone" | "isIdle"> {
   /** before-update, after-update, once, or a cron schedule. */
   runs: string;
   /** Whether its calls are those of a service that it resembles, so that it may not need them. @default false */
@@ -239,7 +239,7 @@ export interface CacheModel {
   name: string;
   /** Name of the store for a gateway's rate limits. */
   countersName: string;
-  settings: Pick<RegionalCacheArgs, "engine" | "replicas" | "gibibytes" | "snapshots"> & {
+  settings: Pick<RegionalCacheArgs, "engine" | "replicas" | "gibibytes" | "evictionPolicy" | "snapshots"> & {
     tiers?: TierSettings;
     namespace: string;
     protectData: boolean;

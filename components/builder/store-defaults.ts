@@ -59,7 +59,7 @@ function withStrimziDefaults(events: EventsModel, context: Context): EventsModel
     isDefault: context.defaults.usersWithBrokers,
     deployed: hadUsersWithBrokers(events, context.history),
     risk: "deletes the accounts of KafkaUsers that you made yourself",
-    page: "docs/components/events.md#move-the-users-of-a-deployed-stack",
+    page: "docs/operations/kafka.md#move-the-users-of-a-deployed-stack",
   });
   return { ...events, settings: { ...settings, usersWithBrokers } };
 }

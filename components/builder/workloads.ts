@@ -160,6 +160,7 @@ function buildJob(workload: Workload, job: JobModel, site: WorkloadSite, depends
       retries,
       runsOnce: job.runs === "once",
       schedule: scheduleOf(job),
+      timeZone: job.timeZone,
       waitSeconds: followed && waitSecondsFor(followed),
       isIdle,
       after: followed?.map(({ name, revision }) => ({

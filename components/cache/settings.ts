@@ -99,7 +99,10 @@ export interface RegionalCacheArgs {
   gibibytes?: pulumi.Input<number>;
   /** dragonfly: number of replicas, including the primary. Production needs at least 2. From 1 to 10. @default 3 */
   replicas?: pulumi.Input<number>;
-  /** @default evicts the entries that are used least */
+  /**
+   * What a full cache does. least-used: it evicts entries. never: it refuses writes, as queues and sessions need. Only dragonfly has never.
+   * @default least-used
+   */
   evictionPolicy?: pulumi.Input<EvictionPolicy>;
   /**
    * Copies on disk, so that a restarted cache isn't empty. Adding or removing this section recreates dragonfly without data.

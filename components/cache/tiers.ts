@@ -13,7 +13,7 @@ export enum CacheProfile {
 
 /** Lifetimes at the four levels of caches. */
 export interface TierSettings {
-  /** Seconds that browsers keep a response. A purge can't remove it there. At most edgeSeconds. From 1 to 31,536,000. @default 3600 */
+  /** Seconds that browsers keep a response. A purge can't remove it there. At most edgeSeconds. From 0 to 31,536,000. @default 3600 */
   browserSeconds?: number;
   /** Seconds that the edge keeps a response. From 1 to 31,536,000. @default 86,400 */
   edgeSeconds?: number;
@@ -103,7 +103,7 @@ export interface OriginTier {
 const year = 31_536_000;
 
 export const tierBounds = {
-  browserSeconds: [1, year],
+  browserSeconds: [0, year],
   edgeSeconds: [1, year],
   regionalSeconds: [1, year],
   originSeconds: [1, year],

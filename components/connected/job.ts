@@ -17,13 +17,13 @@ import { declareWorkload, plainWorkloadKeys, relationProblems } from "./workload
 export interface JobArgs
   extends
     Pick<ServiceArgs, "mesh" | "uses" | "dependsOn" | "externalHosts" | "awsPolicies" | WorkloadKey>,
-    Pick<ServiceJobArgs, "timeoutSeconds" | "retries"> {
+    Pick<ServiceJobArgs, "timeoutSeconds" | "retries" | "timeZone"> {
   /** Its name in Kubernetes, at most 40 characters. @default the component's name */
   nameOverride?: string;
   /**
    * `before-update`: before the services are updated, except those that it calls, and again with each change. `after-update`: after each
    * release of the services with its image or its database, when their old pods are gone. `once`: after the first update, and again only
-   * with another command. Or a cron schedule in UTC, e.g. `0 3 * * *` or `@daily`.
+   * with another command. Or a cron schedule, e.g. `0 3 * * *` or `@daily`.
    */
   runs: string;
 }
@@ -53,11 +53,18 @@ export class Job extends MeshComponent {
     const title = `Job "${resourceName}"`;
     assertPlain(title, given, [...plainWorkloadKeys, "runs"]);
     super("omega:index:Job", resourceName, {}, inMesh(given.mesh, options));
-    const { nameOverride: name = resourceName, runs, timeoutSeconds, retries, ...own } = ownArguments(title, given);
+    const {
+      nameOverride: name = resourceName,
+      runs,
+      timeoutSeconds,
+      retries,
+      timeZone,
+      ...own
+    } = ownArguments(title, given);
     const args = { ...own, port: noPort, replicas: 1 };
     const relations = relationsOf(args.mesh);
     const declared = declareWorkload(name, args);
-    const workload = { ...declared.workload, job: { runs, timeoutSeconds, retries } };
+    const workload = { ...declared.workload, job: { runs, timeoutSeconds, retries, timeZone } };
     const output = relations.join(this, {
       title,
       claims: [`the name ${name}`],

@@ -17,7 +17,9 @@ import { cacheIdentifierProblem, cachePrefix } from "../builder/aws/stores";
 import { assertPlain } from "./plain";
 
 export interface TieredCacheArgs
-  extends StoreArgs, Pick<RegionalCacheArgs, "gibibytes" | "replicas" | "snapshots" | "protectData"> {
+  extends
+    StoreArgs,
+    Pick<RegionalCacheArgs, "gibibytes" | "replicas" | "evictionPolicy" | "snapshots" | "protectData"> {
   /** The TTLs of browser, edge, region and service. @default an hour, a day, an hour and five minutes */
   tiers?: TierSettings;
   /** dragonfly: in the cluster. elasticache: ElastiCache Serverless, in a mesh with `aws`. @default dragonfly */

@@ -54,7 +54,7 @@ export function backupProblems(path: string, backups: BackupArgs): ArgumentProbl
     : [
         {
           path: `${path}.intervalHours`,
-          reason: `is ${intervalHours}, must divide a day: ${backupIntervals.join(", ")}`,
+          reason: `is ${intervalHours}, must give two or more backups a day, at fixed hours: ${backupIntervals.join(", ")}`,
         },
       ];
   return [

@@ -49,3 +49,19 @@ function itemReason(item: string, { title, least, most, names }: Field): string 
   }
   return from <= to ? undefined : `the range ${item} must ascend: write ${from}-${most},${least}-${to}`;
 }
+
+export function timeZoneProblems(path: string, timeZone: string | undefined): ArgumentProblem[] {
+  if (timeZone === undefined || isTimeZone(timeZone)) return [];
+  return [{ path, reason: `"${timeZone}" must be a name of the tz database, such as Europe/Berlin` }];
+}
+
+function isTimeZone(timeZone: string): boolean {
+  // Unlike Kubernetes, Intl also takes offsets, and names in small letters.
+  if (!timeZone.split("/").every((word) => /^[A-Z]/.test(word))) return false;
+  try {
+    new Intl.DateTimeFormat("en", { timeZone });
+    return true;
+  } catch {
+    return false;
+  }
+}

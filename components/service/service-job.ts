@@ -8,7 +8,7 @@ import {
   ifKnown,
   ifUnwrapped,
 } from "../shared/arguments";
-import { scheduleProblems } from "../kubernetes/cron";
+import { scheduleProblems, timeZoneProblems } from "../kubernetes/cron";
 import { Bulkhead, priorityClassName, Protocol } from "../mesh/bulkheads";
 import { ServiceTraffic } from "../mesh/service-traffic";
 import { type DeepInput, derived, isPending, isPlain, unwrapped } from "../shared/inputs";
@@ -31,8 +31,10 @@ import { type PodParts, type WorkloadArgs, workloadParts, workloadProblems } fro
 export interface ServiceJobArgs extends WorkloadArgs {
   /** DNS label of at most 40 characters, e.g. `migrate`. Its ServiceAccount has the same name. @default the component's name */
   jobName?: string;
-  /** Time of its runs: a cron expression with five fields in UTC, e.g. `0 3 * * *`. @default it runs during the update that creates it */
+  /** Time of its runs: a cron expression with five fields, e.g. `0 3 * * *`. @default it runs during the update that creates it */
   schedule?: pulumi.Input<string>;
+  /** Time zone of its schedule, e.g. Europe/Berlin. @default UTC */
+  timeZone?: pulumi.Input<string>;
   /** Whether only a change of its command or arguments starts it again, and a new image doesn't. @default false: every change does */
   runsOnce?: boolean;
   /** Whether it starts no pods here, e.g. because another region does its work. A schedule is suspended, and a run counts as done. @default false */
@@ -199,7 +201,7 @@ export class ServiceJob extends pulumi.ComponentResource {
           spec: {
             schedule: args.schedule,
             suspend: isIdle,
-            timeZone: "Etc/UTC",
+            timeZone: args.timeZone ?? "Etc/UTC",
             // A run that takes longer than its interval doesn't overlap with the next one.
             concurrencyPolicy: "Forbid",
             // A run that couldn't start on time is made up for within a day.
@@ -250,6 +252,10 @@ export function jobProblems(
       ? []
       : [{ path: "jobName", reason: `"${jobName}" must be a DNS label of 40 characters at most` }]),
     ...ifKnown(schedule, (known) => scheduleProblems("schedule", known)),
+    ...ifKnown(args.timeZone, (known) => timeZoneProblems("timeZone", known)),
+    ...(args.timeZone !== undefined && schedule === undefined
+      ? [{ path: "timeZone", reason: "is for a job with a cron schedule: remove it" }]
+      : []),
     ...(args.runsOnce === true && !isPlain([args.command, args.args])
       ? [
           {

@@ -41,7 +41,7 @@ const own = [
 ] as const;
 
 function asService(job: JobSection, index: number, services: readonly Workload[]): JobWorkload {
-  const { runs, timeoutSeconds, retries } = job;
+  const { runs, timeoutSeconds, retries, timeZone } = job;
   const shared: Workload = { ...(services.find(({ name }) => name === job.like) ?? bare) };
   for (const key of own) delete shared[key];
   const configuration = { ...shared.configuration, ...job.configuration };
@@ -57,7 +57,7 @@ function asService(job: JobSection, index: number, services: readonly Workload[]
     owns: [],
     consumes: [],
     tierPools: {},
-    job: { runs, timeoutSeconds, retries, index },
+    job: { runs, timeoutSeconds, retries, timeZone, index },
     callers: [],
   };
 }

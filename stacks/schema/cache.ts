@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { CacheEngine, CacheProfile } from "../../components";
+import { CacheEngine, CacheProfile, EvictionPolicy } from "../../components";
 import { cacheUseDefaults } from "../../components/builder/cache";
 import { defaultEcpuPerSecond, ecpuBounds } from "../../components/cache/elasticache/engine";
 import { cacheBounds, cacheDefaults } from "../../components/cache/settings";
@@ -43,6 +43,7 @@ export const cacheSchema = argumentsOf("RegionalCacheArgs", {
     ),
   gibibytes: whole(cacheBounds.gibibytes).default(cacheDefaults.gibibytes),
   replicas: whole(cacheBounds.replicas).default(cacheDefaults.replicas),
+  evictionPolicy: z.enum(EvictionPolicy).exactOptional().meta({ default: EvictionPolicy.LeastUsed }),
   snapshots: argumentsOf("Snapshots", {
     everyMinutes: whole(snapshotMinutesBounds).exactOptional().meta({ default: cacheDefaults.snapshotMinutes }),
     gibibytes: whole(snapshotVolumeBounds).exactOptional(),

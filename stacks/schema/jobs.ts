@@ -18,7 +18,7 @@ const jobSchema = argumentsOf("ServiceJobArgs", {
     .string()
     .regex(jobRuns.pattern, jobRuns.reason)
     .describe(
-      "When it runs. before-update: before services are updated, except those that it calls; again with each new image or command. after-update: after each release of its services, when their old pods are gone. once: after the first update of the services, again only with another command. Or a cron schedule in UTC, e.g. 0 3 * * * or @daily",
+      "When it runs. before-update: before services are updated, except those that it calls; again with each new image or command. after-update: after each release of its services, when their old pods are gone. once: after the first update of the services, again only with another command. Or a cron schedule, e.g. 0 3 * * * or @daily",
     ),
   ...workloadKeys,
   // If the job doesn't set a key, the one of the service in `like` holds.
@@ -30,6 +30,7 @@ const jobSchema = argumentsOf("ServiceJobArgs", {
     .describe("CPU and memory, as for services. Default: the size of like, otherwise small"),
   timeoutSeconds: whole(jobBounds.timeoutSeconds).default(jobDefaults.timeoutSeconds),
   retries: whole(jobBounds.retries).default(jobDefaults.retries),
+  timeZone: z.string().exactOptional(),
 });
 
 export const jobsSchema = z
@@ -38,4 +39,4 @@ export const jobsSchema = z
   .describe("Work that ends, e.g. migrations, initial data and cron jobs");
 export type JobSection = z.output<typeof jobSchema>;
 /** Settings that only jobs have, and the index in the stack file's list. */
-export type JobRun = Pick<JobSection, "runs" | "timeoutSeconds" | "retries"> & { index: number };
+export type JobRun = Pick<JobSection, "runs" | "timeoutSeconds" | "retries" | "timeZone"> & { index: number };

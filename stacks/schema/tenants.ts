@@ -105,4 +105,3 @@ export const tenancySchema = z
   .describe("Hosts of the tenants, and what each tier may use");
 
 export type TenantsSection = z.output<typeof tenantsSchema>;
-export type TenancySection = z.output<typeof tenancySchema>;

@@ -102,6 +102,7 @@ function jobModel(workload: JobWorkload, config: PlatformConfig): JobModel {
     timeoutSeconds: job.timeoutSeconds,
     retries: job.retries,
     runs: job.runs,
+    timeZone: job.timeZone,
     hasCopiedCalls: config.jobs[job.index]?.dependencies === undefined,
     isSuspended: isAwaited(image),
     isIdle: hasReadOnlyDatabase(workload, config) ? true : undefined,

@@ -15,7 +15,7 @@ export interface Tier extends TierLimit, Partial<TierAllowance> {
 }
 
 export function tiersOf(sections: TierSections): Tier[] {
-  const { ownTiersOnly } = defaultsOf(sections.defaultsVersion);
+  const ownTiersOnly = defaultsOf(sections.defaultsVersion).ownTiersOnly || sections.gateway === undefined;
   return tierLimits(ratesOf(sections), ownTiersOnly).map(({ tier, requestsPerMinute }) => ({
     tier,
     requestsPerMinute,

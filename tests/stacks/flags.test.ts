@@ -3,18 +3,23 @@ import { lenient } from "../../stacks/configuration/lenient";
 import { flagArgs, flagErrors } from "../../stacks/flags";
 import { flagsSchema } from "../../stacks/schema/flags";
 import { gatewaySchema } from "../../stacks/schema/gateway";
-import { tenantsSchema } from "../../stacks/schema/tenants";
+import { tenancySchema, tenantsSchema } from "../../stacks/schema/tenants";
 import { recorded } from "../components/tenancy/recorded";
 import { FlagStore } from "../../components";
 
-const schema = z.strictObject({ flags: flagsSchema, tenants: tenantsSchema, gateway: gatewaySchema.optional() });
+const schema = z.strictObject({
+  flags: flagsSchema,
+  tenants: tenantsSchema,
+  tenancy: tenancySchema,
+  gateway: gatewaySchema.optional(),
+});
 const tenants = [{ id: "acme", tier: "pro", dataRegion: "us-east" }];
 const gateway = { hosts: ["api.shop.example"], sources: ["10.0.0.0/8"] };
 const errorsOf = (input: object) =>
   flagErrors(lenient(schema).parse({ tenants, ...input })).map(({ path, reason }) => `${path}: ${reason}`);
 
 test("a flag is a line, and none is needed", () => {
-  expect(schema.parse({})).toEqual({ flags: {}, tenants: [] });
+  expect(schema.parse({}).flags).toEqual({});
   const flags = {
     checkout: {},
     search: { tiers: { enterprise: "on" }, rollout: [{ variant: "on", percent: 0.5 }], rolloutBy: "tenant" },

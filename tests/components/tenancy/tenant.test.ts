@@ -126,7 +126,9 @@ test.each<[string, Tenant[], Partial<TenantContext>, string[]]>([
     "a tier without a limit",
     [acme],
     { limits: { free: 60 } },
-    ['tenants[0].tier: "pro" has no limit: set gateway.rateLimits.requestsPerMinute.pro'],
+    [
+      `tenants[0].tier: "pro" must be one of free. To add a tier, name it in the gateway's rateLimits.requestsPerMinute`,
+    ],
   ],
 ])("%s", (_, tenants, change, expected) => expect(told(tenants, change)).toEqual(expected));
 

@@ -28,6 +28,11 @@ export async function limiterObjects(args: Omit<RateLimiterArgs, "redis">): Prom
     const { redis } = new CounterStore("counter-store", { namespace: args.namespace });
     new RateLimiter("rate-limiter", { ...args, redis });
   });
+  return limiterAmong(objects);
+}
+
+/** @param objects of a limiter and its store */
+export function limiterAmong(objects: MeshObject[]): LimiterObjects {
   const named = (kind: string, name: string): unknown =>
     objects.find((each) => each.kind === kind && each.metadata.name === name);
   const container = (name: string) => {

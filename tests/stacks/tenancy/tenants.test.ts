@@ -27,14 +27,13 @@ test("a tenant is three words", () => {
       ...{ isolation: "shared-database", staysInRegion: false, suspended: false, customDomains: [], features: [] },
     },
   ]);
-  expect(tenancy).toEqual({ storageQuota: "warn", tiers: { free: {}, pro: {}, enterprise: {} } });
+  expect(tenancy).toEqual({ storageQuota: "warn", tiers: {} });
   expect(told({})).toEqual([]);
   expect(told({ tenancy: { domain: "shop.example", customDomainTarget: "customers.shop.example" } })).toEqual([]);
 });
 
 test.each<[string, object]>([
   ["an id that is no DNS label", { tenants: [{ ...acme, id: "Acme" }] }],
-  ["an unknown tier", { tenants: [{ ...acme, tier: "gold" }] }],
   ["an unknown isolation", { tenants: [{ ...acme, isolation: "none" }] }],
   ["a domain with capitals", { tenancy: { domain: "Shop.example" } }],
 ])("%s has the wrong form", (_, change) => {
