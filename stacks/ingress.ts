@@ -33,7 +33,7 @@ export function buildIngress(
   const options = pulumi.mergeOptions(given, { dependsOn: policies });
   const place = { namespace, options };
   if (ingress.gateway !== undefined) {
-    for (const route of routes) createHttpRoute(ingress, route, place);
+    for (const route of routes) createHttpRoute(ingress, route, routes, place);
     return;
   }
   // Many controllers write no address into an Ingress, and Pulumi would wait for one.
@@ -104,7 +104,12 @@ export function backendAnnotations(service: string, sections: Sections): Annotat
 const accepted = ['@.type=="Accepted"', '@.status=="True"', "@.observedGeneration==$.metadata.generation"].join("&&");
 const untilAccepted = { "pulumi.com/waitFor": `jsonpath={.status.parents[*].conditions[?(${accepted})].status}=True` };
 
-function createHttpRoute(ingress: Section, route: GatewayRoute, { namespace, options }: Place): void {
+function createHttpRoute(
+  ingress: Section,
+  route: GatewayRoute,
+  routes: GatewayRoute[],
+  { namespace, options }: Place,
+): void {
   // Timeouts are optional in the Gateway API, and GKE rejects a route that has them.
   const hasTimeouts = controllerOf(ingress) !== "gke";
   const streams: Annotations =
@@ -119,7 +124,7 @@ function createHttpRoute(ingress: Section, route: GatewayRoute, { namespace, opt
     apiVersion: "gateway.networking.k8s.io/v1",
     kind: "HTTPRoute",
     metadata: { name: route.name, namespace, annotations: { ...awaited, ...streams, ...ingress.annotations } },
-    spec: { parentRefs, hostnames: routeHosts(route, ingress.hosts), rules },
+    spec: { parentRefs, hostnames: routeHosts(route, ingress.hosts, routes), rules },
   };
   new kubernetes.apiextensions.CustomResource(`ingress-route-${route.name}`, args, options);
 }
@@ -130,10 +135,10 @@ const pathTypeOf = (path: string, ingress: Section): string =>
 
 function ingressSpec(ingress: Section, routes: GatewayRoute[]): kubernetes.types.input.networking.v1.IngressSpec {
   const { className, hosts } = ingress;
-  const used = [...new Set(routes.flatMap((route) => routeHosts(route, hosts)))];
+  const used = [...new Set(routes.flatMap((route) => routeHosts(route, hosts, routes)))];
   const pathsOf = (host: string): kubernetes.types.input.networking.v1.HTTPIngressPath[] =>
     routes
-      .filter((route) => routeHosts(route, hosts).includes(host))
+      .filter((route) => routeHosts(route, hosts, routes).includes(host))
       .flatMap(({ path, backends }) =>
         backends.map(({ service, port }) => ({
           path,

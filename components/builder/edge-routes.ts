@@ -3,7 +3,7 @@ import { ReadPreference } from "../database/capabilities";
 import { behaviourDefaults, cacheKeyHeaderProblems, streamRoute } from "../edge/edge-settings";
 import type { EdgeRoute } from "../edge/worker/bindings";
 import { coversPath } from "../edge/worker/requests";
-import { type GatewayRoute, isStream } from "../gateway/routes";
+import { corsFilter, type GatewayRoute, isStream, namedHosts, type RoutePlace, routeHosts } from "../gateway/routes";
 import type { ArgumentProblem } from "../shared/arguments";
 
 /** A service with its routes, and with how it uses its stores. */
@@ -22,6 +22,28 @@ interface RouteSettings {
 interface CachePaths {
   uncachedPaths: readonly string[];
   cacheKeyHeaders: Readonly<Record<string, string[]>>;
+}
+
+/** Leaves each service or team only its routes at one host. */
+export type HostFilter = <Owner extends { routes: readonly RoutePlace[] }>(owners: readonly Owner[]) => Owner[];
+
+/**
+ * The routes for all hosts, which tenants' hosts get too, and a whole table for each host that a route names.
+ *
+ * @param tableOf makes the routes of one host
+ */
+export function routesByHost(
+  owners: readonly { routes: readonly RoutePlace[] }[],
+  tableOf: (atHost: HostFilter) => readonly EdgeRoute[],
+): EdgeRoute[] {
+  const all = owners.flatMap(({ routes }) => routes);
+  const tableWith = (isKept: (route: RoutePlace) => boolean): readonly EdgeRoute[] =>
+    tableOf((some) => some.map((owner) => ({ ...owner, routes: owner.routes.filter(isKept) })));
+  const ofHosts = namedHosts(all).flatMap((host) => {
+    const table = tableWith((route) => routeHosts(route, [host], all).includes(host));
+    return table.map((route) => ({ ...route, host }));
+  });
+  return [...tableWith(({ hosts }) => hosts === undefined), ...ofHosts];
 }
 
 /**
@@ -45,6 +67,7 @@ export function edgeRoutes(services: readonly RoutedService[], edge: RouteSettin
       readsNearest: database === undefined || database.reads === ReadPreference.Nearest,
       queuesWrites: queuedPaths.includes(path),
       ...moreThan(edge, route),
+      cors: cors && [corsFilter(cors)],
     })),
   );
   const merged = new Map<string, EdgeRoute>();
@@ -54,7 +77,9 @@ export function edgeRoutes(services: readonly RoutedService[], edge: RouteSettin
     const cached = route.cached && other.cached;
     const more = larger(route, other);
     const readsNearest = route.readsNearest && other.readsNearest;
-    merged.set(path, { ...route, ...more, cached, readsNearest, edgeSeconds: other.edgeSeconds && route.edgeSeconds });
+    const edgeSeconds = other.edgeSeconds && route.edgeSeconds;
+    const cors = route.cors && [...(merged.get(path)?.cors ?? []), ...route.cors];
+    merged.set(path, { ...route, ...more, cached, readsNearest, edgeSeconds, cors });
   }
   return merged;
 }

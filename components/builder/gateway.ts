@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { CertificateIssuer } from "../certificates/certificate-issuer";
+import { isWithin } from "../gateway/authentication";
 import { CounterStore } from "../gateway/counter-store";
 import { Gateway } from "../gateway/gateway";
 import type { GatewayArgs, GatewayGuest, LoadBalancer } from "../gateway/gateway-args";
@@ -8,7 +9,7 @@ import { isOpen } from "../gateway/internet";
 import { defaultGatewayName, gatewayWorkload } from "../gateway/proxy";
 import { RateLimiter } from "../gateway/rate-limiter";
 import { isLabel } from "../gateway/route-problems";
-import { allBackends, type GatewayRoute } from "../gateway/routes";
+import { allBackends, type GatewayRoute, routeHosts } from "../gateway/routes";
 import { MeshNamespace } from "../mesh/mesh-namespace";
 import { textDigest } from "../service/configuration-digest";
 import type { ArgumentProblem } from "../shared/arguments";
@@ -45,7 +46,6 @@ export function buildGateway(
 ): RegionGateway {
   const { model, placement, operators, namespaces } = site;
   const { settings } = gateway;
-  const { edgeHost } = settings;
   const place = placement.of("gateway");
   const { prefix = "" } = place;
   const beforePods = inCluster(placement, place, [...operators.istio, ...operators.priorities]);
@@ -57,14 +57,13 @@ export function buildGateway(
   const rateLimiter = createRateLimiter(rateLimits, prefix, limiter, cache);
   const args = {
     ...settings,
-    hosts:
-      edgeHost === undefined
-        ? settings.hosts
-        : derived([settings.hosts, edgeHost], ([hosts, further]) => [...hosts, further]),
+    hosts: withEdgeHost(settings),
     namespace: namespace.namespaceName,
     issuer: issuer?.reference,
     routes: model.routes,
     drainSeconds: gatewayDrainSeconds(model),
+    asksForTokens: model.defaults.asksForTokens,
+    passesHealthPath: model.defaults.passesHealthPath,
     guests: guestsOf(model),
     routesNamespace: namespaces.shared.namespaceName,
   };
@@ -82,6 +81,10 @@ export function buildGateway(
   return { namespace, issuer, rateLimiter, gateway: component };
 }
 
+/** The hosts of a route that names none. Visitors of tenants' hosts come by the edge's host. */
+export const withEdgeHost = ({ hosts, edgeHost }: Pick<GatewayArgs, "hosts" | "edgeHost">): GatewayArgs["hosts"] =>
+  edgeHost === undefined ? hosts : derived([hosts, edgeHost], ([own, further]) => [...own, further]);
+
 /** Teams with routes of their own. */
 const guestsOf = ({ teams = [], namespace }: RegionModel): GatewayGuest[] =>
   teams.flatMap(({ name, routes }) =>
@@ -95,12 +98,19 @@ export function buildGuestRoutes(
 ): void {
   const { routes, joined } = model;
   const ofRegion = joined?.platform.gateway;
-  if (ofRegion === undefined || routes.length === 0) return;
+  if (joined === undefined || ofRegion === undefined || routes.length === 0) return;
   const place = placement.of("routes");
-  const gateway = { ...ofRegion, hosts: model.routeHosts ?? ofRegion.hosts };
+  const gateway = { namespace: ofRegion.namespace, hosts: model.routeHosts ?? withEdgeHost(ofRegion) };
+  const ofAllHosts = joined.platform.teams[joined.team]?.routes.filter(({ hosts }) => hosts === undefined) ?? [];
+  // A grant that lists its hosts doesn't include the edge's.
+  const granted = routes.map((route) =>
+    model.routeHosts !== undefined || ofAllHosts.some(({ path }) => isWithin(route.path, path))
+      ? route
+      : { ...route, hosts: routeHosts(route, ofRegion.hosts, routes) },
+  );
   const backends = routes.flatMap(allBackends).flatMap(({ service }) => services.get(service) ?? []);
   const options = inCluster(placement, place, [shared, ...backends]);
-  new GuestRoutes(place.name, { namespace: shared.namespaceName, gateway, routes }, options);
+  new GuestRoutes(place.name, { namespace: shared.namespaceName, gateway, routes: granted }, options);
 }
 
 function createIssuer(

@@ -1,6 +1,7 @@
 /** Writes the output `platform`, which says what a region gives its teams. */
 
 import * as pulumi from "@pulumi/pulumi";
+import { picked } from "../shared/inputs";
 import type { RegionModel } from "./model";
 import { telemetrySettings } from "./observability";
 import type { RegionStores } from "./stores";
@@ -31,7 +32,7 @@ export function platformOutput(
     ...telemetrySettings(model),
     hasImageRegistry: namespaceSettings.imageRegistry !== undefined,
     ...(model.hasDedicatedNodes === true ? { hasDedicatedNodes: true } : {}),
-    ...(gateway && { gateway: { namespace: gateway.settings.namespace, hosts: gateway.settings.hosts } }),
+    ...(gateway && { gateway: picked(gateway.settings, "namespace", "hosts", "edgeHost") }),
     teams: Object.fromEntries(grants),
   });
 }

@@ -4,6 +4,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { TeamSpace } from "../foundation/team-space";
 import { isWithin } from "../gateway/authentication";
+import { withEdgeHost } from "./gateway";
 import type { RegionModel } from "./model";
 import type { ServicesNamespace } from "./namespaces";
 import { inCluster, type Placement } from "./placement";
@@ -55,7 +56,7 @@ export function teamNamespaces(
         // Also without volumes: a team can add one at any time, without an update of the region.
         retainOnDelete: model.protectData,
         hasDedicatedNodes: model.hasDedicatedNodes ?? false,
-        routes: routes.map(({ path, hosts = gateway?.settings.hosts ?? [] }) => ({
+        routes: routes.map(({ path, hosts = gateway === undefined ? [] : withEdgeHost(gateway.settings) }) => ({
           path,
           hosts,
           except: taken.map((other) => other.path).filter((other) => other !== path && isWithin(other, path)),

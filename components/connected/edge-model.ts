@@ -4,7 +4,14 @@ import * as pulumi from "@pulumi/pulumi";
 import { tokensOf } from "../builder/edge";
 import { hostProblems } from "../builder/edge-hosts";
 import { routedByRegion } from "../builder/edge-regions";
-import { cachePathProblems, edgeBodyBytes, edgeRoutes, queueProblems, withCachePaths } from "../builder/edge-routes";
+import {
+  cachePathProblems,
+  edgeBodyBytes,
+  edgeRoutes,
+  queueProblems,
+  routesByHost,
+  withCachePaths,
+} from "../builder/edge-routes";
 import type { EdgeModel } from "../builder/model";
 import { defaultTiers } from "../cache/tiers";
 import { TenantIsolation } from "../database/tenancy";
@@ -39,6 +46,7 @@ const ofWorker = [
   "openSeconds",
   "readYourWritesSeconds",
   "readOnlyPaths",
+  "bypassCookies",
   "apiSeconds",
   "bodyBytes",
   "extraMethods",
@@ -128,9 +136,12 @@ function behaviourOf(args: EdgeSettingsArgs, served: Served): EdgeBehaviour {
   const isSpread = regions.length > 1;
   const writerRegion = isSpread ? (args.writerRegion ?? served.writerRegion) : undefined;
   const own = picked(args, ...ofWorker);
-  const ofServices = edgeRoutes(services, { ...behaviourDefaults, ...own, queuedPaths }).values();
-  const routes = withCachePaths([...ofServices, ...modules.map(moduleRoute)], { uncachedPaths, cacheKeyHeaders });
-  const data = { services, sharedKeyspaces, hasSoleWriter: writerRegion !== undefined };
+  const routes = routesByHost(services, (atHost) => {
+    const data = { services: atHost(services), sharedKeyspaces, hasSoleWriter: writerRegion !== undefined };
+    const ofServices = edgeRoutes(data.services, { ...behaviourDefaults, ...own, queuedPaths }).values();
+    const table = withCachePaths([...ofServices, ...modules.map(moduleRoute)], { uncachedPaths, cacheKeyHeaders });
+    return isSpread ? routedByRegion(table, pinnedPaths, data) : table;
+  });
   return {
     apiSeconds: Math.min(behaviourDefaults.apiSeconds, tiers?.edgeSeconds ?? defaultTiers.edgeSeconds),
     ...own,
@@ -138,7 +149,7 @@ function behaviourOf(args: EdgeSettingsArgs, served: Served): EdgeBehaviour {
     hosts,
     regions,
     writerRegion,
-    routes: isSpread ? routedByRegion(routes, pinnedPaths, data) : routes,
+    routes,
     tiers,
     rawPaths,
   };

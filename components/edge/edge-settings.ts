@@ -5,7 +5,7 @@ import { nearestCloudflareRegion } from "./cloudflare-region";
 import { moduleProblems, moduleRoute, moduleSettings, type ModuleSources } from "./edge-modules";
 import { type EdgeRegionSettings, originHost, regionProblems, writerProblems } from "./region";
 import type { EdgeRoute, EdgeSettings, FileSettings, TokenSettings } from "./worker/bindings";
-import { isForwarded } from "./worker/requests";
+import { isForwarded, routeKey } from "./worker/requests";
 
 /** Settings of the Worker. */
 export interface EdgeBehaviour extends ModuleSources {
@@ -32,6 +32,12 @@ export interface EdgeBehaviour extends ModuleSources {
   readOnlyPaths?: readonly string[];
   /** The longest matching path counts. @default none: all requests go to the regions, and no answer is cached */
   routes?: readonly EdgeRoute[];
+  /**
+   * Names of cookies, e.g. sessionid. A request with one of them skips the cache, and its service gets all headers. A star at the end stands for
+   * the rest of a name.
+   * @default none
+   */
+  bypassCookies?: readonly string[];
   /** Host at which services evaluate flags with OFREP. @default none */
   flagsHost?: string;
   /**
@@ -39,7 +45,7 @@ export interface EdgeBehaviour extends ModuleSources {
    * @default none
    */
   flagTokens?: readonly string[];
-  /** The Worker answers paths that start with this, with a slash at both ends, from the bucket of static assets. @default /assets/ */
+  /** Path of the bucket of static assets, with a slash at both ends. Services get the requests for files that the bucket lacks. @default /assets/ */
   assetsPath?: string;
   /** Serves a folder that the stack file's `edge.files` has uploaded to that bucket. @default none */
   files?: FileSettings;
@@ -144,7 +150,7 @@ export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "vers
   const { edge } = cacheTiers(CacheProfile.Shared, behaviour.tiers);
   const { modules = [], extraMethods, rawPaths, maxHeaderKibibytes = 0, writerRegion } = behaviour;
   const headerBytes = 1024 * Math.max(leastHeaderKibibytes, maxHeaderKibibytes);
-  const ofModules = modules.filter(({ path }) => !routes.some((route) => route.path === path)).map(moduleRoute);
+  const ofModules = modules.filter(({ path }) => !routes.some((route) => routeKey(route) === path)).map(moduleRoute);
   return {
     hosts,
     modules: modules.length === 0 ? undefined : moduleSettings(behaviour),
@@ -158,6 +164,7 @@ export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "vers
     drained: writerRegion === undefined ? drained : [],
     soleWriter: writerRegion === undefined ? undefined : { readYourWritesSeconds },
     readOnlyPaths: behaviour.readOnlyPaths,
+    bypassCookies: behaviour.bypassCookies,
     assetsPath,
     files: behaviour.files,
     purgeOnDeploy: behaviour.purgeOnDeploy,
@@ -196,6 +203,7 @@ export function edgeProblems(behaviour: EdgeBehaviour): ArgumentProblem[] {
     ...drainedProblems(behaviour),
     ...writerProblems(regions, behaviour.writerRegion),
     ...readOnlyProblems(behaviour),
+    ...cookieProblems(behaviour),
     ...(hosts.length > 0 ? [] : [{ path: "hosts", reason: "must have at least one entry" }]),
     ...hosts.flatMap((host, index) => [
       ...(inZone(host) ? [] : [{ path: `hosts[${index}]`, reason: `${host} must be in the zone ${zone.name}` }]),
@@ -236,15 +244,28 @@ export function edgeProblems(behaviour: EdgeBehaviour): ArgumentProblem[] {
 
 export const keepDaysBounds = [1, 365] as const;
 
-function filesProblems({ files, routes = [] }: EdgeBehaviour): ArgumentProblem[] {
+function filesProblems({ files, hosts, routes = [] }: EdgeBehaviour): ArgumentProblem[] {
   if (files === undefined) return [];
   const path = "files.path";
-  const isTaken = routes.some((route) => [route.path, `${route.path}/`].includes(files.path));
+  const isTaken =
+    files.hosts === undefined && routes.some((route) => [route.path, `${route.path}/`].includes(files.path));
   return [
     ...(/^\/([\w.~-]+\/)*$/.test(files.path)
       ? []
       : [{ path, reason: `"${files.path}" must be a path with a slash at both ends` }]),
-    ...(isTaken ? [{ path, reason: `"${files.path}" is a route's path too: choose another one, e.g. /static/` }] : []),
+    ...(isTaken
+      ? [
+          {
+            path,
+            reason: `"${files.path}" is a route's path too: choose another one, e.g. /static/, or set files.hosts`,
+          },
+        ]
+      : []),
+    ...(files.hosts ?? []).flatMap((host, index) =>
+      hosts.includes(host)
+        ? []
+        : [{ path: `files.hosts[${index}]`, reason: `"${host}" must be one of ${hosts.join(", ")}` }],
+    ),
     ...wholeNumberProblems("files.keepDays", files.keepDays, ...keepDaysBounds),
   ];
 }
@@ -269,6 +290,13 @@ function readOnlyProblems({ readOnlyPaths = [] }: EdgeBehaviour): ArgumentProble
   );
 }
 
+function cookieProblems({ bypassCookies = [] }: EdgeBehaviour): ArgumentProblem[] {
+  return bypassCookies.flatMap((name, index) => {
+    const reason = `"${name}" must be a cookie's name such as sessionid, or its start with a star such as wordpress_*`;
+    return name !== "" && /^[^\s=;,*]*\*?$/.test(name) ? [] : [{ path: `bypassCookies[${index}]`, reason }];
+  });
+}
+
 /** @param path of the list */
 export function cacheKeyHeaderProblems(path: string, names: readonly string[]): ArgumentProblem[] {
   return names.flatMap((name, index) => {
@@ -281,8 +309,8 @@ export function cacheKeyHeaderProblems(path: string, names: readonly string[]): 
 }
 
 function routeProblems(routes: readonly EdgeRoute[]): ArgumentProblem[] {
-  return routes.flatMap(({ path, waitMilliseconds, bodyBytes, edgeSeconds, cacheKeyHeaders = [] }, index) => {
-    const first = routes.findIndex((route) => route.path === path);
+  return routes.flatMap(({ host, path, waitMilliseconds, bodyBytes, edgeSeconds, cacheKeyHeaders = [] }, index) => {
+    const first = routes.findIndex((route) => route.path === path && route.host === host);
     return [
       ...wholeNumberProblems(`routes[${index}].waitMilliseconds`, waitMilliseconds, 50, streamRoute.waitMilliseconds),
       ...wholeNumberProblems(`routes[${index}].bodyBytes`, bodyBytes, 0, streamRoute.bodyBytes),

@@ -77,7 +77,7 @@ export function operationsOf<Route extends RouteAccess>(
   isChosen: (route: Route) => boolean,
 ): AuthorizationOperation[] {
   const placesOf = (some: RouteAccess[]): Place[] =>
-    some.flatMap((route) => routeHosts(route, hosts).map((host) => ({ host, path: route.path })));
+    some.flatMap((route) => routeHosts(route, hosts, routes).map((host) => ({ host, path: route.path })));
   const chosen = unique(placesOf(routes.filter(isChosen)));
   const others = placesOf(routes.filter((route) => !isChosen(route)));
   const named = new Set(placesOf(routes).map(({ host }) => host));

@@ -1,5 +1,7 @@
+import type * as pulumi from "@pulumi/pulumi";
 import { beforeRouter } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
+import { firstFilter } from "./first-filter";
 import { consistencyHeader, edgeTenantHeader, edgeTierHeader, tenantHeader, tierHeader } from "./headers";
 
 /** Saves the edge's headers while all headers with the platform's names are removed, which anybody may have sent. */
@@ -56,6 +58,17 @@ export function edgeTenantPatch(): EnvoyPatch {
  * @param hosts that are allowed. Default: any, for an edge with a client certificate
  */
 export function visitorsHostPatch(edgeHost: string, hosts?: readonly string[]): EnvoyPatch {
+  const typed_config = { ...hostScript(edgeHost, hosts), clear_route_cache: false };
+  return beforeRouter("GATEWAY", { name: "envoy.filters.http.lua.visitors_host", typed_config });
+}
+
+/** Restores these hosts before route and access are decided. Other hosts, such as those of tenants, get the routes of the edge's host. */
+export function hostRoutingPatches(edgeHost: string | undefined, hosts: readonly string[]): EnvoyPatch[] {
+  if (edgeHost === undefined || hosts.length === 0) return [];
+  return [firstFilter({ name: "envoy.filters.http.lua.routed_host", typed_config: hostScript(edgeHost, hosts) })];
+}
+
+function hostScript(edgeHost: string, hosts: readonly string[] | undefined): pulumi.Inputs {
   const known = hosts?.map((host) => `["${host}"] = true`).join(", ");
   const script = `${known === undefined ? "" : `local known = { ${known} }\n`}function envoy_on_request(request)
   local headers = request:headers()
@@ -64,12 +77,8 @@ export function visitorsHostPatch(edgeHost: string, hosts?: readonly string[]): 
     headers:replace(":authority", host)
   end
 end`;
-  return beforeRouter("GATEWAY", {
-    name: "envoy.filters.http.lua.visitors_host",
-    typed_config: {
-      "@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua",
-      default_source_code: { inline_string: script },
-      clear_route_cache: false,
-    },
-  });
+  return {
+    "@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua",
+    default_source_code: { inline_string: script },
+  };
 }

@@ -7,7 +7,8 @@ import { beforeRouter, connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
 import { sourceText } from "../shared/script-files";
 import type { TokenAuthentication } from "./authentication";
-import { addHeaders, connectionManager, hasStatus, refusalHeaders } from "./requests";
+import { firstFilter } from "./first-filter";
+import { addHeaders, hasStatus, refusalHeaders } from "./requests";
 
 /** The Lua script sets it. No caller can send it, because it has the platform's prefix. */
 const hiddenHeader = "x-omega-credentials";
@@ -51,11 +52,7 @@ export function foreignCredentialPatches(authentication: TokenAuthentication | u
     },
   };
   return [
-    {
-      applyTo: "HTTP_FILTER",
-      match: { context: "GATEWAY", listener: { filterChain: { filter: { name: connectionManager } } } },
-      patch: { operation: "INSERT_FIRST", value: hiding },
-    },
+    firstFilter(hiding),
     beforeRouter("GATEWAY", restoring),
     connectionManagerPatch("GATEWAY", { local_reply_config: { mappers: [asInvalidToken] } }),
   ];

@@ -43,6 +43,10 @@ export interface GatewayArgs {
   previews?: GatewayPreviews;
   /** Which tokens are valid. Required unless all routes are public. */
   authentication?: DeepInput<TokenAuthentication>;
+  /** true: a request without a token gets 401 with WWW-Authenticate on a route that needs one. @default false: it gets 403 */
+  asksForTokens?: boolean;
+  /** true: a public route that covers /healthz gets visitors' requests for it. @default false: the gateway answers them */
+  passesHealthPath?: boolean;
   /**
    * Paths below which %2F and semicolons reach the service as they are, e.g. /projects for /projects/a%2Fb. No route may begin below one.
    * @default none

@@ -40,7 +40,7 @@ export class GuestRoutes extends pulumi.ComponentResource {
     const { namespace, routes } = args;
     const gateway = { gatewayName: defaultGatewayName, ...args.gateway };
     const routeOf = (route: GatewayRoute) =>
-      new KubernetesHttpRoute(`${name}-${route.name}`, httpRoute(route, namespace, gateway), {
+      new KubernetesHttpRoute(`${name}-${route.name}`, httpRoute(route, routes, namespace, gateway), {
         parent: this,
         ...disposable,
       });

@@ -15,9 +15,13 @@ export interface GatewayReference {
   hosts: DeepInput<string[]>;
 }
 
-/** @param services namespace of the route's services */
+/**
+ * @param routes all of its stack
+ * @param services namespace of the route's services
+ */
 export function httpRoute(
   route: GatewayRoute,
+  routes: readonly GatewayRoute[],
   services: pulumi.Input<string>,
   { gatewayName, namespace, hosts }: GatewayReference,
   sectionName = listenerName,
@@ -30,7 +34,7 @@ export function httpRoute(
     },
     spec: {
       parentRefs: [{ name: gatewayName, namespace, sectionName }],
-      hostnames: derived(hosts, (all) => routeHosts(route, all)),
+      hostnames: derived(hosts, (all) => routeHosts(route, all, routes)),
       rules: httpRouteRules(route),
     },
   };

@@ -10,8 +10,8 @@ import {
 } from "../mesh/istio";
 import { derived, picked, unwrapped } from "../shared/inputs";
 import { disposable } from "../shared/protection";
-import { jwtRule, protectedRules, publicRules } from "./authentication";
-import { edgeTenantPatch, visitorsHostPatch } from "./edge-patches";
+import { isWithin, jwtRule, protectedRules, publicRules } from "./authentication";
+import { edgeTenantPatch, hostRoutingPatches, visitorsHostPatch } from "./edge-patches";
 import { foreignCredentialPatches } from "./foreign-credentials";
 import { KubernetesGateway, KubernetesHttpRoute, type ObjectReference, type RedirectRule } from "./gateway-api";
 import type { GatewayArgs } from "./gateway-args";
@@ -20,8 +20,9 @@ import { isOpen, plainListenerName, plainRule } from "./internet";
 import { limitPatches, serviceHeadersPatch } from "./limits";
 import { previewHosts, previewLabel, previewListenerName } from "./previews";
 import { defaultGatewayName, gatewayPodLabels, proxiesBefore } from "./proxy";
-import { hedgePatches, refusalPatch, requestPatches } from "./requests";
-import { retryPatch, type RouteAccess } from "./routes";
+import { corsPatches, missingTokenPatch } from "./refusals";
+import { healthPatch, healthPath, hedgePatches, refusalPatch, requestPatches } from "./requests";
+import { namedHosts, retryPatch, type RouteAccess } from "./routes";
 import { serviceStreamPatches, streamPatches } from "./streams";
 
 /** A gateway's arguments with their defaults, and what its objects have in common. */
@@ -67,10 +68,15 @@ export function createClientAuthority(gateway: GatewayObjects): ObjectReference 
   return { group: "", kind: "ConfigMap", name: configMap.metadata.name };
 }
 
+const withGuestRoutes = ({ routes, guests }: GatewayObjects): RouteAccess[] => [
+  ...routes,
+  ...guests.flatMap((guest) => guest.routes),
+];
+
 /** Rules of access. The namespace denies all requests that match none of them. */
 export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
-  const { name, gatewayName, hosts, authentication, guests, previews, named, child } = gateway;
-  const routes: RouteAccess[] = [...gateway.routes, ...guests.flatMap((guest) => guest.routes)];
+  const { name, gatewayName, hosts, authentication, previews, named, child } = gateway;
+  const routes = withGuestRoutes(gateway);
   const targetRefs = [{ group: "gateway.networking.k8s.io", kind: "Gateway", name: gatewayName }];
   // Only the routes decide whether there are rules.
   const allow = (
@@ -121,10 +127,22 @@ export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
  */
 const withoutPriorityWarning = { "galley.istio.io/analyze-suppress": "IST0151" };
 
+/** The edge's health checks always get the gateway's own answer. */
+function healthPatches(gateway: GatewayObjects): EnvoyPatch[] {
+  const isRouted = withGuestRoutes(gateway).some(
+    ({ path, isPublic }) => isPublic === true && isWithin(healthPath, path),
+  );
+  const passes = gateway.passesHealthPath === true && isRouted;
+  return passes && gateway.edgeHost === undefined ? [] : [healthPatch(passes)];
+}
+
 /** What the gateway's own proxies check and change in each request. */
 export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[] {
   const { name, gatewayName, routes, named, child } = gateway;
   const trustsEdge = gateway.clientAuthority !== undefined;
+  const asksForTokens = gateway.asksForTokens === true && gateway.authentication !== undefined;
+  // The stack of a guest may name any host.
+  const routedHosts = gateway.guests.length > 0 ? gateway.hosts : namedHosts(routes);
   const filter = (suffix: string, priority: number, configPatches: pulumi.Input<EnvoyPatch[]>) => {
     const spec = { workloadSelector: { labels: gatewayPodLabels(gatewayName) }, configPatches, priority };
     const metadata = priority === 0 ? { ...named(suffix), annotations: withoutPriorityWarning } : named(suffix);
@@ -134,12 +152,19 @@ export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[]
     filter(
       "requests",
       0,
-      derived({ ...picked(gateway, "authentication", "rawPaths"), proxies: proxiesBefore(gateway) }, (known) => [
-        ...foreignCredentialPatches(known.authentication),
-        ...requestPatches(trustsEdge, known.proxies > 0, known.rawPaths),
-        retryPatch(),
-        ...hedgePatches(routes),
-      ]),
+      derived(
+        { ...picked(gateway, "authentication", "rawPaths", "edgeHost"), routedHosts, proxies: proxiesBefore(gateway) },
+        (known) => [
+          ...foreignCredentialPatches(known.authentication),
+          ...requestPatches(trustsEdge, known.proxies > 0, known.rawPaths),
+          ...healthPatches(gateway),
+          retryPatch(),
+          ...hedgePatches(routes),
+          ...(asksForTokens ? [missingTokenPatch()] : []),
+          ...corsPatches(withGuestRoutes(gateway)),
+          ...hostRoutingPatches(known.edgeHost, known.routedHosts),
+        ],
+      ),
     ),
     // This comes last, right before the router, so that a request that another filter refuses isn't read to its end.
     filter(
@@ -290,7 +315,7 @@ export function createRoutes(
   }
   return Object.fromEntries(
     routes.map((route) => {
-      const args = httpRoute(route, routesNamespace, { gatewayName, namespace, hosts });
+      const args = httpRoute(route, routes, routesNamespace, { gatewayName, namespace, hosts });
       return [route.name, new KubernetesHttpRoute(`${name}-route-${route.name}`, args, { ...options, ...disposable })];
     }),
   );

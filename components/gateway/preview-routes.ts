@@ -49,7 +49,7 @@ export class PreviewRoutes extends pulumi.ComponentResource {
       guards.push(new AuthorizationPolicy(`${name}-tokens`, policy, { ...child, ...disposable }));
     }
     for (const route of routes) {
-      const args = httpRoute(route, namespace, gateway, previewListenerName);
+      const args = httpRoute(route, routes, namespace, gateway, previewListenerName);
       new KubernetesHttpRoute(`${name}-route-${route.name}`, args, { ...child, ...disposable, dependsOn: guards });
     }
     this.registerOutputs({});

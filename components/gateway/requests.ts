@@ -1,6 +1,7 @@
 import { connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
 import { keepsEdgeTenant } from "./edge-patches";
+import { firstFilter } from "./first-filter";
 import { proxyHeaders } from "./headers";
 import { encodedSlash, neverInPaths, parameters, pathRefusal, rawPrefix, traversal } from "./paths";
 import { type GatewayRoute, routePatches } from "./routes";
@@ -115,8 +116,6 @@ export function addHeaders(headers: Readonly<Record<string, string>>, append_act
   return Object.entries(headers).map(([key, value]) => ({ header: { key, value }, append_action }));
 }
 
-export const connectionManager = "envoy.filters.network.http_connection_manager";
-
 /** Headers that show attackers which software answers. */
 const revealingHeaders = ["server", "x-powered-by", "x-aspnet-version"];
 
@@ -138,59 +137,44 @@ export function requestPatches(
   const isOfPlatform = { remove_on_match: { key_matcher: { prefix: platformPrefix, ignore_case: true } } };
   return [
     ...pathPatches(rawPaths),
-    {
-      applyTo: "HTTP_FILTER",
-      match: { context: "GATEWAY", listener: { filterChain: { filter: { name: connectionManager } } } },
-      patch: {
-        operation: "INSERT_FIRST",
-        value: {
-          name: scriptFilter,
-          typed_config: {
-            "@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua",
-            default_source_code: { inline_string: requestScript },
-          },
+    firstFilter({
+      name: scriptFilter,
+      typed_config: {
+        "@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua",
+        default_source_code: { inline_string: requestScript },
+      },
+    }),
+    firstFilter({
+      name: "envoy.filters.http.header_mutation",
+      typed_config: {
+        "@type": "type.googleapis.com/envoy.extensions.filters.http.header_mutation.v3.HeaderMutation",
+        mutations: {
+          request_mutations: [
+            ...(trustsEdge ? keepsEdgeTenant : []),
+            isOfPlatform,
+            ...(isBehindProxy ? [] : saidByProxies),
+          ],
+          request_trailers_mutations: [isOfPlatform],
+          response_mutations: [
+            ...revealingHeaders.map((remove) => ({ remove })),
+            ...addHeaders(securityHeaders, "ADD_IF_ABSENT").map((append) => ({ append })),
+          ],
         },
       },
-    },
-    {
-      applyTo: "HTTP_FILTER",
-      match: { context: "GATEWAY", listener: { filterChain: { filter: { name: connectionManager } } } },
-      patch: {
-        operation: "INSERT_FIRST",
-        value: {
-          name: "envoy.filters.http.header_mutation",
-          typed_config: {
-            "@type": "type.googleapis.com/envoy.extensions.filters.http.header_mutation.v3.HeaderMutation",
-            mutations: {
-              request_mutations: [
-                ...(trustsEdge ? keepsEdgeTenant : []),
-                isOfPlatform,
-                ...(isBehindProxy ? [] : saidByProxies),
-              ],
-              request_trailers_mutations: [isOfPlatform],
-              response_mutations: [
-                ...revealingHeaders.map((remove) => ({ remove })),
-                ...addHeaders(securityHeaders, "ADD_IF_ABSENT").map((append) => ({ append })),
-              ],
-            },
-          },
-        },
-      },
-    },
-    {
-      applyTo: "HTTP_FILTER",
-      match: { context: "GATEWAY", listener: { filterChain: { filter: { name: connectionManager } } } },
-      patch: {
-        operation: "INSERT_FIRST",
-        value: {
-          name: "envoy.filters.http.health_check",
-          typed_config: {
-            "@type": "type.googleapis.com/envoy.extensions.filters.http.health_check.v3.HealthCheck",
-            pass_through_mode: false,
-            headers: [{ name: ":path", string_match: { exact: healthPath } }],
-          },
-        },
-      },
-    },
+    }),
   ];
+}
+
+/** @param skipsVisitors whether only the edge's health checks get the answer. Unlike its Worker, they name no visitor's host */
+export function healthPatch(skipsVisitors: boolean): EnvoyPatch {
+  const isHealthPath = { name: ":path", string_match: { exact: healthPath } };
+  const isNoVisitor = { name: "x-forwarded-host", present_match: false };
+  return firstFilter({
+    name: "envoy.filters.http.health_check",
+    typed_config: {
+      "@type": "type.googleapis.com/envoy.extensions.filters.http.health_check.v3.HealthCheck",
+      pass_through_mode: false,
+      headers: skipsVisitors ? [isHealthPath, isNoVisitor] : [isHealthPath],
+    },
+  });
 }

@@ -49,7 +49,7 @@ export class Problems {
   }
 }
 
-type Numbered = [index: number, route: GatewayRoute];
+type Numbered = [index: number, route: GatewayRoute, hosts: string[]];
 
 /** All problems of a gateway's routes. */
 export function routeProblems(routes: GatewayRoute[], hosts: string[]): ArgumentProblem[] {
@@ -62,9 +62,12 @@ export function routeProblems(routes: GatewayRoute[], hosts: string[]): Argument
     const first = firstOf.get(route.name);
     if (first === undefined) firstOf.set(route.name, index);
     else problems.add(`${path}.name`, `"${route.name}" is the name of routes[${first}]`);
-    const earlier = byPath.get(route.path) ?? [];
-    checkAgainstEarlier(problems, [index, route], earlier, hosts);
-    append(byPath, route.path, [index, route]);
+    const own = routeHosts(route, hosts, routes);
+    if (route.hosts === undefined && own.length === 0 && hosts.length > 0) {
+      problems.add(`${path}.path`, `"${route.path}" has another route at each host: remove one of the routes`);
+    }
+    checkAgainstEarlier(problems, [index, route, own], byPath.get(route.path) ?? []);
+    append(byPath, route.path, [index, route, own]);
   });
   return problems.found;
 }
@@ -88,7 +91,7 @@ function checkRoute(problems: Problems, route: GatewayRoute, path: string, hosts
     if (isHost(host) && hosts.some((pattern) => isHostOf(host, pattern))) return;
     problems.add(`${path}.hosts[${position}]`, `"${host}" must be one of the gateway's hosts`);
   });
-  const answered = routeHosts(route, hosts).length;
+  const answered = (route.hosts ?? hosts).length;
   if (answered > 16 || route.hosts?.length === 0) {
     problems.add(`${path}.hosts`, `are ${answered}, must be from 1 to 16`);
   }
@@ -144,8 +147,16 @@ function checkBackends(problems: Problems, backends: readonly RouteBackend[], pa
 function checkCors(problems: Problems, cors: CrossOriginAccess, path: string): void {
   if (cors.origins.length === 0) problems.add(`${path}.origins`, "must have at least one origin");
   cors.origins.forEach((each, index) => {
-    if (!origin.test(each)) {
-      problems.add(`${path}.origins[${index}]`, `"${each}" must be an origin such as "https://shop.example.com"`);
+    const at = `${path}.origins[${index}]`;
+    if (each !== "*") {
+      if (!origin.test(each)) problems.add(at, `"${each}" must be an origin such as "https://shop.example.com"`);
+    } else if (cors.allowsCredentials === true) {
+      problems.add(
+        at,
+        '"*" would let every website act as a signed-in visitor: name the origins, or remove allowsCredentials',
+      );
+    } else if (cors.origins.length > 1) {
+      problems.add(at, '"*" allows all origins: remove the others');
     }
   });
   (cors.methods ?? []).forEach((method, index) => {
@@ -164,15 +175,9 @@ function checkCors(problems: Problems, cors: CrossOriginAccess, path: string): v
  * Reports two routes with the same host, path and version. Versions of one path must all be public or all protected, and have the
  * same CORS, because only host and path decide on access, and no header.
  */
-function checkAgainstEarlier(
-  problems: Problems,
-  [index, route]: Numbered,
-  ofPath: readonly Numbered[],
-  hosts: string[],
-): void {
-  const own = new Set(routeHosts(route, hosts));
-  for (const [position, earlier] of ofPath) {
-    if (!routeHosts(earlier, hosts).some((host) => own.has(host))) continue;
+function checkAgainstEarlier(problems: Problems, [index, route, own]: Numbered, ofPath: readonly Numbered[]): void {
+  for (const [position, earlier, hosts] of ofPath) {
+    if (!hosts.some((host) => own.includes(host))) continue;
     if (earlier.version === route.version) {
       problems.add(`routes[${index}].path`, `"${route.path}" is the path of routes[${position}], for a shared host`);
     }

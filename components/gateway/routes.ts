@@ -18,7 +18,7 @@ export enum RouteKind {
 
 /** Requests that a route answers, and who may send them. */
 export interface RouteAccess {
-  /** Hosts of the gateway that have this route, at most 16. @default all hosts */
+  /** Hosts of the gateway that have this route, at most 16. @default all hosts that no other route of this path names */
   hosts?: string[];
   /** Start of the request's path, in whole segments: /products also takes /products/1. */
   path: string;
@@ -83,7 +83,7 @@ export interface TierBackends {
 }
 
 export interface CrossOriginAccess {
-  /** Websites whose scripts may call the route, e.g. https://shop.example.com. */
+  /** Websites whose scripts may call the route, e.g. https://shop.example.com. A star alone allows all, but only without cookies. */
   origins: string[];
   /** Methods that scripts may use. @default GET, HEAD, POST, PUT, PATCH, DELETE */
   methods?: string[];
@@ -116,7 +116,21 @@ export const longestRouteSeconds = routeBounds.timeoutMilliseconds[1] / 1000;
 export const corsMethods = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"];
 
 export const isStream = ({ kind }: Pick<GatewayRoute, "kind">): boolean => kind === RouteKind.Stream;
-export const routeHosts = (route: Pick<GatewayRoute, "hosts">, hosts: string[]): string[] => route.hosts ?? hosts;
+
+/** What decides which requests a route gets. */
+export type RoutePlace = Pick<GatewayRoute, "hosts" | "path" | "version">;
+
+export const namedHosts = (routes: readonly RoutePlace[]): string[] => [
+  ...new Set(routes.flatMap(({ hosts = [] }) => hosts)),
+];
+
+/** A route without hosts has those of the gateway, except where another route names the host for the same path and version. */
+export function routeHosts(route: RoutePlace, hosts: string[], routes: readonly RoutePlace[]): string[] {
+  if (route.hosts !== undefined) return route.hosts;
+  const taken = namedHosts(routes.filter(({ path, version }) => path === route.path && version === route.version));
+  return hosts.filter((host) => !taken.includes(host));
+}
+
 /** Backends for all tenants, and for single tiers. */
 export const allBackends = ({ backends, tierBackends = [] }: Pick<GatewayRoute, "backends" | "tierBackends">) => [
   ...backends,
@@ -185,7 +199,7 @@ export function gatewayDuration(milliseconds: number): string {
   return `${seconds > 0 ? `${seconds}s` : ""}${rest > 0 ? `${rest}ms` : ""}`;
 }
 
-function corsFilter(cors: CrossOriginAccess): CorsFilter {
+export function corsFilter(cors: CrossOriginAccess): CorsFilter {
   const { origins, methods = corsMethods, headers = ["authorization", "content-type", versionHeader] } = cors;
   return {
     allowOrigins: origins,

@@ -69,6 +69,18 @@ export const datedDefaults = {
     value: true,
     effect: "`drainSeconds` of a service and of the gateway is their longest timeout, if that is over 30 seconds.",
   }),
+  asksForTokens: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    effect: "The gateway answers a missing token with 401 and `WWW-Authenticate`, instead of 403.",
+  }),
+  passesHealthPath: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    effect: "A public route that covers `/healthz` gets visitors' requests for that path.",
+  }),
   cacheJsonValues: row<boolean>({
     since: "0.6.0",
     before: false,

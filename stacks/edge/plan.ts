@@ -7,6 +7,7 @@ import {
   edgeRoutes,
   nearestOf,
   queueProblems,
+  routesByHost,
   withCachePaths,
 } from "../../components/builder/edge-routes";
 import { databaseEdgeProblems } from "../../components/database/database-edge";
@@ -31,8 +32,16 @@ type EdgeSections = DataSections & Pick<PlatformSections, "cache" | "gateway" | 
 export const located = ({ regions }: Pick<PlatformSections, "regions">): EdgeRegionSettings[] =>
   regions.flatMap(({ name, location }) => (location === undefined ? [] : [{ name, ...location }]));
 
-/** The routes of services, teams and modules. */
-function routesOf({ services, teams }: Pick<PlatformSections, "services" | "teams">, edge: EdgeSection): EdgeRoute[] {
+/** The routes of services, teams and modules at all hosts. */
+function routesOf(sections: DataSections, edge: EdgeSection): EdgeRoute[] {
+  const { services, teams } = sections;
+  return routesByHost([...services, ...teams], (atHost) => {
+    const ofHost = { ...sections, services: atHost(services), teams: atHost(teams) };
+    return withRegionChoices(hostRoutes(ofHost, edge), edge, ofHost);
+  });
+}
+
+function hostRoutes({ services, teams }: Pick<PlatformSections, "services" | "teams">, edge: EdgeSection): EdgeRoute[] {
   const merged = edgeRoutes(services, edge);
   for (const route of teamRoutes(teams, edge)) if (!merged.has(route.path)) merged.set(route.path, route);
   // A team's uncached path doesn't get the caching of a route above it.
@@ -60,15 +69,16 @@ const teamRoutes = (teams: PlatformSections["teams"], { files, modules }: EdgeSe
 
 /** Paths of the region's own services whose answers the edge caches. */
 export function cachedPathsOf({ edge, services }: Pick<PlatformSections, "edge" | "services">): string[] {
-  const routes = edge === undefined ? [] : routesOf({ services, teams: [] }, edge);
+  if (edge === undefined) return [];
+  const routes = routesByHost(services, (atHost) => hostRoutes({ services: atHost(services), teams: [] }, edge));
   return routes.flatMap(({ path, cached, module }) => (cached && module === undefined ? [path] : []));
 }
 
 const teamRouteErrors = (teams: PlatformSections["teams"]): ConfigurationError[] =>
   teams.flatMap(({ routes }, index) =>
-    routes.flatMap(({ isCached, isPublic, hosts }, position) => {
-      if (isCached !== true || (isPublic && hosts === undefined)) return [];
-      const reason = "needs isPublic, and no hosts: the edge caches by path, and only requests without a token";
+    routes.flatMap(({ isCached, isPublic }, position) => {
+      if (isCached !== true || isPublic) return [];
+      const reason = "needs isPublic: the edge caches only requests without a token";
       return [{ path: `teams[${index}].routes[${position}].isCached`, reason }];
     }),
   );
@@ -102,12 +112,18 @@ export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBeha
   return {
     zone: edge.zone,
     hosts,
-    routes: withRegionChoices(routesOf(sections, edge), edge, sections),
+    routes: routesOf(sections, edge),
+    bypassCookies: edge.bypassCookies,
     modules: edge.modules.length === 0 ? undefined : edge.modules,
     cpuMilliseconds: edge.cpuMilliseconds,
     ...breaker,
     assetsPath,
-    files: edge.files && { path: edge.files.path, fallback: edge.files.fallback, keepDays: edge.files.keepDays },
+    files: edge.files && {
+      path: edge.files.path,
+      fallback: edge.files.fallback,
+      keepDays: edge.files.keepDays,
+      hosts: edge.files.hosts,
+    },
     purgeOnDeploy: edge.purgeOnDeploy || undefined,
     hitLogSampling,
     flagTokens,
@@ -218,18 +234,6 @@ export function edgeErrors(sections: EdgeSections, secrets: readonly SecretKey[]
           ),
         )),
     ...placed(places, balancerProblems({ hosts: gateway?.hosts ?? [zone.name], regions: balanced, healthPath, zone })),
-    ...services.flatMap(({ routes }, index) =>
-      routes.flatMap(({ hosts }, position) =>
-        hosts === undefined
-          ? []
-          : [
-              {
-                path: `services[${index}].routes[${position}].hosts`,
-                reason: "must be left out: the edge reaches each region at a host of its own",
-              },
-            ],
-      ),
-    ),
     ...placed("edge.database", databaseEdgeProblems(edge.database ?? {})),
     ...hostProblems(edge, gateway?.hosts ?? [], regions),
     ...trustErrors(edge, gateway, scope),

@@ -35,7 +35,8 @@ export function buildPurges(
   const isCached = (path: string) => cachedPaths.some((each) => coversPath(each, path) || coversPath(path, each));
   const cached = services.flatMap((service) => {
     const { routes = [] } = services.find(({ name }) => name === (service.pool?.of ?? service.name)) ?? {};
-    const paths = [...new Set(routes.flatMap(({ path, isPublic }) => (isPublic && isCached(path) ? [path] : [])))];
+    const cachedRoutes = routes.filter(({ path, isPublic }) => isPublic && isCached(path));
+    const paths = [...new Set(cachedRoutes.flatMap(({ hosts = [""], path }) => hosts.map((host) => host + path)))];
     const deployment = built[service.name]?.deployment;
     return paths.length === 0 || deployment === undefined ? [] : [{ service, paths, deployment }];
   });

@@ -17,6 +17,7 @@ const behaviour = (name: keyof typeof behaviourBounds) => whole(behaviourBounds[
 export const filesSchema = argumentsOf("FileSettings", {
   folder: z.string().min(1).describe("Folder with the built files, from the folder of the stack files, e.g. web/dist"),
   path: path.default("/"),
+  hosts: z.array(hostName).min(1).exactOptional(),
   fallback: z.string().min(1).exactOptional(),
   immutablePaths: z
     .array(path)
@@ -129,6 +130,7 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
     .describe(
       "Paths that the edge doesn't cache, with the paths below. Their services get every request with all its headers, such as Cookie",
     ),
+  bypassCookies: z.array(z.string()).exactOptional(),
   cacheKeyHeaders: z
     .record(z.string(), z.array(z.string()).min(1))
     .default({})

@@ -70,7 +70,7 @@ export interface Grant {
 export interface PlatformOutput {
   environment: string;
   region: string;
-  gateway?: { namespace: string; hosts: string[] };
+  gateway?: { namespace: string; hosts: string[]; edgeHost?: string };
   telemetryUrl?: string;
   traceSamplingPercent?: number;
   flagsHost?: string;

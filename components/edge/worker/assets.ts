@@ -22,11 +22,15 @@ export const isPage = (name: string): boolean => /\.html?$/i.test(name);
  * and at a range beyond the end.
  *
  * @param path of the request, without the slash at its start
+ * @returns undefined if the bucket lacks the file, or the request is no read
  */
-export async function answerAsset(store: ObjectStore, request: Request, path: string): Promise<Response> {
-  if (!isRead(request)) return problem(405, "method-not-allowed", "Assets are read here.", { Allow: "GET, HEAD" });
-  return (await answerObject(store, request, path)) ?? missing();
+export async function answerAsset(store: ObjectStore, request: Request, path: string): Promise<Response | undefined> {
+  return isRead(request) ? answerObject(store, request, path) : undefined;
 }
+
+/** For a path of assets that neither the bucket nor a service has. */
+export const assetRefusal = (request: Request): Response =>
+  isRead(request) ? missing() : problem(405, "method-not-allowed", "Assets are read here.", { Allow: "GET, HEAD" });
 
 /**
  * Answers from the uploaded folder, as static hosts do: `/docs/` is `docs/index.html`, and `/about` is `about.html`.

@@ -44,6 +44,8 @@ export interface EdgeSettings {
   readOnlyPaths?: readonly string[];
   /** The longest matching path counts. */
   routes: readonly EdgeRoute[];
+  /** Requests with one of these cookies skip the cache. @default none */
+  bypassCookies?: readonly string[];
   /** The users' own code. @default none */
   modules?: readonly ModuleSettings[];
   /** Path of the bucket's files, with a slash at both ends. */
@@ -79,6 +81,8 @@ export interface LiveSettings extends Required<Pick<EdgeSettings, "drained" | "f
 export interface FileSettings {
   /** Path at which it is served, with a slash at both ends. Routes with longer paths come first. */
   path: string;
+  /** Hosts that serve the folder. Other hosts get nothing from the bucket. @default all hosts, also those of tenants */
+  hosts?: readonly string[];
   /** File for page requests that match no file, e.g. `index.html` of a single-page application. @default none */
   fallback?: string;
   /** Days for which a file is still served after it has left the folder. From 1 to 365. */
@@ -96,7 +100,22 @@ export interface EdgeRegion {
   locationHint?: string;
 }
 
+/** A CORS filter of the Gateway API. */
+export interface EdgeCors {
+  allowOrigins: readonly string[];
+  allowMethods: readonly string[];
+  allowHeaders?: readonly string[];
+  exposeHeaders?: readonly string[];
+  allowCredentials?: boolean;
+  /** In seconds. */
+  maxAge: number;
+}
+
 export interface EdgeRoute {
+  /** The only host with this route. It wins over a route with the same path and no host. @default all hosts */
+  host?: string;
+  /** For the edge's own answers. The first one that allows the caller's origin counts. @default they have no CORS headers */
+  cors?: readonly EdgeCors[];
   /** Prefix of whole path segments, e.g. `/products`. */
   path: string;
   /**

@@ -2,10 +2,12 @@ import { answerOfrep } from "../../flags/ofrep";
 import type { FlagSet } from "../../flags/flag";
 import { edgeKeyHeader, edgeTenantHeader, edgeTierHeader } from "../../gateway/headers";
 import { answerFrom, answerTo, internalHeaders, type KeptAnswer, readerHeaders, setLifetime, timesOf } from "./answers";
-import { answerAsset, answerFile, withMissingPage } from "./assets";
 import type { Bindings, EdgeRoute, EdgeSettings, Invocation, LiveSettings, ModuleSettings } from "./bindings";
 import { Breaker } from "./breaker";
+import { BucketPaths } from "./bucket-paths";
 import { CachedBucket } from "./cached-bucket";
+import { hasCookie, needsCookies } from "./cookies";
+import { withCors } from "./cors";
 import { type CentreCache, EdgeCache } from "./edge-cache";
 import { Flights, Landing } from "./flights";
 import { lifetimeOf, namesIn } from "./freshness";
@@ -15,7 +17,7 @@ import { Lookup, StoreUnavailable } from "./lookup";
 import { askModule, forOneCaller, moduleRefusal } from "./modules";
 import { askRegions, type RegionalRequest, timeoutsOf } from "./origin";
 import { OwnWrites } from "./own-writes";
-import { problem, problemOf } from "./problems";
+import { failure, problem, problemOf } from "./problems";
 import { readTargets, regionOrder, visitorLocation, writeCandidates, writeTargets } from "./regions";
 import { Releases, type Running, underRelease, withRelease } from "./releases";
 import {
@@ -26,8 +28,10 @@ import {
   isRepeatable,
   mayWrite,
   normalQuery,
+  placeOf,
   readRequest,
   routeFor,
+  routeKey,
   withTracking,
 } from "./requests";
 import { mostQueuedBytes, queueWrite } from "./retries";
@@ -67,10 +71,15 @@ export class Edge {
 
   async answer(request: Request, invocation: Invocation): Promise<Response> {
     const telemetry: Telemetry = { startedAt: Date.now() };
-    const read = readRequest(request, this.settings.limits, (path) => this.routeOf(path)?.bodyBytes);
-    const answer = read instanceof Response ? read : await this.answerRead(request, read, telemetry, invocation);
+    const { routes, limits } = this.settings;
+    const read = readRequest(request, limits, (path, host) => routeFor(routes, path, host)?.bodyBytes);
+    let answer = read instanceof Response ? read : await this.answerRead(request, read, telemetry, invocation);
     const refusal = problemOf(answer);
     if (refusal !== undefined) telemetry.problem = refusal;
+    if (refusal !== undefined || telemetry.region === undefined) {
+      const { host, path } = read instanceof Response ? placeOf(request) : read;
+      answer = withCors(answer, request, routeFor(routes, path, host)?.cors);
+    }
     for (const name of internalHeaders) answer.headers.delete(name);
     answer.headers.append("server-timing", serverTiming(telemetry));
     if (!(read instanceof Response) && !this.settings.hosts.includes(read.host)) {
@@ -87,7 +96,7 @@ export class Edge {
     telemetry: Telemetry,
     invocation: Invocation,
   ): Promise<Response> {
-    const { flagsHost, files } = this.settings;
+    const { flagsHost, routes, bypassCookies } = this.settings;
     try {
       if (read.host === flagsHost) {
         telemetry.cache = "flags";
@@ -96,10 +105,10 @@ export class Edge {
       const caller = await this.tenants.callerOf(request, read, this.bindings, invocation);
       if (caller instanceof Response) return caller;
       if (caller.tenant !== undefined) telemetry.tenant = caller.tenant.id;
-      const route = this.routeOf(read.path);
-      const bucket = this.bucketFor(read, invocation);
+      const route = routeFor(routes, read.path, read.host);
+      const bucket = this.bucketFor(request, read, route, invocation);
       // One page has dozens of files, and none of them reaches a service. Only the zone's rule limits them.
-      const file = await this.fileFor(bucket, request, read, route);
+      const file = await bucket?.file();
       if (file !== undefined) {
         telemetry.cache = "assets";
         return file;
@@ -112,48 +121,32 @@ export class Edge {
       const isWrite = mayWrite(read, this.settings.readOnlyPaths);
       const followsWrite = !isWrite && (await this.ownWrites?.hasWritten(request, read.host)) === true;
       const exchange = { request, read, caller, route, module, isWrite, followsWrite, telemetry, invocation };
-      const answer = isShared(exchange)
-        ? withTracking(varied(await this.answerShared(exchange), route), read, this.settings.hosts)
-        : await this.pass(exchange);
-      // The region is asked first, because it may have routes that the edge doesn't know.
-      if (route === undefined && isUnrouted(answer)) {
-        return await withMissingPage(bucket, request, read.path, files, answer);
-      }
-      return module === undefined ? answer : forOneCaller(answer, caller);
+      const usesCache = isShared(exchange) && !hasCookie(request, bypassCookies);
+      const answer = usesCache ? await this.answerReader(exchange) : await this.pass(exchange);
+      if (module !== undefined) return forOneCaller(answer, caller);
+      return bucket === undefined ? answer : await bucket.orMissing(answer);
     } catch (error) {
-      if (!(error instanceof StoreUnavailable)) throw error;
+      if (!(error instanceof StoreUnavailable)) return failure(error);
       // Neither the tenant nor a flag's value is known now. Callers that read flags have defaults of their own.
       return problem(503, "settings-unavailable", "The edge can't read its settings now.", { "Retry-After": "5" });
     }
   }
 
-  private bucketFor({ host }: EdgeRequest, invocation: Invocation): CachedBucket {
-    const { version, cache } = this.settings;
-    const prefix = `https://${host}/.edge/${version}/files/`;
-    const place = { centre: this.centre, prefix, staleIfErrorSeconds: cache.staleIfErrorSeconds };
-    return new CachedBucket(this.bindings.ASSETS, place, invocation);
-  }
-
-  /** @returns undefined if the request isn't for the bucket */
-  private async fileFor(
-    bucket: CachedBucket,
+  /** @returns undefined if the bucket can't have a file for this request */
+  private bucketFor(
     request: Request,
     read: EdgeRequest,
     route: EdgeRoute | undefined,
-  ): Promise<Response | undefined> {
-    const { files, assetsPath } = this.settings;
-    const isFirst = files !== undefined && (route?.path.length ?? 0) <= files.path.length;
-    let file = isFirst ? await answerFile(bucket, request, read, files) : undefined;
-    if (read.path.startsWith(assetsPath)) file ??= await answerAsset(bucket, request, read.path.slice(1));
-    if (file !== undefined && file.status !== 404) return file;
-    if (bucket.hasFailed) {
-      return problem(503, "files-unavailable", "The edge can't read its files now.", { "Retry-After": "5" });
-    }
-    return file && withMissingPage(bucket, request, read.path, files, file);
-  }
-
-  private routeOf(requested: string): EdgeRoute | undefined {
-    return routeFor(this.settings.routes, requested);
+    invocation: Invocation,
+  ): BucketPaths | undefined {
+    const { version, cache, files, assetsPath } = this.settings;
+    const mayHaveFile =
+      files === undefined ? read.path.startsWith(assetsPath) : (files.hosts?.includes(read.host) ?? true);
+    if (!mayHaveFile) return undefined;
+    const prefix = `https://${read.host}/.edge/${version}/files/`;
+    const place = { centre: this.centre, prefix, staleIfErrorSeconds: cache.staleIfErrorSeconds };
+    const bucket = new CachedBucket(this.bindings.ASSETS, place, invocation);
+    return new BucketPaths(bucket, this.settings, request, read, route);
   }
 
   /** Only the zone's rule limits visitors without a token. If they counted as the tenant, anybody could use up its rate. */
@@ -179,6 +172,15 @@ export class Edge {
       : answerOfrep(request, set);
   }
 
+  /** The shared answer, unless it turns out that this visitor needs one of their own. */
+  private async answerReader(exchange: Exchange): Promise<Response> {
+    const { request, read, route } = exchange;
+    const shared = await this.answerShared(exchange);
+    if (!needsCookies(shared, request, route)) return withTracking(varied(shared, route), read, this.settings.hosts);
+    await shared.body?.cancel();
+    return this.pass(exchange);
+  }
+
   /**
    * Answers from a cache if possible. Otherwise one request goes to a region, and all readers of that moment share its answer.
    */
@@ -189,7 +191,7 @@ export class Edge {
     const [key, running] = await Promise.all([
       this.keyOf(exchange),
       // A module changes only with the Worker's version.
-      route && exchange.module === undefined ? this.releases?.behind(read.path, route, invocation) : undefined,
+      route && exchange.module === undefined ? this.releases?.behind(read, route, invocation) : undefined,
     ]);
     exchange.running = running;
     if (key === undefined) return this.pass(exchange);
@@ -337,7 +339,7 @@ export class Edge {
       target: isKept ? sharedTarget(read) : read.path + read.query,
       headers: this.headersFor(exchange, isKept),
       body,
-      circuit: route?.path ?? "",
+      circuit: routeKey(route),
       isWrite,
       hasFallback: exchange.hasFallback,
       writer,
@@ -470,10 +472,6 @@ const mayRepeat = ({ request, isWrite }: Exchange): boolean => !isWrite || isRep
 function needsWriter({ request, route, isWrite, followsWrite }: Exchange): boolean {
   return isWrite || (request.method !== "OPTIONS" && (followsWrite || route?.readsWriter === true));
 }
-
-/** A gateway refuses a path without a route, in plain text or without a body. A service's own page or JSON stays. */
-const isUnrouted = ({ status, headers }: Response): boolean =>
-  (status === 403 || status === 404) && (headers.get("content-type") ?? "text/plain") === "text/plain";
 
 const sharedTarget = ({ path, query }: EdgeRequest): string => path + normalQuery(query.slice(1));
 

@@ -4,7 +4,7 @@ import type { CentreCache } from "./edge-cache";
 import { Edge } from "./edge";
 import { sweepFiles } from "./file-sweep";
 import { LiveSettingsReader } from "./live-settings";
-import { problem } from "./problems";
+import { failure } from "./problems";
 import { replay, type RetryBatch } from "./replay";
 import settings from "./settings.js";
 import { SlidingWindow } from "./sliding-window";
@@ -22,8 +22,7 @@ export default {
         waitUntil: (promise) => invocation.waitUntil(promise),
       });
     } catch (error) {
-      console.error(JSON.stringify({ error: error instanceof Error ? (error.stack ?? error.message) : String(error) }));
-      return problem(500, "edge-failed", "The edge failed.");
+      return failure(error);
     }
   },
   async queue(batch: RetryBatch, { TENANTS, DEAD_LETTERS }: Bindings, invocation: ExecutionContext): Promise<void> {

@@ -13,3 +13,9 @@ export function problem(status: number, name: string, detail: string, headers: R
 
 /** Name of the problem. Undefined for responses that aren't the edge's own. */
 export const problemOf = (response: Response): string | undefined => names.get(response);
+
+/** Logs an error that nothing expected. */
+export function failure(error: unknown): Response {
+  console.error(JSON.stringify({ error: error instanceof Error ? (error.stack ?? error.message) : String(error) }));
+  return problem(500, "edge-failed", "The edge failed.");
+}

@@ -1,9 +1,9 @@
 import type { KeptAnswer, KeptTimes } from "./answers";
 import type { EdgeRegion, EdgeRoute, Invocation, KeyValueStore } from "./bindings";
 import { Lookup } from "./lookup";
-import { coversPath } from "./requests";
+import { coversPath, type EdgeRequest } from "./requests";
 
-/** The paths of a stack's cached routes, by service. */
+/** The paths of a stack's cached routes, by service. A route of single hosts has `<host><path>` for each. */
 export type ReleaseIndex = Record<string, string[]>;
 
 /** What runs of a service in one region. Its stack writes it when the rollout is done. */
@@ -18,6 +18,8 @@ export interface Release {
 export const indexKey = (region: string, team: string | undefined): string => `releases:${region}:${team ?? ""}`;
 export const releaseKey = (region: string, team: string | undefined, service: string): string =>
   `${indexKey(region, team)}:${service}`;
+
+type Place = Pick<EdgeRequest, "host" | "path">;
 
 /** The releases behind an address, in all regions. */
 export interface Running {
@@ -43,13 +45,13 @@ export class Releases {
 
   /** @returns undefined while the store can't be read: copies then keep their own lifetimes */
   async behind(
-    path: string,
+    place: Place,
     { team }: Pick<EdgeRoute, "team">,
     invocation: Pick<Invocation, "waitUntil">,
   ): Promise<Running | undefined> {
     const inRegion = async ({ name }: Pick<EdgeRegion, "name">) => {
       const index = await this.indexes.get(this.store, indexKey(name, team), invocation);
-      const keys = servicesAt(path, index ?? {}).map((service) => releaseKey(name, team, service));
+      const keys = servicesAt(place, index ?? {}).map((service) => releaseKey(name, team, service));
       return Promise.all(keys.map((key) => this.releases.get(this.store, key, invocation)));
     };
     const all = (await Promise.all(this.regions.map(inRegion)).catch(() => undefined))?.flat();
@@ -63,9 +65,13 @@ export class Releases {
 }
 
 /** The services with the longest matching path. Several can share it by weight. */
-function servicesAt(path: string, index: ReleaseIndex): string[] {
+function servicesAt({ host, path }: Place, index: ReleaseIndex): string[] {
+  const withoutHost = (entry: string): string => (entry.startsWith(`${host}/`) ? entry.slice(host.length) : entry);
   const matches = Object.entries(index).flatMap(([service, paths]) =>
-    paths.filter((each) => coversPath(each, path)).map(({ length }) => ({ service, length })),
+    paths
+      .map(withoutHost)
+      .filter((each) => coversPath(each, path))
+      .map(({ length }) => ({ service, length })),
   );
   const longest = Math.max(...matches.map(({ length }) => length));
   return matches.filter(({ length }) => length === longest).map(({ service }) => service);

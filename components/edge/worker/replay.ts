@@ -3,7 +3,7 @@ import type { EdgeSettings, LiveSettings, MessageQueue } from "./bindings";
 import { Breaker } from "./breaker";
 import { askRegions, timeoutsOf } from "./origin";
 import { writeTargets } from "./regions";
-import { routeFor } from "./requests";
+import { routeFor, routeKey } from "./requests";
 import { type DeadLetter, decodeBase64, Outcome, outcomeOf, type QueuedWrite, retryDelaySeconds } from "./retries";
 
 export interface RetryBatch {
@@ -47,13 +47,13 @@ async function sendAgain(
   breaker: Breaker,
 ): Promise<number | undefined> {
   const { method, target, host } = write;
-  const route = routeFor(settings.routes, target.split("?", 1)[0] ?? "");
+  const route = routeFor(settings.routes, target.split("?", 1)[0] ?? "", host);
   const headers = new Headers(write.headers);
   headers.set("x-forwarded-host", host);
   // Release 0.4 also queued one that the visitor had set.
   headers.delete(consistencyHeader);
   const body = decodeBase64(write.body);
-  const sent = { method, target, headers, body, circuit: route?.path ?? "", isWrite: true, writer: live.writerRegion };
+  const sent = { method, target, headers, body, circuit: routeKey(route), isWrite: true, writer: live.writerRegion };
   const names = writeTargets(write.regions, route, live);
   const regions = names.flatMap((name) => settings.regions.filter((region) => region.name === name));
   const { answered } = await askRegions(sent, regions, timeoutsOf(settings, route), breaker, true);

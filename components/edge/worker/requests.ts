@@ -58,7 +58,7 @@ const tracking =
 export function readRequest(
   request: Request,
   limits: EdgeSettings["limits"],
-  bodyBytesOf: (path: string) => number | undefined = () => undefined,
+  bodyBytesOf: (path: string, host: string) => number | undefined = () => undefined,
 ): EdgeRequest | Response {
   const { method, url } = request;
   const { extraMethods = [], rawPaths, urlBytes } = limits;
@@ -80,8 +80,9 @@ export function readRequest(
     return new Response(null, { status: 307, headers: { Location: plain + query, "Cache-Control": "no-store" } });
   }
   if (isAmbiguous(path, rawPaths)) return problem(400, "ambiguous-path", pathRefusal);
+  const host = authority.toLowerCase().replace(/:\d+$/, "");
   const length = request.headers.get("content-length");
-  const bodyBytes = bodyBytesOf(path) ?? limits.bodyBytes;
+  const bodyBytes = bodyBytesOf(path, host) ?? limits.bodyBytes;
   if (length !== null && Number(length) > bodyBytes) {
     return problem(
       413,
@@ -89,7 +90,6 @@ export function readRequest(
       `At most ${bodyBytes} bytes: see the route's maxBodyBytes, and edge.bodyBytes.`,
     );
   }
-  const host = authority.toLowerCase().replace(/:\d+$/, "");
   return { method, host, path, query };
 }
 
@@ -136,13 +136,25 @@ export function withTracking(answer: Response, { host, query }: EdgeRequest, hos
 export const coversPath = (prefix: string, path: string): boolean =>
   path === prefix || path.startsWith(prefix.endsWith("/") ? prefix : `${prefix}/`);
 
-/** The route with the longest path that covers this one. */
-export function routeFor(routes: readonly EdgeRoute[], path: string): EdgeRoute | undefined {
-  let longest: EdgeRoute | undefined;
+/** The host's route with the longest path that covers this one. */
+export function routeFor(routes: readonly EdgeRoute[], path: string, host?: string): EdgeRoute | undefined {
+  let best: EdgeRoute | undefined;
   for (const route of routes) {
-    if (route.path.length > (longest?.path.length ?? 0) && coversPath(route.path, path)) longest = route;
+    if (route.host !== undefined && route.host !== host) continue;
+    const lead = route.path.length - (best?.path.length ?? 0);
+    const isCloser = lead > 0 || (lead === 0 && route.host !== undefined);
+    if (isCloser && coversPath(route.path, path)) best = route;
   }
-  return longest;
+  return best;
+}
+
+/** Tells routes apart, e.g. for their circuit breakers. */
+export const routeKey = (route: EdgeRoute | undefined): string => (route?.host ?? "") + (route?.path ?? "");
+
+/** Host and path of a request that `readRequest` has refused. */
+export function placeOf({ url }: Request): Pick<EdgeRequest, "host" | "path"> {
+  const { hostname, pathname } = new URL(url);
+  return { host: hostname, path: normalPath(pathname) };
 }
 
 /** Whether the request can be sent twice without another effect. */

@@ -114,7 +114,13 @@ export const edgeSamples = [
         tenantDomain: zone.name,
         flagsHost: "flags.shop.example",
       },
-      ...{ flagTokens: ["a".repeat(64)], assetsPath: "/static/", regionMilliseconds: 500, deadlineMilliseconds: 5000 },
+      ...{
+        flagTokens: ["a".repeat(64)],
+        assetsPath: "/static/",
+        bypassCookies: ["session"],
+        regionMilliseconds: 500,
+        deadlineMilliseconds: 5000,
+      },
       ...{
         consecutiveFailures: 3,
         openSeconds: 10,

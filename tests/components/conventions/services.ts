@@ -279,6 +279,8 @@ export const serviceSamples = [
       gatewayName: "other",
       routes,
       drainSeconds: new Because("it sets a timeout of the Deployment, which is an option"),
+      asksForTokens: new Because("it decides which filters the proxy has"),
+      passesHealthPath: new Because("it decides which filters the proxy has"),
       guests: [{ namespace: "team", routes: [] }],
       previews: { domain: "preview.example.com" },
     },

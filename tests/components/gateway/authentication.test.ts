@@ -16,7 +16,7 @@ const path = fc.array(fc.constantFrom("a", "b", "ab"), { maxLength: 3 }).map((se
 
 const route: fc.Arbitrary<GatewayRoute> = fc.record({
   name: fc.stringMatching(/^[a-z]{8}$/),
-  hosts: fc.subarray(hosts, { minLength: 1 }),
+  hosts: fc.option(fc.subarray(hosts, { minLength: 1 }), { nil: undefined, freq: 2 }),
   path,
   isPublic: fc.boolean(),
   backends: fc.constant([{ service: "catalog" }]),
@@ -49,7 +49,7 @@ function allows({ hosts: of = [], notHosts = [], paths = [], notPaths = [] }: Au
 
 /** The Gateway API's meaning: the closest host, and of its routes the one with the longest path. */
 function answering(some: GatewayRoute[], sent: Request): GatewayRoute | undefined {
-  const named = [...new Set(some.flatMap((each) => routeHosts(each, hosts)))].filter((host) =>
+  const named = [...new Set(some.flatMap((each) => routeHosts(each, hosts, some)))].filter((host) =>
     isHostOf(sent.host, host),
   );
   const [closest] = named.sort(
@@ -57,7 +57,8 @@ function answering(some: GatewayRoute[], sent: Request): GatewayRoute | undefine
   );
   return some
     .filter(
-      (each) => closest !== undefined && routeHosts(each, hosts).includes(closest) && isWithin(sent.path, each.path),
+      (each) =>
+        closest !== undefined && routeHosts(each, hosts, some).includes(closest) && isWithin(sent.path, each.path),
     )
     .sort((left, right) => right.path.length - left.path.length)[0];
 }

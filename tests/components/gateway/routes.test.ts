@@ -46,6 +46,8 @@ test.each<[Partial<GatewayRoute>, string]>([
   ],
   [{ backends: [{ service: "a", port: 0 }] }, "backends[0].port"],
   [{ backends: [{ service: "A" }] }, "backends[0].service"],
+  [{ cors: { origins: ["*"], allowsCredentials: true } }, "cors.origins[0]"],
+  [{ cors: { origins: ["*", "https://shop.example.com"] } }, "cors.origins[0]"],
   [{ cors: { origins: [] } }, "cors.origins"],
   [{ cors: { origins: ["shop.example.com"] } }, "cors.origins[0]"],
   [{ cors: { origins: ["https://shop.example.com"], methods: ["TRACE"] } }, "cors.methods[0]"],
@@ -58,13 +60,18 @@ test.each<[Partial<GatewayRoute>, string]>([
 test.each<[GatewayRoute, string[]]>([
   [{ ...route, path: "/other" }, ["name"]],
   [{ ...route, name: "other" }, ["path"]],
-  [{ ...route, name: "other", hosts: ["api.example.com"] }, ["path"]],
+  [{ ...route, name: "other", hosts: ["api.example.com"] }, []],
   [{ ...route, name: "other", hosts: ["eu.shop.example.com"] }, []],
   [{ ...route, name: "other", version: "2" }, []],
   [{ ...route, name: "other", version: "2", isPublic: true }, ["isPublic"]],
   [{ ...route, name: "other", version: "2", cors: { origins: ["https://shop.example.com"] } }, ["cors"]],
 ])("beside the first one, %j has problems at %j", (second, keys) => {
   expect(paths(route, second)).toEqual(keys.map((key) => `routes[1].${key}`));
+});
+
+test("a route without hosts must have one left, and no two routes name the same host and path", () => {
+  expect(paths(route, { ...route, name: "other", hosts })).toEqual(["routes[0].path"]);
+  expect(paths({ ...route, hosts }, { ...route, name: "other", hosts })).toEqual(["routes[1].path"]);
 });
 
 const weights = fc.array(fc.integer({ min: 0, max: 100 }), { minLength: 1, maxLength: 8 });

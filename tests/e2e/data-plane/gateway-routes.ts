@@ -40,3 +40,18 @@ export const services = [
   "search-next",
   "cart",
 ];
+
+const toHelp = { isPublic: true, backends: [{ service: "help" }] };
+
+export const siteRoutes: GatewayRoute[] = [
+  { name: "app", path: "/", ...toHelp },
+  { name: "www", hosts: ["www.example.com"], path: "/", isPublic: true, backends: [{ service: "search" }] },
+  {
+    name: "api",
+    hosts: ["api.example.com"],
+    path: "/",
+    cors: { origins: ["*"] },
+    maxBodyBytes: 2048,
+    backends: [{ service: "cart" }],
+  },
+];

@@ -2,7 +2,7 @@ import type { Envoy } from "../../harness/mesh/envoy";
 import { type GatewayCall, type GatewayClient, refusalHeaders, securityHeaders } from "./gateway-client";
 import { TokenIssuer } from "../../../examples/shop/run/tokens";
 import { GatewayFixture } from "./gateway-fixture";
-import { routes, services, site } from "./gateway-routes";
+import { routes, services, site, siteRoutes } from "./gateway-routes";
 
 jest.setTimeout(240_000);
 
@@ -393,7 +393,58 @@ describe("a gateway with an authority for its callers", () => {
   });
 });
 
-test("a gateway without one believes no edge", async () => {
+describe("a gateway for several sites behind an edge", () => {
+  const edgeHost = "origin.example.com";
+  let behind: GatewayClient;
+  const visit = (name: string, call: GatewayCall = {}) =>
+    behind.send({ ...call, headers: { "x-forwarded-host": `${name}.example.com`, ...call.headers } });
+
+  beforeAll(async () => {
+    ({ client: behind } = await fixture.gateway("sites", {
+      hosts: [edgeHost, "www.example.com", "app.example.com", "api.example.com"],
+      edgeHost,
+      routes: siteRoutes,
+      authentication: { issuer: issuer.name, audiences: [audience], jwks: issuer.jwks },
+      asksForTokens: true,
+      passesHealthPath: true,
+    }));
+  });
+
+  test.each([
+    ["www", "search"],
+    ["app", "help"],
+    ["api", "cart"],
+    ["tenant", "help"],
+  ])("sends a visitor of %s to %s", async (name, body) => {
+    expect(await visit(name, { token: token() })).toMatchObject({ status: 200, body });
+  });
+
+  test("asks for a missing token, by the visitor's host", async () => {
+    const headers = { ...refusalHeaders, "www-authenticate": "Bearer" };
+    expect(await visit("api")).toMatchObject({ status: 401, headers });
+    expect(await visit("www")).toMatchObject({ status: 200 });
+    expect(await behind.send({ headers: { host: "unrouted.example.com" } })).toMatchObject({ status: 403 });
+  });
+
+  test.each<[string, number, GatewayCall]>([
+    ["no token", 401, {}],
+    ["an expired token", 401, { token: token({ exp: 1 }) }],
+    ["a foreign token", 401, { token: "nonsense" }],
+    ["another audience", 403, { token: token({ aud: "elsewhere" }) }],
+    ["a long body", 413, { token: token(), method: "POST", body: "x".repeat(2049) }],
+    ["a good request", 200, { token: token() }],
+  ])("lets a script read its answer to %s", async (_what, status, call) => {
+    const answer = await visit("api", { ...call, headers: { origin: site } });
+    expect(answer).toMatchObject({ status, headers: { "access-control-allow-origin": site } });
+  });
+
+  test("answers the edge's health checks, and leaves the path to the application otherwise", async () => {
+    expect(await behind.send({ path: "/healthz" })).toMatchObject({ status: 200, body: "" });
+    expect(await visit("www", { path: "/healthz" })).toMatchObject({ status: 200, body: "search" });
+  });
+});
+
+test("a gateway without an authority believes no edge", async () => {
   const headers = {
     "x-omega-edge-tenant": "globex",
     "x-omega-edge-tier": "enterprise",

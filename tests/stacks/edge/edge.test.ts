@@ -124,15 +124,6 @@ test("a region, which inherits the edge and doesn't make it, needs none of its s
   expect(errorsOf(change).filter((each) => each.startsWith("edge"))).toEqual([]);
 });
 
-test("a route of one host can't be behind the edge", () => {
-  const services = structuredClone(dev.services) as { routes?: Record<string, unknown>[] }[];
-  const [route] = services[0]?.routes ?? [];
-  if (route !== undefined) route.hosts = ["api.shop.example"];
-  expect(errorsOf({ services })).toEqual([
-    "services[0].routes[0].hosts: must be left out: the edge reaches each region at a host of its own",
-  ]);
-});
-
 const sectionsWith = (change: Record<string, unknown>, services = dev.services) => {
   const { sections, errors } = validate({ ...dev, services, edge: { ...edge, ...change } }, []);
   if (sections?.edge === undefined || errors.length > 0) throw new Error(JSON.stringify(errors));

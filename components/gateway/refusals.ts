@@ -1,0 +1,42 @@
+/** Makes Istio's refusals those that browsers and clients expect. */
+
+import { connectionManagerPatch } from "../mesh/envoy-filters";
+import type { EnvoyPatch } from "../mesh/istio";
+import { firstFilter } from "./first-filter";
+import { addHeaders, refusalHeaders } from "./requests";
+import type { RouteAccess } from "./routes";
+
+/**
+ * Istio's CORS filter comes after the checks of tokens, so their refusals lack its headers: https://github.com/istio/istio/issues/29425.
+ * An earlier filter with the same name reads the same settings of each route.
+ */
+export function corsPatches(routes: readonly RouteAccess[]): EnvoyPatch[] {
+  if (routes.every(({ cors }) => cors === undefined)) return [];
+  const typed_config = { "@type": "type.googleapis.com/envoy.extensions.filters.http.cors.v3.Cors" };
+  return [firstFilter({ name: "envoy.filters.http.cors", typed_config })];
+}
+
+/** A route matches, but no rule allows the request. Paths without a route, and what a DENY policy refuses, keep their 403. */
+const lacksToken = [
+  "response.code_details == 'rbac_access_denied_matched_policy[none]'",
+  "xds.route_name != ''",
+  "!xds.route_name.startsWith('ambiguous-path')",
+].join(" && ");
+
+/** RFC 6750, 3.1. Apply it after `foreignCredentialPatches`, whose refusal says more. */
+export function missingTokenPatch(): EnvoyPatch {
+  const extension_filter = {
+    name: "envoy.access_loggers.extension_filters.cel",
+    typed_config: {
+      "@type": "type.googleapis.com/envoy.extensions.access_loggers.filters.cel.v3.ExpressionFilter",
+      expression: lacksToken,
+    },
+  };
+  const mapper = {
+    filter: { extension_filter },
+    status_code: 401,
+    body: { inline_string: "This route needs a token. Send it as Authorization: Bearer." },
+    headers_to_add: [...refusalHeaders, ...addHeaders({ "www-authenticate": "Bearer" }, "ADD_IF_ABSENT")],
+  };
+  return connectionManagerPatch("GATEWAY", { local_reply_config: { mappers: [mapper] } });
+}
