@@ -123,6 +123,7 @@ export {
   type IssuerReference,
 } from "./certificates/certificates";
 export type { TokenAuthentication } from "./gateway/authentication";
+export { PathModifierType, type RouteFilter, RouteFilterType } from "./gateway/filters";
 export { Gateway, gatewayCaller } from "./gateway/gateway";
 export { GuestRoutes, type GuestRoutesArgs } from "./gateway/guest-routes";
 export type { RequestLimits } from "./gateway/limits";

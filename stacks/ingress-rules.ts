@@ -12,7 +12,14 @@ import { backendErrors, placesOfRoutes, routesOf } from "./gateway";
 import { type PlatformSections, Scope } from "./schema";
 
 /** Another proxy would ignore these keys of a route. */
-const ofOwnGateway = ["timeoutMilliseconds", "hedgeMilliseconds", "idleSeconds", "maxBodyBytes", "cors"] as const;
+const ofOwnGateway = [
+  "timeoutMilliseconds",
+  "hedgeMilliseconds",
+  "idleSeconds",
+  "maxBodyBytes",
+  "cors",
+  "readRetries",
+] as const;
 
 export function ingressErrors(sections: PlatformSections): ConfigurationError[] {
   const { ingress, services } = sections;
@@ -60,6 +67,11 @@ export function ingressErrors(sections: PlatformSections): ConfigurationError[] 
     const needsGateway = "needs ingress.gateway, because an Ingress has neither headers nor weights";
     refuse(gateway === undefined && route.version !== undefined, `${at}.version`, needsGateway);
     refuse(gateway === undefined && route.backends.length > 1, `${at}.backends`, needsGateway);
+    refuse(
+      gateway === undefined && route.filters !== undefined,
+      `${at}.filters`,
+      "need ingress.gateway, because an Ingress has no filters",
+    );
   });
   return errors;
 }

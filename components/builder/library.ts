@@ -2,6 +2,7 @@ import { poolOfClasses } from "../database/pools";
 import { coversPath } from "../edge/worker/requests";
 import { unpublishedEvents } from "../entities/entity";
 import { entityTable } from "../entities/expansion";
+import { servedPath } from "../gateway/filters";
 import { defaultRouteTimeoutMilliseconds, type GatewayRoute, isStream } from "../gateway/routes";
 import { filledBreaker } from "../mesh/breaker";
 import { acceptedLimits, type Bulkhead, callLimits, Protocol } from "../mesh/bulkheads";
@@ -84,9 +85,9 @@ function acceptedBy(service: Workload, calls: Calls): Record<string, object> {
 
 /** The paths of streams are true, and those of other routes below them false. Undefined without streams. */
 function streamPathsOf(routes: readonly GatewayRoute[]): Record<string, boolean> | undefined {
-  const streams = routes.filter(isStream).map(({ path }) => path);
+  const streams = routes.filter(isStream).map(servedPath);
   if (streams.length === 0) return undefined;
-  const covered = routes.map(({ path }) => path).filter((path) => streams.some((stream) => coversPath(stream, path)));
+  const covered = routes.map(servedPath).filter((path) => streams.some((stream) => coversPath(stream, path)));
   return Object.fromEntries(covered.sort().map((path) => [path, streams.includes(path)]));
 }
 

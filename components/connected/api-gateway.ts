@@ -10,7 +10,7 @@ import { gatewayProblems } from "../gateway/gateway-problems";
 import { internet } from "../gateway/internet";
 import { defaultGatewayName } from "../gateway/proxy";
 import type { RateLimiter, RateLimiterArgs } from "../gateway/rate-limiter";
-import type { GatewayRoute } from "../gateway/routes";
+import type { GatewayRoute, RouteBackend } from "../gateway/routes";
 import { Protocol } from "../mesh/bulkheads";
 import type { MeshNamespace } from "../mesh/mesh-namespace";
 import { noPort } from "../service/ports";
@@ -75,6 +75,13 @@ export interface EdgeInOtherStack {
 
 export interface ServiceRoute extends Omit<GatewayRoute, "name" | "backends" | "tierBackends"> {
   /** The service that gets the requests, and admits the gateway for that. */
+  service: Service;
+  /** Services that share the requests by weight, e.g. for a canary. `service` then only names the route. @default only `service` */
+  backends?: ServiceBackend[];
+}
+
+export interface ServiceBackend extends Pick<RouteBackend, "weight"> {
+  /** It gets this share of the requests, and admits the gateway for that. */
   service: Service;
 }
 
@@ -149,12 +156,18 @@ export class ApiGateway extends MeshComponent {
 
 const tokenSecret = { secretName: "cloudflare-token", key: "token" };
 
+const backendOf = ({ service: { serviceName, port }, weight }: ServiceBackend): RouteBackend => ({
+  service: serviceName,
+  port: port === noPort ? undefined : port,
+  weight,
+});
+
 export function routesOf({ routes }: Pick<ApiGatewayArgs, "routes">): GatewayRoute[] {
   const taken = new Set<string>();
-  return routes.map(({ service: { serviceName, port }, ...route }) => ({
+  return routes.map(({ service, backends = [{ service }], ...route }) => ({
     ...route,
-    name: defaultRouteName(serviceName, route, taken),
-    backends: [{ service: serviceName, port: port === noPort ? undefined : port }],
+    name: defaultRouteName(service.serviceName, route, taken),
+    backends: backends.map(backendOf),
   }));
 }
 
@@ -201,8 +214,12 @@ function locationProblems(args: ApiGatewayArgs): ArgumentProblem[] {
 
 export function backendProblems({ mesh, routes }: Pick<ApiGatewayArgs, "mesh" | "routes">): ArgumentProblem[] {
   const relations = relationsOf(mesh);
-  return routes.flatMap(({ service }, index) => {
-    const path = `routes[${index}].service`;
+  const named = routes.flatMap(({ service, backends }, index) =>
+    backends === undefined
+      ? [{ service, path: `routes[${index}].service` }]
+      : backends.map((backend, at) => ({ service: backend.service, path: `routes[${index}].backends[${at}].service` })),
+  );
+  return named.flatMap(({ service, path }) => {
     const backend = relations.services.find(({ resource }) => resource === service)?.workload;
     if (service.port !== noPort && backend?.protocol !== Protocol.Tcp)
       return relations.otherMeshProblems(path, [service]);

@@ -11,7 +11,7 @@ import { assertPlain } from "./plain";
 import { inMesh, relationsOf } from "./relations";
 
 export interface ApiRoutesArgs extends MemberArgs {
-  /** Paths within those that the platform gives this stack. They can't have `cors`, `maxBodyBytes`, hedging or the kind stream. */
+  /** Paths within those that the platform gives this stack. They can't have `cors`, `maxBodyBytes`, `readRetries`, hedging or the kind stream. */
   routes: ServiceRoute[];
   /** Hosts of the platform's gateway that have these routes. @default all of its hosts */
   hosts?: DeepInput<string[]>;

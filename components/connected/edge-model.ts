@@ -19,7 +19,7 @@ import type { EdgeLoadBalancerArgs } from "../edge/edge-load-balancer";
 import { moduleRoute } from "../edge/edge-modules";
 import { behaviourDefaults, type EdgeBehaviour, edgeProblems } from "../edge/edge-settings";
 import type { EdgeWorkerArgs } from "../edge/edge-worker";
-import type { EdgeZoneArgs } from "../edge/edge-zone";
+import { type EdgeZoneArgs, zoneProblems } from "../edge/edge-zone";
 import type { OriginTrustArgs } from "../edge/origin-trust";
 import type { FlagStoreArgs } from "../flags/flag-store";
 import type { ArgumentProblem } from "../shared/arguments";
@@ -36,6 +36,7 @@ const ofZone = [
   "owasp",
   "requestsPerTenSeconds",
   "robots",
+  "rules",
   "workersDomain",
 ] as const;
 const ofWorker = [
@@ -222,6 +223,7 @@ export function edgeSettingsProblems(args: EdgeSettingsArgs, served: Served): Ar
   const unknownRegions = Object.keys(shedPercent).filter((name) => !names.includes(name));
   return [
     ...edgeProblems(behaviour),
+    ...zoneProblems(args),
     ...hostProblems(args, behaviour.hosts, behaviour.regions).map((each) => ({
       ...each,
       path: each.path.replace(/^edge\./, ""),

@@ -8,6 +8,7 @@ export {
   type ApiGatewayArgs,
   type EdgeInOtherStack,
   type GatewayAcme,
+  type ServiceBackend,
   type ServiceRoute,
 } from "./api-gateway";
 export { Edge, type EdgeArgs, type EdgeOriginsArgs } from "./edge";

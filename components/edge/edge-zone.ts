@@ -3,9 +3,10 @@ import * as pulumi from "@pulumi/pulumi";
 import { type ArgumentProblem, boundsProblems, checked, ifKnown, wholeNumberProblems } from "../shared/arguments";
 import { CacheProfile, cacheTiers } from "../cache/tiers";
 import type { ZoneArgs } from "../shared/platform-zone";
-import { type DeepInput, derived, field, picked, type Plain } from "../shared/inputs";
+import { type DeepInput, derived, field, picked, type Plain, unwrapped } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import { disposable } from "../shared/protection";
+import { ownRuleProblems, withOwnRules, type ZoneRule } from "./own-rules";
 import { CloudflarePlan, defaultPlan, planLimits } from "./plan";
 import {
   answerRules,
@@ -40,6 +41,12 @@ export interface EdgeZoneArgs {
   allowedWorkerZones?: DeepInput<string[]>;
   /** Methods besides GET, HEAD, OPTIONS, POST, PUT, PATCH and DELETE, e.g. PROPFIND for WebDAV. @default none */
   extraMethods?: DeepInput<string[]>;
+  /**
+   * Your own rules for visitors' requests, by Cloudflare's phase: http_request_firewall_custom, http_request_firewall_managed, http_ratelimit,
+   * http_request_dynamic_redirect, http_request_transform or http_response_headers_transform.
+   * @default none
+   */
+  rules?: Record<string, DeepInput<ZoneRule[]>>;
   /** Settings of the firewall's OWASP Core Ruleset. */
   owasp?: DeepInput<OwaspSettings>;
   /** `<account>.workers.dev`, from which queued writes are sent again. @default nothing is queued */
@@ -132,7 +139,7 @@ export class EdgeZone extends pulumi.ComponentResource {
       respectsAssetHeaders: args.respectsAssetHeaders,
       workers: workersDomain,
     };
-    const rules = {
+    const rules: Record<string, pulumi.Input<cloudflare.types.input.RulesetRule[]> | undefined> = {
       http_request_cache_settings: derived(hosts, (known) => cacheRules(known, versioned, hasCustomCacheKeys)),
       http_ratelimit: derived([hosts, requestsPerTenSeconds], (known) => rateLimitRules(...known)),
       http_request_firewall_custom: derived(
@@ -148,6 +155,11 @@ export class EdgeZone extends pulumi.ComponentResource {
           ? undefined
           : derived(hosts, (known) => answerRules(known, versioned)),
     };
+    for (const [phase, own] of Object.entries(args.rules ?? {})) {
+      rules[phase] = unwrapped(rules[phase] ?? [], (ofPlatform) =>
+        derived([own, origins], (known) => withOwnRules(phase, ofPlatform, ...known)),
+      );
+    }
     for (const [phase, of] of Object.entries(rules)) {
       if (of === undefined) continue;
       const ruleset = { zoneId, kind: "zone", phase, name: `${name} ${phase}`, rules: of };
@@ -176,9 +188,14 @@ export class EdgeZone extends pulumi.ComponentResource {
 
 /** All problems of a zone's settings. */
 export function zoneProblems(
-  args: Pick<EdgeZoneArgs, "requestsPerTenSeconds" | "machinePaths" | "owasp">,
+  args: Pick<EdgeZoneArgs, "requestsPerTenSeconds" | "machinePaths" | "owasp" | "rules" | "plan">,
 ): ArgumentProblem[] {
-  return [...boundsProblems("", args, zoneBounds), ...ifKnown(picked(args, "machinePaths", "owasp"), pathProblems)];
+  const { rules = {}, plan = defaultPlan } = args;
+  return [
+    ...boundsProblems("", args, zoneBounds),
+    ...ifKnown(picked(args, "machinePaths", "owasp"), pathProblems),
+    ...Object.entries(rules).flatMap(([phase, own]) => ifKnown(own, (known) => ownRuleProblems(phase, known, plan))),
+  ];
 }
 
 function pathProblems(args: Plain<Pick<EdgeZoneArgs, "machinePaths" | "owasp">>): ArgumentProblem[] {

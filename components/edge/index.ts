@@ -13,6 +13,7 @@ export type { EdgeRoute, EdgeSettings, TokenSettings } from "./worker/bindings";
 export type { EdgeRegionSettings } from "./region";
 export { EdgeZone, type EdgeZoneArgs, type OwaspSettings, RobotAction } from "./edge-zone";
 export { OriginTrust, type OriginTrustArgs, type ClientCertificate, type ExpiryNotification } from "./origin-trust";
+export type { ZoneRule } from "./own-rules";
 export { CloudflarePlan } from "./plan";
 export { RetryQueue, type RetryQueueArgs } from "./retry-queue";
 export { FlagStore, type FlagStoreArgs } from "../flags/flag-store";

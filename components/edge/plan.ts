@@ -12,6 +12,8 @@ export interface PlanLimits {
   monitorSeconds: number;
   /** Whether cache keys can contain a header, and whether there are regional cache tiers. */
   hasCustomCacheKeys: boolean;
+  /** https://developers.cloudflare.com/waf/rate-limiting-rules/#availability */
+  rateLimitRules: number;
 }
 
 /**
@@ -21,14 +23,17 @@ export interface PlanLimits {
 export const planLimits: Readonly<Record<CloudflarePlan, PlanLimits>> = {
   [CloudflarePlan.Pro]: {
     monitorSeconds: 60,
+    rateLimitRules: 2,
     hasCustomCacheKeys: false,
   },
   [CloudflarePlan.Business]: {
     monitorSeconds: 15,
+    rateLimitRules: 5,
     hasCustomCacheKeys: false,
   },
   [CloudflarePlan.Enterprise]: {
     monitorSeconds: 10,
+    rateLimitRules: 100,
     hasCustomCacheKeys: true,
   },
 };

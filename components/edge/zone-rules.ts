@@ -20,7 +20,7 @@ export interface ZoneHosts {
 }
 
 const quoted = (values: readonly string[]) => `{${values.map((value) => JSON.stringify(value)).join(" ")}}`;
-const isAt = (hosts: readonly string[]) => `http.host in ${quoted(hosts)}`;
+export const isAt = (hosts: readonly string[]): string => `http.host in ${quoted(hosts)}`;
 /** Every comparison with a missing header is false, so this searches the names. Over HTTP/1.1 they keep the sender's case. */
 const has = (header: string) => `any(lower(http.request.headers.names[*])[*] eq ${JSON.stringify(header)})`;
 /** Zone of the Worker that sent the request. Empty if no Worker did. */

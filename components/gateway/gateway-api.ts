@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import type { Metadata } from "../mesh/istio";
 import type { InputSpec } from "../shared/inputs";
+import type { RouteFilter } from "./filters";
 
 /** The Gateway API's custom resources, standard channel, as far as this platform uses them. */
 
@@ -69,7 +70,7 @@ export interface HttpRouteRule {
     path: { type: "PathPrefix"; value: string };
     headers?: { name: string; value: string }[];
   }[];
-  filters?: { type: "CORS"; cors: CorsFilter }[];
+  filters?: (RouteFilter | { type: "CORS"; cors: CorsFilter })[];
   backendRefs: { name: string; port: number; weight: number }[];
   timeouts: { request: string; backendRequest: string };
 }

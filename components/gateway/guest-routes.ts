@@ -51,8 +51,10 @@ export class GuestRoutes extends pulumi.ComponentResource {
 
 function guestProblems({ routes, gateway }: GuestRoutesArgs): ArgumentProblem[] {
   const reason = "needs a setting of the gateway itself: leave it out, or move the route to the gateway's routes";
-  const hedged = routes.flatMap(({ hedgeMilliseconds }, index) =>
-    hedgeMilliseconds === undefined ? [] : [{ path: `routes[${index}].hedgeMilliseconds`, reason }],
+  const unsupported = routes.flatMap((route, index) =>
+    (["hedgeMilliseconds", "readRetries"] as const)
+      .filter((key) => route[key] !== undefined)
+      .map((key) => ({ path: `routes[${index}].${key}`, reason })),
   );
-  return [...ifKnown(gateway.hosts, (hosts) => routeProblems(routes, hosts)), ...hedged];
+  return [...ifKnown(gateway.hosts, (hosts) => routeProblems(routes, hosts)), ...unsupported];
 }

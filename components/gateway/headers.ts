@@ -37,3 +37,5 @@ export const proxyHeaders = [
 ];
 /** Headers that only the Worker may set. */
 export const edgeHeaders = [edgeTenantHeader, edgeTierHeader, edgeKeyHeader, consistencyHeader];
+/** Only for the platform: a caller must not choose its tenant, inject faults, or take another caller's pool. */
+export const platformPrefix = "x-omega-";

@@ -1,6 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type DeepInput, derived, type InputSpec } from "../shared/inputs";
 import type { KubernetesHttpRouteArgs } from "./gateway-api";
+import { filtersForIstio } from "./prefixes";
 import { type GatewayRoute, httpRouteRules, isStream, routeHosts } from "./routes";
 import { streamAnnotation } from "./streams";
 
@@ -35,7 +36,7 @@ export function httpRoute(
     spec: {
       parentRefs: [{ name: gatewayName, namespace, sectionName }],
       hostnames: derived(hosts, (all) => routeHosts(route, all, routes)),
-      rules: httpRouteRules(route),
+      rules: httpRouteRules({ ...route, filters: filtersForIstio(route) }),
     },
   };
 }

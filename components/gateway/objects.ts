@@ -18,10 +18,11 @@ import type { GatewayArgs } from "./gateway-args";
 import { httpRoute, listenerName } from "./http-route";
 import { isOpen, plainListenerName, plainRule } from "./internet";
 import { limitPatches, serviceHeadersPatch } from "./limits";
+import { strippingPatches } from "./prefixes";
 import { previewHosts, previewLabel, previewListenerName } from "./previews";
 import { defaultGatewayName, gatewayPodLabels, proxiesBefore } from "./proxy";
 import { corsPatches, missingTokenPatch } from "./refusals";
-import { healthPatch, healthPath, hedgePatches, refusalPatch, requestPatches } from "./requests";
+import { healthPatch, healthPath, readPatches, refusalPatch, requestPatches } from "./requests";
 import { namedHosts, retryPatch, type RouteAccess } from "./routes";
 import { serviceStreamPatches, streamPatches } from "./streams";
 
@@ -159,7 +160,8 @@ export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[]
           ...requestPatches(trustsEdge, known.proxies > 0, known.rawPaths),
           ...healthPatches(gateway),
           retryPatch(),
-          ...hedgePatches(routes),
+          ...readPatches(routes),
+          ...routes.flatMap(strippingPatches),
           ...(asksForTokens ? [missingTokenPatch()] : []),
           ...corsPatches(withGuestRoutes(gateway)),
           ...hostRoutingPatches(known.edgeHost, known.routedHosts),

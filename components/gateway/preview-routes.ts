@@ -2,12 +2,17 @@ import * as pulumi from "@pulumi/pulumi";
 import { AuthorizationPolicy } from "../mesh/istio";
 import { disposable } from "../shared/protection";
 import { operationsOf } from "./authentication";
+import { rewriteOf, withRequestHeader } from "./filters";
 import { KubernetesHttpRoute } from "./gateway-api";
 import { issuerHeader } from "./headers";
 import { type GatewayReference, httpRoute } from "./http-route";
 import { createServiceFilters } from "./objects";
 import { previewListenerName } from "./previews";
 import type { GatewayRoute } from "./routes";
+
+/** After a rewrite, a service's proxy can't tell by host and path that a request needs a token. Its route sets this header instead. */
+const tokenMark = { name: "x-omega-needs-token", value: "true" };
+const needsMark = (route: GatewayRoute): boolean => route.isPublic !== true && rewriteOf(route) !== undefined;
 
 export interface PreviewRoutesArgs {
   /** Name of the preview's mesh namespace, which has the label `previewLabel`. */
@@ -45,11 +50,14 @@ export class PreviewRoutes extends pulumi.ComponentResource {
         to: operations.map((operation) => ({ operation })),
         when: [{ key: `request.headers[${issuerHeader}]`, notValues: ["*"] }],
       };
-      const policy = { metadata: named("tokens"), spec: { action: "DENY" as const, rules: [rule] } };
+      const isMarked = { key: `request.headers[${tokenMark.name}]`, values: ["*"] };
+      const rules = routes.some(needsMark) ? [rule, { from: rule.from, when: [...rule.when, isMarked] }] : [rule];
+      const policy = { metadata: named("tokens"), spec: { action: "DENY" as const, rules } };
       guards.push(new AuthorizationPolicy(`${name}-tokens`, policy, { ...child, ...disposable }));
     }
     for (const route of routes) {
-      const args = httpRoute(route, routes, namespace, gateway, previewListenerName);
+      const marked = needsMark(route) ? { ...route, filters: withRequestHeader(route, tokenMark) } : route;
+      const args = httpRoute(marked, routes, namespace, gateway, previewListenerName);
       new KubernetesHttpRoute(`${name}-route-${route.name}`, args, { ...child, ...disposable, dependsOn: guards });
     }
     this.registerOutputs({});

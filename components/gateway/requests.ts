@@ -2,7 +2,7 @@ import { connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
 import { keepsEdgeTenant } from "./edge-patches";
 import { firstFilter } from "./first-filter";
-import { proxyHeaders } from "./headers";
+import { platformPrefix, proxyHeaders } from "./headers";
 import { encodedSlash, neverInPaths, parameters, pathRefusal, rawPrefix, traversal } from "./paths";
 import { type GatewayRoute, routePatches } from "./routes";
 
@@ -49,6 +49,8 @@ const withoutSession = `local path, query = headers:get(":path"):match("^([^?;]*
 const repeatReads = `local method = headers:get(":method")
   if method == "GET" or method == "HEAD" then
     headers:replace("x-envoy-retry-on", "reset,gateway-error")
+    local retries = request:metadata():get("read_retries")
+    if retries then headers:replace("x-envoy-max-retries", retries) end
     local hedge = request:metadata():get("hedge_milliseconds")
     if hedge then
       headers:replace("x-envoy-upstream-rq-per-try-timeout-ms", hedge)
@@ -58,11 +60,13 @@ const repeatReads = `local method = headers:get(":method")
 
 const scriptFilter = "envoy.filters.http.lua";
 
-/** Gives `repeatReads` the delay of each route. A route's own hedge policy would send writes twice too. */
-export function hedgePatches(routes: readonly GatewayRoute[]): EnvoyPatch[] {
+/** Gives `repeatReads` the settings of each route. A route's own hedge policy would send writes twice too. */
+export function readPatches(routes: readonly GatewayRoute[]): EnvoyPatch[] {
   return routes.flatMap((route) => {
-    if (route.hedgeMilliseconds === undefined) return [];
-    const filter_metadata = { [scriptFilter]: { hedge_milliseconds: String(route.hedgeMilliseconds) } };
+    const { hedgeMilliseconds, readRetries } = route;
+    if (hedgeMilliseconds === undefined && readRetries === undefined) return [];
+    const settings = { hedge_milliseconds: hedgeMilliseconds?.toString(), read_retries: readRetries?.toString() };
+    const filter_metadata = { [scriptFilter]: settings };
     return routePatches(route, { metadata: { filter_metadata } });
   });
 }
@@ -75,9 +79,6 @@ end`;
 
 /** Headers that only proxies may set. They are removed if visitors reach the gateway directly. */
 const saidByProxies = [...proxyHeaders, "x-real-ip", "cf-connecting-ip"].map((remove) => ({ remove }));
-
-/** Only for the platform: a caller must not choose its tenant, inject faults, or take another caller's pool. */
-const platformPrefix = "x-omega-";
 
 /**
  * Default headers of all responses. They work with applications that weren't written for them: pages can frame each other within

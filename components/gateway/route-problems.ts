@@ -4,6 +4,7 @@ import { append } from "../shared/grouping";
 import type { Plain } from "../shared/inputs";
 import { dnsLabel } from "../kubernetes/names";
 import { isHostOf } from "./authentication";
+import { filterProblems } from "./filter-problems";
 import {
   backendWeight,
   corsBounds,
@@ -101,6 +102,9 @@ function checkRoute(problems: Problems, route: GatewayRoute, path: string, hosts
     const reason = `is ${hedgeMilliseconds}, must be less than the route's timeout of ${timeoutMilliseconds}`;
     problems.add(`${path}.hedgeMilliseconds`, reason);
   }
+  if (hedgeMilliseconds !== undefined && route.readRetries === 0) {
+    problems.add(`${path}.readRetries`, "must be at least 1 with hedgeMilliseconds, because a hedge is a retry");
+  }
   const ofRequests = ["timeoutMilliseconds", "hedgeMilliseconds", "maxBodyBytes"] as const;
   for (const key of isStream(route) ? ofRequests : (["idleSeconds"] as const)) {
     if (route[key] === undefined) continue;
@@ -108,6 +112,7 @@ function checkRoute(problems: Problems, route: GatewayRoute, path: string, hosts
     problems.add(`${path}.${key}`, reason);
   }
   checkBackends(problems, route.backends, `${path}.backends`);
+  problems.found.push(...filterProblems(route, path));
   checkTiers(problems, route, `${path}.tierBackends`);
   if (route.cors !== undefined) checkCors(problems, route.cors, `${path}.cors`);
 }

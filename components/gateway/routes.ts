@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { unreached } from "../mesh/call-policy";
 import type { EnvoyPatch } from "../mesh/istio";
 import { defaultPort } from "../service/ports";
+import { redirects, type RouteFilter } from "./filters";
 import type { CorsFilter, HttpRouteRule } from "./gateway-api";
 import { tierHeader, versionHeader } from "./headers";
 
@@ -59,6 +60,10 @@ export interface GatewayRoute extends RouteAccess {
    * @default no hedging
    */
   hedgeMilliseconds?: number;
+  /** How often a GET or HEAD is retried after a broken connection or 502 to 504. From 0 to 5. @default 2 */
+  readRetries?: number;
+  /** Filters of the Gateway API that change headers, rewrite the path or redirect. Each type at most once. @default none */
+  filters?: RouteFilter[];
   /** stream: seconds without a byte after which the gateway ends it. From 1 to 3600. @default 300 */
   idleSeconds?: number;
   /** request: largest body in bytes. From 1024 to 67,108,864. @default maxBodyBytes in the gateway's limits */
@@ -105,6 +110,7 @@ export const routeBounds = {
   timeoutMilliseconds: routeMilliseconds,
   hedgeMilliseconds: routeMilliseconds,
   maxBodyBytes: bodyBounds,
+  readRetries: [0, 5],
   idleSeconds: [1, 3600],
 } as const;
 export const corsBounds = { maxAgeSeconds: [1, 86_400] } as const;
@@ -161,6 +167,10 @@ export function httpRouteRules(route: GatewayRoute): HttpRouteRule[] {
   const timeout = isStream(route)
     ? `${streamHours}h`
     : gatewayDuration(route.timeoutMilliseconds ?? defaultRouteTimeoutMilliseconds);
+  const filters = [
+    ...(cors === undefined ? [] : [{ type: "CORS" as const, cors: corsFilter(cors) }]),
+    ...(route.filters ?? []),
+  ];
   const rule = (to: RouteBackend[], tier?: string): HttpRouteRule => {
     const headers = [
       ...(version === undefined ? [] : [{ name: versionHeader, value: version }]),
@@ -169,8 +179,8 @@ export function httpRouteRules(route: GatewayRoute): HttpRouteRule[] {
     return {
       name: ruleName(name, tier),
       matches: [{ path: { type: "PathPrefix", value: path }, headers: headers.length === 0 ? undefined : headers }],
-      filters: cors && [{ type: "CORS", cors: corsFilter(cors) }],
-      backendRefs: to.map((backend) => ({
+      filters: filters.length === 0 ? undefined : filters,
+      backendRefs: (redirects(route) ? [] : to).map((backend) => ({
         name: backend.service,
         port: backend.port ?? defaultPort,
         weight: backendWeight(backend, to) ?? 0,

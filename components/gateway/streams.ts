@@ -1,6 +1,7 @@
 import { connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
 import { defaultPort } from "../service/ports";
+import { servedPath } from "./filters";
 import { requestLimits, type RequestLimits } from "./limits";
 import {
   allBackends,
@@ -79,7 +80,7 @@ export function serviceStreamPatches(routes: GatewayRoute[]): Map<string, EnvoyP
   for (const route of routes.filter(isStream)) {
     for (const { service, port = defaultPort } of allBackends(route)) {
       const others = patches.get(service) ?? [placesPatch("SIDECAR_INBOUND")];
-      const patch = inboundPatch(route.path, port);
+      const patch = inboundPatch(servedPath(route), port);
       const isThere = others.some((other) => JSON.stringify(other) === JSON.stringify(patch));
       patches.set(service, isThere ? others : [...others, patch]);
     }

@@ -45,6 +45,7 @@ export function edgeModel(edge: EdgeSection, config: PlatformConfig, accountId: 
       allowedWorkerZones,
       extraMethods: edge.extraMethods,
       owasp,
+      rules: edge.rules,
       workersDomain,
       assetsHost,
       respectsAssetHeaders: edge.files !== undefined,

@@ -219,7 +219,12 @@ export function edgeErrors(sections: EdgeSections, secrets: readonly SecretKey[]
     ),
     ...placed(
       "edge",
-      zoneProblems({ machinePaths: edge.machinePaths, owasp: { exemptPaths: edge.owasp.exemptPaths } }),
+      zoneProblems({
+        machinePaths: edge.machinePaths,
+        owasp: { exemptPaths: edge.owasp.exemptPaths },
+        rules: edge.rules,
+        plan: edge.plan,
+      }),
     ),
     ...teamRouteErrors(sections.teams),
     ...edge.drained.flatMap((name, index) => unknownRegion(`edge.drained[${index}]`, name)),

@@ -45,6 +45,22 @@ export const filesSchema = argumentsOf("FileSettings", {
 });
 export type FilesSection = z.output<typeof filesSchema>;
 
+const ruleSchema = argumentsOf("ZoneRule", {
+  expression: z.string(),
+  action: z.string(),
+  actionParameters: z.record(z.string(), z.unknown()).exactOptional(),
+  ratelimit: argumentsOf("ZoneRateLimit", {
+    characteristics: z.array(z.string()),
+    period: z.int().min(1),
+    requestsPerPeriod: z.int().min(1),
+    mitigationTimeout: z.int().min(0).exactOptional(),
+    countingExpression: z.string().exactOptional(),
+  }).exactOptional(),
+  description: z.string().exactOptional(),
+  ref: z.string().exactOptional(),
+  enabled: z.boolean().exactOptional().meta({ default: true }),
+});
+
 export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
   enabled: z
     .boolean()
@@ -152,6 +168,7 @@ export const edgeSchema = argumentsOf(["EdgeBehaviour", "EdgeZoneArgs"], {
     paranoiaLevel: whole(paranoiaLevels).default(zoneDefaults.paranoiaLevel),
     exemptPaths: z.array(path).default([]),
   }).prefault({}),
+  rules: z.record(z.string(), z.array(ruleSchema)).exactOptional(),
   hitLogSampling: behaviour("hitLogSampling"),
   healthPath: path.default(healthPath).describe("Path of the health checks at each gateway"),
   notificationEmail: z

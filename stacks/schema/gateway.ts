@@ -28,6 +28,7 @@ import {
   whole,
   wholeSecret,
 } from "./common";
+import { filterSchema } from "./route-filters";
 
 export const routeSchema = argumentsOf("GatewayRoute", {
   name: dnsLabel
@@ -52,6 +53,8 @@ export const routeSchema = argumentsOf("GatewayRoute", {
     .exactOptional()
     .meta({ default: defaultRouteTimeoutMilliseconds }),
   hedgeMilliseconds: whole(routeBounds.hedgeMilliseconds).exactOptional(),
+  readRetries: whole(routeBounds.readRetries).exactOptional(),
+  filters: z.array(filterSchema).exactOptional(),
   idleSeconds: whole(routeBounds.idleSeconds).exactOptional().meta({ default: defaultIdleSeconds }),
   maxBodyBytes: whole(routeBounds.maxBodyBytes).exactOptional(),
   cors: argumentsOf("CrossOriginAccess", {

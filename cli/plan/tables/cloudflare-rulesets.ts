@@ -18,6 +18,7 @@ const actionsOfPhases = new Map<unknown, string[]>([
   ["http_ratelimit", challenges],
   ["http_request_firewall_custom", [...challenges, "execute", "skip"]],
   ["http_request_firewall_managed", [...challenges, "execute", "skip"]],
+  ["http_request_dynamic_redirect", ["redirect"]],
   ["http_request_transform", ["rewrite"]],
   ["http_request_late_transform", ["rewrite"]],
   ["http_response_headers_transform", ["rewrite"]],
@@ -69,6 +70,7 @@ function blockProblem({ action, actionParameters }: Record<string, unknown>): st
 
 const neededParameters: Record<string, (parameters: Record<string, unknown>) => boolean> = {
   execute: ({ id }) => id !== undefined,
+  redirect: ({ fromValue }) => isObject(fromValue) && isObject(fromValue.targetUrl),
   rewrite: ({ headers, uri }) => headers !== undefined || uri !== undefined,
   set_cache_settings: (parameters) => Object.keys(parameters).length > 0,
   skip: ({ phase, phases, products, rules, ruleset, rulesets }) =>

@@ -68,7 +68,7 @@ function replicaProblems(services: PartyService[], clients: Grant["clients"], wh
 }
 
 /** What patches of the gateway itself would have to do. */
-const ofRegionOnly = ["maxBodyBytes", "cors", "idleSeconds", "hedgeMilliseconds"] as const;
+const ofRegionOnly = ["maxBodyBytes", "cors", "idleSeconds", "hedgeMilliseconds", "readRetries"] as const;
 
 function pathProblems(
   services: PartyService[],

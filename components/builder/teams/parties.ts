@@ -18,7 +18,7 @@ export interface CallOfOtherStack extends CallPolicyArgs {
 }
 
 export type PartyRoute = PublishedRoute &
-  Pick<GatewayRoute, "kind" | "maxBodyBytes" | "cors" | "idleSeconds" | "hedgeMilliseconds">;
+  Pick<GatewayRoute, "kind" | "maxBodyBytes" | "cors" | "idleSeconds" | "hedgeMilliseconds" | "readRetries">;
 
 /** A service or a job. */
 export interface PartyService {

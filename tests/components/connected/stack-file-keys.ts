@@ -104,6 +104,6 @@ export const reasons: Record<string, string[]> = {
   ],
   "A program has one value, or one way.": [
     ...["database.eventTables", "database.aurora.alarmTopics", "events.alarmTopics"],
-    ...["services.routes.name", "services.routes.backends"],
+    "services.routes.name",
   ],
 };

@@ -35,7 +35,7 @@ export const edgeSamples = [
         robots: omega.RobotAction.Allow,
       },
     }),
-    { plan: omega.CloudflarePlan.Enterprise, respectsAssetHeaders: true },
+    { plan: omega.CloudflarePlan.Enterprise, respectsAssetHeaders: true, rules: { http_request_transform: [] } },
   ),
   sample(
     omega.EdgeLoadBalancer,

@@ -1,4 +1,4 @@
-import type { GatewayRoute } from "../../../components";
+import { type GatewayRoute, PathModifierType, type RouteFilter, RouteFilterType } from "../../../components";
 
 /** Whose scripts may call the carts. */
 export const site = "https://shop.example.com";
@@ -42,8 +42,36 @@ export const services = [
 ];
 
 const toHelp = { isPublic: true, backends: [{ service: "help" }] };
+const prefix = (replacePrefixMatch: string) => ({
+  path: { type: PathModifierType.ReplacePrefixMatch, replacePrefixMatch },
+});
+const rewrite = (to: string): RouteFilter[] => [{ type: RouteFilterType.UrlRewrite, urlRewrite: prefix(to) }];
+const redirect = (requestRedirect: RouteFilter["requestRedirect"]): RouteFilter[] => [
+  { type: RouteFilterType.RequestRedirect, requestRedirect },
+];
+const headers: RouteFilter[] = [
+  { type: RouteFilterType.RequestHeaderModifier, requestHeaderModifier: { set: [{ name: "x-share", value: "5%%" }] } },
+  {
+    type: RouteFilterType.ResponseHeaderModifier,
+    responseHeaderModifier: { set: [{ name: "x-frame-options", value: "DENY" }] },
+  },
+];
 
 export const siteRoutes: GatewayRoute[] = [
+  { name: "stripped", path: "/stripped", ...toHelp, filters: rewrite("/") },
+  { name: "renamed", path: "/renamed", ...toHelp, filters: rewrite("/v2") },
+  { name: "docs", hosts: ["docs.example.com"], path: "/", ...toHelp, filters: rewrite("/docs") },
+  { name: "moved", path: "/moved", ...toHelp, filters: redirect(prefix("/new")) },
+  { name: "lifted", path: "/lifted", ...toHelp, filters: redirect(prefix("/")) },
+  {
+    name: "blog",
+    hosts: ["blog.example.com"],
+    path: "/",
+    ...toHelp,
+    filters: redirect({ hostname: "www.example.com", statusCode: 301, ...prefix("/blog") }),
+  },
+  { name: "headers", path: "/headers", ...toHelp, filters: headers },
+  { name: "costly", path: "/costly", ...toHelp, readRetries: 0 },
   { name: "app", path: "/", ...toHelp },
   { name: "www", hosts: ["www.example.com"], path: "/", isPublic: true, backends: [{ service: "search" }] },
   {

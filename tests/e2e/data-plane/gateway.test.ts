@@ -401,7 +401,7 @@ describe("a gateway for several sites behind an edge", () => {
 
   beforeAll(async () => {
     ({ client: behind } = await fixture.gateway("sites", {
-      hosts: [edgeHost, "www.example.com", "app.example.com", "api.example.com"],
+      hosts: [edgeHost, ...["www", "app", "api", "docs", "blog"].map((name) => `${name}.example.com`)],
       edgeHost,
       routes: siteRoutes,
       authentication: { issuer: issuer.name, audiences: [audience], jwks: issuer.jwks },
@@ -436,6 +436,36 @@ describe("a gateway for several sites behind an edge", () => {
   ])("lets a script read its answer to %s", async (_what, status, call) => {
     const answer = await visit("api", { ...call, headers: { origin: site } });
     expect(answer).toMatchObject({ status, headers: { "access-control-allow-origin": site } });
+  });
+
+  test.each([
+    ["app", "/stripped/a?b", "/a?b"],
+    ["app", "/stripped", "/"],
+    ["app", "/renamed/a", "/v2/a"],
+    ["docs", "/a", "/docs/a"],
+  ])("rewrites %s %s to %s", async (name, path, rewritten) => {
+    await visit(name, { path });
+    expect(fixture.upstream("help").paths).toEqual([rewritten]);
+  });
+
+  test.each([
+    ["app", "/moved/a?b", 302, "https://app.example.com/new/a?b"],
+    ["app", "/lifted/a?b", 302, "https://app.example.com/a?b"],
+    ["app", "/lifted", 302, "https://app.example.com/"],
+    ["blog", "/a", 301, "https://www.example.com/blog/a"],
+  ])("redirects %s %s", async (name, path, status, location) => {
+    expect(await visit(name, { path })).toMatchObject({ status, headers: { location } });
+  });
+
+  test("sets a route's headers, also in place of its own", async () => {
+    expect(await visit("app", { path: "/headers" })).toMatchObject({ headers: { "x-frame-options": "DENY" } });
+    expect(fixture.upstream("help").requests).toMatchObject([{ "x-share": "5%" }]);
+  });
+
+  test("repeats a read only as often as its route says", async () => {
+    fixture.upstream("help").behaviour = { kind: "answer", status: 503 };
+    expect(await visit("app", { path: "/costly" })).toMatchObject({ status: 503 });
+    expect(fixture.upstream("help").requests).toHaveLength(1);
   });
 
   test("answers the edge's health checks, and leaves the path to the application otherwise", async () => {

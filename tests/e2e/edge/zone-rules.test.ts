@@ -26,6 +26,15 @@ beforeAll(async () => {
         workersDomain: "shop.workers.dev",
         machinePaths: ["/webhooks/psp/", '/say/"hi"\\'],
         allowedWorkerZones: ["partner.example"],
+        rules: {
+          http_request_firewall_custom: [
+            {
+              ref: "own",
+              action: "block",
+              expression: 'http.request.uri.path eq "/a" or http.request.uri.path eq "/b"',
+            },
+          ],
+        },
         owasp: { exemptPaths: ["/documents", "/snippets"] },
       }),
   );
@@ -52,6 +61,8 @@ type Sample = [request: SampleRequest, rules: string[]];
 const samples: Record<string, Sample[]> = {
   http_request_firewall_custom: [
     [{}, []],
+    [{ path: "/a" }, ["own"]],
+    [{ ...ours, path: "/a" }, ["machines"]],
     ...spellings.map((name): Sample => [{ headers: [name] }, ["machines"]]),
     [{ headers: ["Proxy-Authorization"] }, []],
     [{ path: "/webhooks/psp" }, ["machines"]],

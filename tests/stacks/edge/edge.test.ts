@@ -171,3 +171,22 @@ test.each([
   const services = withCatalog({ routes: [{ path: "/products", timeoutMilliseconds }] });
   expect(edgeWarnings(sectionsWith({}, services))).toHaveLength(count);
 });
+
+test("mistakes in rules and cookies are reported together", () => {
+  const block = { expression: "ssl", action: "block" };
+  const ratelimit = { characteristics: ["ip.src"], period: 10, requestsPerPeriod: 5 };
+  const rules = {
+    firewall: [block],
+    http_request_transform: [block],
+    http_ratelimit: [block, { ...block, ratelimit }],
+  };
+  expect(edgeErrorsOf({ plan: "pro", rules, bypassCookies: ["session=1"] }).map((line) => line.split(":")[0])).toEqual([
+    "edge.rules.firewall",
+    "edge.rules.http_request_transform[0].action",
+    "edge.rules.http_ratelimit",
+    "edge.rules.http_ratelimit[0].ratelimit",
+    "edge.rules.http_ratelimit[1].ratelimit.characteristics",
+    "edge.bypassCookies[0]",
+  ]);
+  expect(edgeErrorsOf({ plan: "free", rules })).toContainEqual(expect.stringMatching(/^edge.plan/));
+});
