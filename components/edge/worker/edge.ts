@@ -6,7 +6,6 @@ import type { Bindings, EdgeRoute, EdgeSettings, Invocation, LiveSettings, Modul
 import { Breaker } from "./breaker";
 import { BucketPaths } from "./bucket-paths";
 import { CachedBucket } from "./cached-bucket";
-import { hasCookie, needsCookies } from "./cookies";
 import { withCors } from "./cors";
 import { type CentreCache, EdgeCache } from "./edge-cache";
 import { Flights, Landing } from "./flights";
@@ -14,6 +13,7 @@ import { lifetimeOf, namesIn } from "./freshness";
 import { LimitKeeper } from "./limiter";
 import { LiveSettingsReader } from "./live-settings";
 import { Lookup, StoreUnavailable } from "./lookup";
+import { Memory } from "./memory";
 import { askModule, forOneCaller, moduleRefusal } from "./modules";
 import { askRegions, type RegionalRequest, timeoutsOf } from "./origin";
 import { OwnWrites } from "./own-writes";
@@ -38,6 +38,10 @@ import { mostQueuedBytes, queueWrite } from "./retries";
 import { RequestLog, serverTiming, type Telemetry, traceOf } from "./telemetry";
 import { type Caller, Tenants } from "./tenants";
 import { bearerOf, sha256, Tokens } from "./tokens";
+import { hasCookie, missedHeaders } from "./withheld";
+
+const neededHeadersMilliseconds = 60_000;
+const neededHeadersBytes = 2 ** 20;
 
 /** Handles the requests of one isolate. */
 export class Edge {
@@ -45,6 +49,8 @@ export class Edge {
   private readonly cache: EdgeCache;
   private readonly breaker: Breaker;
   private readonly flights = new Flights();
+  /** By address: the headers that its last anonymous answer missed. It saves the next visitors that request. */
+  private readonly neededHeaders = new Memory<string[]>(neededHeadersBytes);
   private readonly limits = new LimitKeeper();
   private readonly flags = new Lookup<FlagSet>(10, 1);
   private readonly generations = new Lookup<number>(5, 1);
@@ -175,8 +181,13 @@ export class Edge {
   /** The shared answer, unless it turns out that this visitor needs one of their own. */
   private async answerReader(exchange: Exchange): Promise<Response> {
     const { request, read, route } = exchange;
+    const address = read.host + read.path + read.query;
+    const needed = this.neededHeaders.get(address, Date.now());
+    if (needed?.some((name) => request.headers.has(name)) === true) return this.pass(exchange);
     const shared = await this.answerShared(exchange);
-    if (!needsCookies(shared, request, route)) return withTracking(varied(shared, route), read, this.settings.hosts);
+    const missed = exchange.telemetry.cache === "memory" ? [] : missedHeaders(shared, request, route);
+    if (missed.length === 0) return withTracking(varied(shared, route), read, this.settings.hosts);
+    this.neededHeaders.set(address, missed, Date.now() + neededHeadersMilliseconds, address.length);
     await shared.body?.cancel();
     return this.pass(exchange);
   }

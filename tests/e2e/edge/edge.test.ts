@@ -67,7 +67,7 @@ describe("what is kept for others", () => {
   test.each<[string, Record<string, string>, Record<string, string>]>([
     ["private answers", { "cache-control": "private, max-age=60" }, {}],
     ["answers with a cookie", { "cache-control": "public", "set-cookie": "a=b" }, {}],
-    ["answers that vary", { "cache-control": "public", vary: "Accept-Language" }, {}],
+    ["answers that vary", { "cache-control": "public", vary: "X-Theme" }, {}],
     ["answers to who shows a token", { "cache-control": "public" }, { authorization: "Bearer token" }],
     ["parts", { "cache-control": "public" }, { range: "bytes=0-1" }],
   ])("%s are not", async (what, headers, asked) => {
