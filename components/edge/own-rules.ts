@@ -27,11 +27,11 @@ export interface ZoneRule {
 export interface ZoneRateLimit {
   /** What has a counter of its own, e.g. `[cf.colo.id, ip.src]`. Cloudflare requires cf.colo.id. */
   characteristics: string[];
-  /** Seconds over which requests are counted, e.g. 10 or 60. */
+  /** Seconds over which requests are counted, e.g. 10 or 60. From 1. */
   period: number;
-  /** Requests that are allowed in that time. */
+  /** Requests that are allowed in that time. From 1. */
   requestsPerPeriod: number;
-  /** Seconds for which the action then applies. */
+  /** Seconds for which the action then applies. From 0. */
   mitigationTimeout?: number;
   /** Which requests are counted. @default those of the rule's expression */
   countingExpression?: string;

@@ -46,7 +46,7 @@ export interface UrlRewrite {
 export interface RequestRedirect extends UrlRewrite {
   /** http or https. @default that of the request */
   scheme?: string;
-  /** The new port. @default that of the scheme */
+  /** The new port. From 1 to 65,535. @default that of the scheme */
   port?: number;
   /** 301, 302, 303, 307 or 308. @default 302 */
   statusCode?: number;

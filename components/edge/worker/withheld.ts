@@ -25,7 +25,8 @@ const signInStatuses = [302, 303, 307, 401, 403];
  * it may have used up a link for signing in, so a second request would fail.
  */
 export function missedHeaders({ status, headers }: Response, request: Request, route: EdgeRoute | undefined): string[] {
-  const wasWithheld = (name: string): boolean => name !== "accept-encoding" && route?.cacheKeyHeaders?.includes(name) !== true;
+  const wasWithheld = (name: string): boolean =>
+    name !== "accept-encoding" && route?.cacheKeyHeaders?.includes(name) !== true;
   if (headers.has("set-cookie")) {
     const replacesOne = hasCookie(request, headers.getSetCookie().map(nameOf));
     return replacesOne && wasWithheld("cookie") ? ["cookie"] : [];

@@ -72,9 +72,12 @@ test.each<[string, ResponseInit]>([
   ["cookie", { status: 302, headers: { location: "/login" } }],
   ["origin", { headers: { ...forAll, vary: "Origin, not a name" } }],
 ])("a page that needs %s gets it, and is asked without it only once", async (name, anonymous) => {
-  const region = jest.fn(({ headers }: Request) => headers.has(name) ? new Response(headers.get(name)) : new Response("", anonymous));
+  const region = jest.fn(({ headers }: Request) =>
+    headers.has(name) ? new Response(headers.get(name)) : new Response("", anonymous),
+  );
   const ask = mockedEdge({ services: [site], region });
-  for (const value of ["one", "two"]) expect(await textOf(ask("www.site.test/", { headers: { [name]: value } }))).toBe(value);
+  for (const value of ["one", "two"])
+    expect(await textOf(ask("www.site.test/", { headers: { [name]: value } }))).toBe(value);
   expect(region).toHaveBeenCalledTimes(3);
 });
 
