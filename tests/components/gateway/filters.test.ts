@@ -2,7 +2,7 @@ import { PreviewRoutes } from "../../../components/gateway/preview-routes";
 import { routeProblems } from "../../../components/gateway/route-problems";
 import { type GatewayRoute, RouteKind } from "../../../components/gateway/routes";
 import { serviceStreamPatches } from "../../../components/gateway/streams";
-import { made, ofType } from "../edge/fixture";
+import { objectsOf, resourcesOf } from "../connected/planned";
 
 const hosts = ["api.example.com"];
 const routeWith = (...filters: object[]) =>
@@ -44,12 +44,12 @@ test("a service's proxy knows a stream by its rewritten path", () => {
 test("in a preview, a rewritten request still needs its token", async () => {
   const gateway = { gatewayName: "gateway", namespace: "gateway", hosts };
   const routes = [routeWith(header("x-own", "1"), toLive)];
-  const resources = await made(() => void new PreviewRoutes("routes", { namespace: "pr-1", gateway, routes }));
+  const resources = await resourcesOf(() => void new PreviewRoutes("routes", { namespace: "pr-1", gateway, routes }));
   const set = [{ name: "x-own" }, { name: "x-omega-needs-token" }];
-  expect(ofType(resources, "HTTPRoute")[0]?.props.spec).toMatchObject({
+  expect(objectsOf(resources, "HTTPRoute")[0]?.spec).toMatchObject({
     rules: [{ filters: [{ type: "URLRewrite" }, { requestHeaderModifier: { set } }] }],
   });
-  expect(ofType(resources, "AuthorizationPolicy")[0]?.props).toHaveProperty("spec.rules.1", {
+  expect(objectsOf(resources, "AuthorizationPolicy")[0]).toHaveProperty("spec.rules.1", {
     from: [{ source: { namespaces: ["gateway"] } }],
     when: [
       { key: "request.headers[x-omega-issuer]", notValues: ["*"] },
