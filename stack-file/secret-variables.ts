@@ -1,14 +1,10 @@
 /** `omega:secrets`. No error quotes a value. */
 
+import { variableName } from "../components/kubernetes/variable-name";
 import type { Problem } from "./errors";
 import { type Liking, sourcesOf } from "./like-repeats";
 import { isEncrypted, type SetCommand } from "./secrets";
 import { isRecord, itemsOf, keyPath, mapped, recordOf, type Settings } from "./values";
-
-export const variableName = {
-  pattern: /^[A-Za-z_][\w.-]*$/,
-  reason: "must be the name of an environment variable: letters, digits, _ . and -, with a letter or _ first",
-};
 
 export interface SecretVariable {
   /** Where it is set, e.g. `secrets.web.TOKEN`, also for a service that is like `web`. */

@@ -11,7 +11,7 @@ import { allBackends } from "../components/gateway/routes";
 import { listPlaces, placed } from "../components/shared/arguments";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { isServing } from "./configuration/job-sections";
-import type { PlatformConfig } from "./configuration/platform-config";
+import type { StackSettings } from "./configuration/platform-config";
 import type { GatewaySection, PlatformSections, RegionSection, Workload } from "./schema";
 
 /** Also the name of its ServiceAccount, which services admit. */
@@ -128,9 +128,6 @@ export function gatewayErrors(sections: PlatformSections): ConfigurationError[] 
   const { requestsPerMinute, backstopRequestsPerSecond } = gateway.rateLimits;
   errors.push(...placed("gateway.rateLimits", rateLimitProblems(requestsPerMinute, backstopRequestsPerSecond)));
   errors.push(...backendErrors(services));
-  if (services.some(({ name }) => name === gatewayName)) {
-    errors.push({ path: "services", reason: `"${gatewayName}" is reserved for the gateway: choose another name` });
-  }
   return errors;
 }
 
@@ -172,7 +169,7 @@ function certificateErrors({
   return acme.cloudflareToken === undefined ? placed("gateway", httpChallengeProblems(sources, issued)) : [];
 }
 
-export function gatewayModel(section: GatewaySection, config: PlatformConfig, region: RegionSection): GatewayModel {
+export function gatewayModel(section: GatewaySection, config: StackSettings, region: RegionSection): GatewayModel {
   const { edge } = config;
   const { cidrBlock } = region;
   return {

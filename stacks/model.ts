@@ -1,14 +1,14 @@
 /** Translates a stack file into the builder's model. */
 
 import * as pulumi from "@pulumi/pulumi";
-import type { RegionModel } from "../components/builder/model";
+import type { DeploymentModel, RegionModel } from "../components/builder/model";
 import { previewLabel } from "../components/gateway/previews";
 import { stackLabel } from "../components/kubernetes/names";
 import { defaultsOf } from "../components/shared/dated-defaults";
 import { cacheModel } from "./cache";
 import { hasDedicatedNodes, namespaceOf } from "./configuration/isolation";
 import { hasMesh, isMonitored, operatorsModel } from "./configuration/operator-needs";
-import type { PlatformConfig } from "./configuration/platform-config";
+import type { StackSettings } from "./configuration/platform-config";
 import { prefixedName } from "./configuration/small-stack";
 import { clientsOf, withClients } from "./configuration/team-clients";
 import { databaseModels } from "./database/database";
@@ -18,19 +18,25 @@ import { eventsModel } from "./events/events";
 import { registryNodes } from "./events/schema-registry";
 import { gatewayModel, routesOf } from "./gateway";
 import { protectsData } from "./protection";
-import { type RegionSection, Scope } from "./schema";
+import { ClusterSource, type RegionSection, Scope } from "./schema";
 import { workloadModels } from "./service/workloads";
 import { teamModels } from "./teams/party";
-import { foreignNodes } from "../components/builder/teams/calls";
+import { foreignNodes, foreignServices } from "../components/builder/teams/calls";
 import { regionLabels } from "../components/builder/namespaces";
 
+/** The region that a stack builds. In a file with errors it is any region, so that the other rules can run. */
+export function ownRegion({ regions, region }: Pick<StackSettings, "regions" | "region">): RegionSection {
+  return regions.find(({ name }) => name === region) ?? regions[0] ?? { name: region ?? "" };
+}
+
 /** The services of a stack. That is all of a stack that joins a region. */
-export function servicesModel(config: PlatformConfig): RegionModel {
+export function servicesModel(config: StackSettings, region = ownRegion(config)): RegionModel {
   const { relatedStacks } = config;
   const gateway = config.gateway ?? relatedStacks.joined?.platform.gateway ?? relatedStacks.parent?.previews?.gateway;
   const ofOtherStacks = foreignNodes({ ...config, joins: config.platform !== undefined }, relatedStacks);
   return {
     defaults: defaultsOf(config.defaultsVersion),
+    deployment: deploymentModel(config, region),
     namespace: config.namespace,
     namespaceSettings: {},
     inMesh: hasMesh(config),
@@ -41,7 +47,10 @@ export function servicesModel(config: PlatformConfig): RegionModel {
     operators: operatorsModel(config),
     workloads: workloadModels(config),
     joined: relatedStacks.joined,
-    foreign: { callees: config.foreign, nodes: [...ofOtherStacks, ...registryNodes(config)] },
+    foreign: {
+      callees: foreignServices(config.services, relatedStacks),
+      nodes: [...ofOtherStacks, ...registryNodes(config)],
+    },
     routes: routesOf(config.services),
     gatewayNamespace: config.ingress === undefined ? gateway?.namespace : undefined,
     databases: [],
@@ -49,13 +58,13 @@ export function servicesModel(config: PlatformConfig): RegionModel {
 }
 
 /** The services with their namespaces, their stores, the gateway, and the edge of a stack with one region. */
-export function regionModel(config: PlatformConfig, region: RegionSection): RegionModel {
+export function regionModel(config: StackSettings, region: RegionSection): RegionModel {
   const { database, cache, events, gateway, edge, cloudflareAccountId: accountId } = config;
   const labels = regionLabels(config.environment, region.name);
   const used = withClients(config);
   const hasOwnEdge = edge !== undefined && accountId !== undefined && config.scope !== Scope.Region;
   return {
-    ...servicesModel(config),
+    ...servicesModel(config, region),
     labels,
     namespaceSettings: namespaceSettings(config, labels),
     isMonitored: isMonitored(config),
@@ -72,7 +81,20 @@ export function regionModel(config: PlatformConfig, region: RegionSection): Regi
   };
 }
 
-function namespaceSettings(config: PlatformConfig, labels: Record<string, string>): RegionModel["namespaceSettings"] {
+function deploymentModel(config: StackSettings, region: RegionSection): DeploymentModel {
+  const { scope, regions, foundation, cost } = config;
+  return {
+    region: scope === Scope.Region ? (config.region ?? "") : region.name,
+    regions: regions.length === 0 ? [region] : regions,
+    foundation,
+    cost,
+    isOnAws: config.cluster.source === ClusterSource.Eks,
+    needsDigests: scope === Scope.Region || scope === Scope.Global,
+    chaosNamespace: config.chaos?.namespace,
+  };
+}
+
+function namespaceSettings(config: StackSettings, labels: Record<string, string>): RegionModel["namespaceSettings"] {
   const owner = prefixedName(config.namespacePrefix, pulumi.getStack());
   const gateway = config.relatedStacks.parent?.previews?.gateway;
   return {

@@ -1,11 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
-import { historyOfStack, lastState } from "../components/builder/history/history";
+import { lastState } from "../components/builder/history/history";
 import { buildRegion, type Region } from "../components/builder/region";
-import { runError } from "../components/shared/run-error";
 import { StoredState } from "../components/shared/stored-state";
 import { refuseChangedValues } from "./configuration/changed-values";
 import type { PlatformConfig } from "./configuration/platform-config";
-import { previousLayout } from "./configuration/previous";
+import { previousLayout, stackHistory } from "./configuration/previous";
 import { type EdgeOutputs, finishEdge } from "./edge/edge";
 import { cachedPathsOf } from "./edge/plan";
 import { buildPurges } from "./edge/purges";
@@ -14,14 +13,14 @@ import { checkCluster } from "./foundation/cluster-identity";
 import { refuseStoppedServices } from "./foundation/ecr";
 import { buildGlobal, type GatewayAddresses, gatewayAddresses } from "./global";
 import type { LinkContext, PlatformArgs, PlatformProviders } from "./links/link";
-import { regionModel, servicesModel } from "./model";
+import { ownRegion, regionModel, servicesModel } from "./model";
 import { withPatches } from "./patches/patches";
 import { regionPlacement } from "./placement";
 import { findParent } from "./previews/parent";
 import { currentStack, readConfiguration } from "./read";
 import { finishRegion, type RegionOutputs } from "./region";
 import { stackReporter } from "./reporter";
-import { type RegionSection, Scope } from "./schema";
+import { Scope } from "./schema";
 import { keepFormerSecrets } from "./secrets/external-secrets";
 import { finishTeamStack, type TeamOutputs, teamPlacement } from "./team-stack";
 import { affectedBy } from "./teams/affected";
@@ -63,10 +62,11 @@ export async function platform(directory: string, args: PlatformArgs = {}): Prom
   const relatedStacks = await (stack.parent === undefined
     ? findRelatedStacks(stack.sections)
     : findParent(stack.parent));
-  const config = readConfiguration(stack, await previousLayout(), relatedStacks);
+  const state = await lastState();
+  const config = readConfiguration(stack, await previousLayout(), relatedStacks, state);
   await refuseStoppedServices(config);
   const identity = await checkCluster(config);
-  return Object.assign(buildPlatform(config, await gatewayAddresses(config), args, await lastState()), identity);
+  return Object.assign(buildPlatform(config, await gatewayAddresses(config), args, state), identity);
 }
 
 /**
@@ -102,11 +102,11 @@ function withProviders(outputs: PlatformOutputs, providers: Partial<PlatformProv
 
 /** Translates the stack file, has the builder create the region, and adds what only stack files have. */
 function buildInRegion(config: PlatformConfig, args: PlatformArgs, state: StoredState): Outputs {
-  const { previous } = config;
   const { joined } = config.relatedStacks;
-  const history = historyOfStack(state, { namespace: previous.namespace, layout: previous });
+  const history = stackHistory(config.previous, state);
+  const region = ownRegion(config);
+  const reporter = stackReporter(config.stack, config);
   if (joined !== undefined) {
-    const reporter = stackReporter(config, joined.platform.region);
     const team = buildRegion(servicesModel(config), {
       history,
       reporter,
@@ -115,8 +115,6 @@ function buildInRegion(config: PlatformConfig, args: PlatformArgs, state: Stored
     keepFormerSecrets(config, team.services);
     return finishTeamStack(config, joined, team);
   }
-  const region = ownRegion(config);
-  const reporter = stackReporter(config, region.name);
   const built = buildRegion(regionModel(config, region), {
     history,
     reporter,
@@ -128,12 +126,6 @@ function buildInRegion(config: PlatformConfig, args: PlatformArgs, state: Stored
   if (releaseStore === undefined) return outputs;
   buildPurges(config, built.services, releaseStore, { region: region.name, cachedPaths: cachedPathsOf(config) });
   return { ...outputs, releaseStore };
-}
-
-function ownRegion({ scope, regions, region: own }: PlatformConfig): RegionSection {
-  const region = scope === Scope.Region ? regions.find(({ name }) => name === own) : regions[0];
-  if (region === undefined) throw runError(`region: ${String(own)} is not one of the regions`);
-  return region;
 }
 
 function edgeOutputs(config: PlatformConfig, { edge: built }: Region): Partial<EdgeOutputs> {

@@ -1,18 +1,22 @@
 import { basename } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
+import { reportWarnings } from "../components/builder/rules/check";
 import { runError } from "../components/shared/run-error";
+import { StoredState } from "../components/shared/stored-state";
 import { lineOf, listOf, UserError } from "../stack-file/errors";
 import { isSecretKey } from "../stack-file/secrets";
 import { otherStacks, readStack, refusal, type Stack } from "../stack-file/stack";
 import type { DataLayout } from "./configuration/previous";
+import { storedArchive } from "./events/stored-archive";
+import { unusedOfCluster } from "./foundation/sources";
+import { stackReporter } from "./reporter";
 import { clusterSecretWarnings, unfilledSecrets } from "./secrets/cluster-secrets";
 import { missingVariables, secretNameErrors } from "./secrets/secret-variables";
 import { readServiceSecrets } from "./secrets/service-secrets";
 import { Scope } from "./schema";
 import { sharedBackups } from "./database/backup-folders";
-import { poolWarnings } from "./database/database";
 import { backupHourWarnings } from "./foundation/backup-hour";
-import { backupWarnings, preloadWarnings } from "./database/postgres";
+import { backupWarnings } from "./database/postgres";
 import { vitessWarnings } from "./database/vitess";
 import { dialectWarnings } from "./database/dialects";
 import { withoutDisabledEdge } from "./edge/disabled";
@@ -30,9 +34,8 @@ import { sampleWarnings } from "./configuration/sample-values";
 import { sharedNames } from "./configuration/shared-names";
 import { sharedOperatorWarnings } from "./configuration/shared-operators";
 import { withSmallDefaults } from "./configuration/small-stack";
-import { unusedSettings, unusedWithMesh, unusedWithoutMesh } from "./unused-settings";
+import { serviceWarnings } from "./service/warnings";
 import { besideParent } from "./previews/sections";
-import { foreignServices } from "../components/builder/teams/calls";
 import { noRelatedStacks } from "./teams/related-stacks";
 import { joinedDefaults, joinedSectionErrors, withoutForeignSections } from "./teams/sections";
 import { validate } from "./validation";
@@ -66,12 +69,14 @@ export function currentStack(directory: string): Stack {
  *
  * @param previous how data was divided at the last update, because some changes of that are impossible
  * @param relatedStacks stacks of the same region
+ * @param state the stack's resources before this update
  * @throws pulumi.RunError with every error, each with its path
  */
 export function readConfiguration(
   stack: Stack,
   previous: DataLayout,
   relatedStacks: RelatedStacks = noRelatedStacks,
+  state = new StoredState([]),
 ): PlatformConfig {
   const { name, directory, layers } = stack;
   const given = Object.keys(layers[0].secrets).filter(isSecretKey);
@@ -80,7 +85,7 @@ export function readConfiguration(
     parent === undefined ? stack.sections : besideParent(stack.sections, parent, name),
   );
   const together = withSmallDefaults({ ...joinedDefaults(relatedStacks), ...withoutForeignSections(written) }, name);
-  const { sections, errors: found } = validate(together, given, previous, relatedStacks);
+  const { sections, errors: found, findings } = validate(together, given, previous, relatedStacks, state);
   const ofServices = sections && readServiceSecrets(stack, sections);
   const folder = readStaticFiles(together, directory);
   const backups = sections && sharedBackups(sections, stack);
@@ -106,17 +111,14 @@ export function readConfiguration(
   }
   const { scope } = sections;
   const engineWarnings = () => [
-    ...unusedSettings(together, sections),
-    ...unusedWithoutMesh(together, sections),
-    ...unusedWithMesh(sections),
+    ...unusedOfCluster(together, sections),
+    ...serviceWarnings(sections),
     ...eventsWarnings(sections),
-    ...eventArchiveWarnings(sections, previous.volumes?.archive),
+    ...eventArchiveWarnings(sections, storedArchive(state)),
     ...schemaWarnings(sections),
     ...ingressWarnings(sections),
-    ...poolWarnings(sections),
     ...backupHourWarnings(sections),
     ...backupWarnings(sections),
-    ...preloadWarnings(sections),
     ...(backups?.warnings ?? []),
     ...vitessWarnings(sections, previous),
     ...bucketWarnings(sections, previous),
@@ -142,6 +144,7 @@ export function readConfiguration(
     ...(scope === Scope.Global ? [] : engineWarnings()),
   ];
   if (warnings.length > 0) void pulumi.log.warn(listOf(basename(layers[0].file), "warning", warnings));
+  if (findings !== undefined) reportWarnings(findings, stackReporter(stack, sections));
   const secrets: PlatformConfig["secrets"] = {};
   for (const key of given) secrets[key] = new pulumi.Config("omega").requireSecret(key);
   const { imageRegistryPassword: password } = secrets;
@@ -156,7 +159,6 @@ export function readConfiguration(
     staticFiles: folder.files,
     previous,
     relatedStacks,
-    foreign: foreignServices(sections.services, relatedStacks),
     imageRegistry: imageRegistry && password ? { ...imageRegistry, password } : undefined,
   };
 }

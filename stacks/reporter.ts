@@ -1,40 +1,69 @@
+/** Names the key of each problem that the builder finds. */
+
 import { basename } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
-import type { Reporter } from "../components/builder/guards/guards";
+import type { Reporter, Terms } from "../components/builder/reporter";
 import { type ArgumentProblem, listPlaces, placed, type Places } from "../components/shared/arguments";
 import { lineOf, listOf } from "../stack-file/errors";
+import type { Stack } from "../stack-file/stack";
 import { stackFileError } from "./configuration/configuration-error";
-import type { PlatformConfig } from "./configuration/platform-config";
-import { withClients } from "./configuration/team-clients";
-import { databaseParts } from "./database/parts";
+import { clientPlaces, withClients } from "./configuration/team-clients";
+import { databasePlaces } from "./database/places";
+import { eventDeclarations } from "./entities";
+import { ownRegion } from "./model";
+import type { PlatformSections } from "./schema";
 import { placedOnce } from "./tenancy/tier-pools";
 
-/** Names the key of each problem that the builder finds, with its file and line. */
-export function stackReporter(config: PlatformConfig, region: string): Reporter {
-  const { stack } = config;
-  const inFile = (problems: readonly ArgumentProblem[]): ArgumentProblem[] =>
-    placedOnce(config.services, placed(placesOf(config, region), problems));
+type Sections = Omit<PlatformSections, "imageRegistry">;
+
+export const stackTerms: Terms = {
+  frontEnd: "stack file",
+  callsKey: "dependencies",
+  secretsKey: "omega:secrets",
+  awsFix: "set cluster.source to eks",
+  observability: "the section observability",
+};
+
+export function stackReporter(stack: Stack, sections: Sections): Reporter {
   return {
-    callsKey: "dependencies",
-    refusal: (problems) => stackFileError(stack, inFile(problems)),
+    terms: stackTerms,
+    refusal: (problems) => stackFileError(stack, inFile(sections, problems)),
     warn: (problems, headline) => {
-      const list = listOf(basename(stack.layers[0].file), "warning", inFile(problems).map(lineOf));
+      const list = listOf(basename(stack.layers[0].file), "warning", inFile(sections, problems).map(lineOf));
       void pulumi.log.warn(headline === undefined ? list : `${headline}\n${list}`);
     },
   };
 }
 
-function placesOf(config: PlatformConfig, region: string): Places {
-  const { database } = config;
-  const parts = database === undefined ? [] : databaseParts(database, withClients(config));
-  const ofDatabases = parts.flatMap(({ keyspaceIndexes }, index) => {
-    const at = `databases[${index}]`;
-    const keyspaces = keyspaceIndexes.map((position) => `database.keyspaces[${position}]`);
-    return Object.entries({
-      [at]: "database",
-      [`${at}.vitess.backups.folder`]: `database.vitess.backups.buckets.${region}.folder`,
-      ...listPlaces(`${at}.keyspaces`, keyspaces),
-    });
-  });
-  return { ...Object.fromEntries(ofDatabases), workloads: "services", "edge.environment": "environment" };
+/** Problems of the model at their keys, each once. */
+export function inFile(sections: Sections, problems: readonly ArgumentProblem[]): ArgumentProblem[] {
+  const inSections = sectionLocator(sections, ownRegion(sections).name);
+  return distinct(placedOnce(sections.services, inSections(problems)));
+}
+
+/** One key may be in several regions or databases. */
+export const distinct = (problems: readonly ArgumentProblem[]): ArgumentProblem[] => [
+  ...new Map(problems.map((problem) => [lineOf(problem), problem])).values(),
+];
+
+/** Turns paths of a region's model into those of the sections, where jobs and pools still count as services. */
+export function sectionLocator(
+  sections: Sections,
+  region: string,
+): (problems: readonly ArgumentProblem[]) => ArgumentProblem[] {
+  const used = withClients(sections);
+  const declaredTopics = (sections.events?.topics ?? []).map((_, index) => `events.topics[${index}]`);
+  const allTopics = sections.events === undefined ? [] : eventDeclarations(sections).topics;
+  const topics = allTopics.map((_, index) => declaredTopics[index] ?? { at: "entities", only: [] });
+  const services = used.services.map((_, index) => `services[${index}]`);
+  const places: Places = {
+    ...listPlaces("workloads", services),
+    ...listPlaces("events.topics", topics),
+    ...databasePlaces(used, region),
+    workloads: "services",
+    "cache.identifier": `regions[${sections.regions.findIndex(({ name }) => name === region)}].name`,
+    "edge.environment": "environment",
+  };
+  const ofClients = clientPlaces(sections);
+  return (problems) => placed(ofClients, placed(places, problems));
 }

@@ -1,37 +1,32 @@
 import { z } from "zod";
-import { parseBlock, vpcPrefixes } from "../components/foundation/address-plan";
-import { chartNamespaces, charts } from "../components/foundation/operators/charts";
+import type { Findings } from "../components/builder/rules/check";
 import { alertReceiverProblems } from "../components/observability/alert-receivers";
-import { healthPortProblems } from "../components/service/argument-problems";
-import { contractProblems } from "../components/service/contract";
-import { contractGraphProblems } from "../components/service/contract-graph";
 import { placed } from "../components/shared/arguments";
+import { StoredState } from "../components/shared/stored-state";
 import { suggestion } from "../components/shared/suggestion";
 import { cacheErrors } from "./cache";
 import { chaosErrors } from "./chaos";
-import { installs } from "./configuration/operator-needs";
+import { checkRegions } from "./check";
 import type { ConfigurationError } from "./configuration/configuration-error";
-import { egressErrors } from "./configuration/egress";
 import { isolationErrors } from "./configuration/isolation";
 import { jobErrors, withJobs } from "./configuration/job-sections";
 import { lenient } from "./configuration/lenient";
 import type { RelatedStacks } from "./configuration/platform-config";
-import { type DataLayout, emptyLayout } from "./configuration/previous";
+import { type DataLayout, emptyLayout, stackHistory } from "./configuration/previous";
 import { smallStackErrors } from "./configuration/small-stack";
 import { clientPlaces, withClients } from "./configuration/team-clients";
 import { keyWithUnit, removalAdvice, usualName } from "./configuration/usual-names";
-import { databaseErrors } from "./database/database";
+import { ownClusterErrors } from "./database/aurora";
 import { withDatabaseReplicas } from "./database/replicas";
 import { edgeErrors, edgeContext } from "./edge/plan";
-import { entityErrors, entityTables } from "./entities";
+import { entityErrors } from "./entities";
 import { eventArchiveErrors } from "./events/archive";
 import { eventsErrors } from "./events/events";
 import { sagaErrors } from "./events/sagas";
-import { registryNodes, schemaRegistryErrors } from "./events/schema-registry";
+import { schemaRegistryErrors } from "./events/schema-registry";
 import { eventSchemaErrors } from "./events/schemas";
 import { flagErrors } from "./flags";
 import { ecrErrors } from "./foundation/ecr";
-import { foundationProblems } from "../components/builder/aws/problems";
 import { nodePoolErrors } from "./foundation/node-pools";
 import { sourceErrors } from "./foundation/sources";
 import { gatewayErrors } from "./gateway";
@@ -44,9 +39,6 @@ import { clusterSecretErrors } from "./secrets/cluster-secrets";
 import { secretErrors } from "./secrets/secrets";
 import { workloadErrors } from "./service/rules";
 import { withWakingLag } from "./service/scale-to-zero";
-import { contractOf } from "./service/workloads";
-import { imageDigest } from "../components/service/image-version";
-import { foreignNodes } from "../components/builder/teams/calls";
 import { teamErrors } from "./teams/rules";
 import { noRelatedStacks } from "./teams/related-stacks";
 import { lifecycleErrors } from "./tenancy/lifecycle";
@@ -57,6 +49,8 @@ export interface Validation {
   /** Undefined if there are errors. */
   sections?: PlatformSections;
   errors: ConfigurationError[];
+  /** Of the builder's rules, with the model's paths. */
+  findings?: Findings;
 }
 
 /**
@@ -68,22 +62,19 @@ export function validate(
   secrets: readonly SecretKey[],
   previous: DataLayout = emptyLayout,
   relatedStacks: RelatedStacks = noRelatedStacks,
+  state = new StoredState([]),
 ): Validation {
   const { input, result, errors: ofSchema } = parsed(given);
-  const lenientSections = lenientPlatform.parse(input);
-  const services = withJobs(withTierPools(lenientSections.services), lenientSections.jobs);
-  const crossSectionErrors = placed(
-    workloadPlaces(services),
-    errorsBetweenSections({ ...lenientSections, services }, secrets, previous, relatedStacks),
-  );
+  const read = result.data ?? lenientPlatform.parse(input);
+  const sections = { ...read, services: withJobs(withTierPools(read.services), read.jobs) };
+  const own = errorsBetweenSections(sections, secrets, previous, relatedStacks);
+  const hasErrors = ofSchema.length + own.length > 0;
+  const history = stackHistory(previous, state);
+  const { errors: ofRules, findings } = checkRegions(sections, { given, history, relatedStacks, hasErrors });
+  const further = placed(workloadPlaces(sections.services), [...ofRules, ...own]);
   // A value of the wrong form gets no further errors.
-  const errors = [
-    ...ofSchema,
-    ...crossSectionErrors.filter(({ path }) => !ofSchema.some((error) => isWithin(path, error.path))),
-  ];
-  if (!result.success || errors.length > 0) return { errors };
-  const { jobs } = result.data;
-  return { sections: { ...result.data, services: withJobs(withTierPools(result.data.services), jobs) }, errors };
+  const errors = [...ofSchema, ...further.filter(({ path }) => !ofSchema.some((error) => isWithin(path, error.path)))];
+  return errors.length > 0 ? { errors } : { sections, errors, findings };
 }
 
 function parsed(given: Record<string, unknown>) {
@@ -239,6 +230,7 @@ const lenientPlatform = lenient(platformSchema);
 const isWithin = (path: string, parent: string): boolean =>
   path === parent || (path.startsWith(parent) && /^[.[]/.test(path.slice(parent.length)));
 
+/** Rules of what only a stack file has. All others are in components/builder/rules. */
 function errorsBetweenSections(
   sections: PlatformSections,
   secrets: readonly SecretKey[],
@@ -250,30 +242,27 @@ function errorsBetweenSections(
   const ofStores = (errors: ConfigurationError[]) =>
     sections.platform === undefined ? placed(clientPlaces(sections), errors) : [];
   return [
-    ...serviceErrors(sections, relatedStacks),
     ...teamErrors(sections, relatedStacks),
     ...previewErrors(sections, relatedStacks),
     ...workloadErrors(sections, isProduction(sections) || needsDigests(sections, relatedStacks)),
     ...jobErrors(sections),
-    ...egressErrors(sections),
     ...patchErrors(sections),
     ...gatewayErrors(sections),
     ...ingressErrors(sections),
     ...isolationErrors(sections),
-    ...ofStores(eventsErrors(used, previous)),
+    ...ofStores(eventsErrors(used)),
     ...eventSchemaErrors(sections),
     ...eventArchiveErrors(sections),
     ...schemaRegistryErrors(sections),
     ...sagaErrors(sections),
-    ...ofStores(cacheErrors(used, previous.volumes?.snapshots)),
-    ...ofStores(databaseErrors(used, previous, entityTables(sections))),
+    ...ofStores(missingStores(used)),
+    ...cacheErrors(sections),
+    ...ownClusterErrors(sections),
     ...entityErrors(sections),
     ...chaosErrors(sections),
-    ...namespaceErrors(sections),
-    ...regionErrors(sections),
+    ...scopeErrors(sections),
     ...sourceErrors(sections),
     ...nodePoolErrors(sections),
-    ...foundationProblems(sections),
     ...ecrErrors(sections),
     ...edgeErrors(sections, secrets),
     ...tenantErrors(sections, edgeContext(sections)),
@@ -287,103 +276,32 @@ function errorsBetweenSections(
   ];
 }
 
-const reservedNames = ["chaos-traffic", "default", "default-deny"];
-
 /** Whether its services run in the regions of production. */
 const needsDigests = ({ scope }: PlatformSections, { joined }: RelatedStacks): boolean =>
   scope === Scope.Region || scope === Scope.Global || joined?.platform.needsDigests === true;
 
-function serviceErrors(sections: PlatformSections, relatedStacks: RelatedStacks): ConfigurationError[] {
-  const { services } = sections;
-  const errors = duplicates("services", services);
-  const ofOtherStacks = foreignNodes({ services, joins: sections.platform !== undefined }, relatedStacks);
-  const graph = [...services, ...registryNodes(sections), ...ofOtherStacks];
-  errors.push(...placed("services", contractGraphProblems(graph)));
-  services.forEach((service, index) => {
-    const at = `services[${index}]`;
-    if (reservedNames.includes(service.name)) {
-      errors.push({
-        path: `${at}.name`,
-        reason: `"${service.name}" is reserved: the platform has objects of that name in this namespace`,
-      });
-    }
-    const contract = contractOf(service);
-    const problems = [...contractProblems(contract), ...healthPortProblems({ ...service, contract })];
-    errors.push(...placed({ contract: at }, problems));
-    if (needsDigests(sections, relatedStacks) && !imageDigest.pattern.test(service.image)) {
-      errors.push({ path: `${at}.image`, reason: imageDigest.reason });
-    }
-  });
-  return errors;
-}
-
-/** Each store needs a namespace of its own. Two stores in one would overwrite its policies, and one would delete the other's. */
-function namespaceErrors(sections: PlatformSections): ConfigurationError[] {
-  const { namespace, gateway, cache, database, events, chaos } = sections;
-  // A database may share its namespace with an operator that was installed by hand.
-  const ofControllers = chartNamespaces.filter(
-    (name) => name !== charts.vitess.namespace || installs("vitess", sections),
+function missingStores(sections: PlatformSections): ConfigurationError[] {
+  const missing = (["cache", "database"] as const).filter((store) => sections[store] === undefined);
+  return missing.flatMap((store) =>
+    sections.services.flatMap((service, index) => {
+      const reason = `needs the section ${store}, which is missing`;
+      return service[store] === undefined ? [] : { path: `services[${index}].${store}`, reason };
+    }),
   );
-  const given = Object.entries({
-    namespace,
-    "gateway.namespace": gateway?.namespace,
-    "cache.namespace": cache?.namespace,
-    "database.namespace": database?.namespace,
-    "events.namespace": events?.namespace,
-    "chaos.namespace": chaos?.namespace,
-  }).filter((entry): entry is [string, string] => entry[1] !== undefined);
-  return given.flatMap(([path, name], index) => {
-    if (/^(istio-system|default|kube-.*)$/.test(name)) {
-      return [{ path, reason: `must be a namespace of its own: ${name} belongs to the cluster` }];
-    }
-    if (ofControllers.includes(name)) {
-      return [{ path, reason: `must be a namespace of its own: ${name} belongs to a controller` }];
-    }
-    const [taken] = given.slice(0, index).filter(([, other]) => other === name);
-    return taken === undefined
-      ? []
-      : [{ path, reason: `must be a namespace of its own: ${name} is also in ${taken[0]}` }];
-  });
 }
 
-function regionErrors(sections: PlatformSections): ConfigurationError[] {
-  const { scope, region, regions } = sections;
-  const errors = duplicates("regions", regions);
-  const names = regions.map(({ name }) => name);
-  if (scope === Scope.Region && names.length > 0 && !names.some((name) => name === region)) {
-    errors.push({ path: "region", reason: `must be one of the regions: ${names.join(", ")}` });
-  }
+function scopeErrors({ scope, regions, edge, cloudflareAccountId }: PlatformSections): ConfigurationError[] {
+  const errors: ConfigurationError[] = [];
   if ((scope === Scope.Single || scope === Scope.Services) && regions.length > 1) {
     errors.push({
       path: "regions",
       reason: `must have one entry if scope is ${scope}: with several regions, each one is a stack with scope region`,
     });
   }
-  if ((scope === Scope.Global || sections.edge !== undefined) && sections.cloudflareAccountId === undefined) {
+  if ((scope === Scope.Global || edge !== undefined) && cloudflareAccountId === undefined) {
     errors.push({ path: "cloudflareAccountId", reason: "is missing: the section edge needs it" });
   }
-  regions.forEach(({ cidrBlock }, index) => {
-    if (cidrBlock !== undefined) {
-      const block = parseBlock(cidrBlock);
-      if (block === undefined || block.prefix < vpcPrefixes.largest || block.prefix > vpcPrefixes.smallest) {
-        errors.push({
-          path: `regions[${index}].cidrBlock`,
-          reason: "must be an IPv4 block from /16 to /20, e.g. 10.0.0.0/16",
-        });
-      }
-      const other = regions.slice(0, index).findIndex((each) => overlap(each.cidrBlock, cidrBlock));
-      if (other !== -1) {
-        errors.push({ path: `regions[${index}].cidrBlock`, reason: `overlaps with the block of regions[${other}]` });
-      }
-    }
-  });
   return errors;
-}
-
-function overlap(first: string | undefined, second: string): boolean {
-  const blocks = [first === undefined ? undefined : parseBlock(first), parseBlock(second)];
-  const [left, right] = blocks.map((block) => block && { from: block.base, to: block.base + 2 ** (32 - block.prefix) });
-  return left !== undefined && right !== undefined && left.from < right.to && right.from < left.to;
 }
 
 function registryErrors({ imageRegistry }: PlatformSections, secrets: readonly SecretKey[]): ConfigurationError[] {
@@ -392,18 +310,4 @@ function registryErrors({ imageRegistry }: PlatformSections, secrets: readonly S
 
 function receiverErrors({ observability }: PlatformSections): ConfigurationError[] {
   return placed("observability", alertReceiverProblems(observability?.receivers ?? []));
-}
-
-function duplicates(section: string, entries: { name: string }[]): ConfigurationError[] {
-  const names = entries.map(({ name }) => name);
-  return names.flatMap((name, index) => {
-    const first = names.indexOf(name);
-    if (first === index) return [];
-    return [
-      {
-        path: `${section}[${index}].name`,
-        reason: `"${name}" is also the name of ${section}[${first}]: choose another one`,
-      },
-    ];
-  });
 }

@@ -11,8 +11,6 @@ import { limiterName, type RedisAddress, redisConnections, redisPort } from "../
 import { ExternalStore } from "../mesh/external-store";
 import type { MeshNamespace } from "../mesh/mesh-namespace";
 import { TcpBoundary } from "../mesh/tcp-boundary";
-import type { Replicas } from "../service/autoscaling";
-import type { ArgumentProblem } from "../shared/arguments";
 import type { StoreConnection } from "../shared/store-connection";
 import { hiddenChildren, hideFromParent } from "../updates/resource-tree";
 import { type CacheModel, namespacesElsewhere, type RegionModel, storeClients } from "./model";
@@ -20,24 +18,6 @@ import { inCluster, type Place, type Placement } from "./placement";
 import type { StoreSite } from "./site";
 
 export const cacheUseDefaults: CacheUse = { profile: CacheProfile.Private, connectionsPerReplica: 10 };
-
-/** Dragonfly's limit, with room for the operator, Prometheus and people. ElastiCache Serverless allows more. */
-const maxConnections = 60_000;
-
-/** The cache must accept the connections of all services at their most replicas. */
-export function connectionProblems(
-  path: string,
-  services: readonly { replicas: Replicas; cache?: CacheUse }[],
-): ArgumentProblem[] {
-  const connections = services.reduce(
-    (sum, { replicas, cache }) => sum + replicas.max * (cache?.connectionsPerReplica ?? 0),
-    0,
-  );
-  const reason = `accepts ${maxConnections} connections, but all replicas together may open ${connections}`;
-  return connections > maxConnections
-    ? [{ path, reason: `${reason}: lower connectionsPerReplica or replicas.max of services` }]
-    : [];
-}
 
 /** Namespace of a gateway's rate limiter. */
 export interface LimiterPlace {

@@ -43,12 +43,15 @@ import type { ExternalDependencyArgs } from "../service/contract-args";
 import type { ServiceObjective } from "../observability/objectives";
 import type { ObservabilityArgs } from "../observability/observability";
 import type { DeepInput } from "../shared/inputs";
+import type { AwsModel } from "./aws/settings";
+import type { DatabaseAurora } from "./aws/stores";
 import type { TeamModel } from "./teams/parties";
 import type { JoinedRegion } from "./teams/related-stacks";
 
 export interface RegionModel {
   /** The dated defaults of its `defaultsVersion`. */
   defaults: Defaults;
+  deployment: DeploymentModel;
   /** Name of the namespace of all services that have no other. */
   namespace: string;
   namespaceSettings: Omit<MeshNamespaceArgs, "name" | "retainOnDelete" | "inMesh" | "allowsBaseline">;
@@ -90,6 +93,18 @@ export interface RegionModel {
   events?: EventsModel;
   gateway?: GatewayModel;
   edge?: EdgeModel;
+}
+
+/** Where the region is deployed, and what is beside it. Only the rules read this. */
+export interface DeploymentModel extends Pick<AwsModel, "regions" | "foundation" | "cost"> {
+  /** Its name among `regions`. */
+  region: string;
+  /** Whether the platform creates its cluster on AWS. */
+  isOnAws: boolean;
+  /** Whether each image must have a digest. @default as the region that it joins says, otherwise false */
+  needsDigests?: boolean;
+  /** Namespace of a stack file's chaos experiments. */
+  chaosNamespace?: string;
 }
 
 export interface OperatorsModel extends Pick<OperatorsArgs, "highlyAvailable" | "metrics" | "vitessSource"> {
@@ -231,6 +246,8 @@ export interface DatabaseModel {
   bucketKey?: BucketKey;
   /** Engine aurora only. */
   aurora?: AuroraSettings;
+  /** What `aurora` is derived from, for the rules. */
+  auroraChoices?: DatabaseAurora;
   /** Engine postgres on AWS only. */
   rds?: RdsSettings;
 }

@@ -2,13 +2,10 @@
 
 import type { EdgeWorkerArgs } from "../edge/edge-worker";
 import type { AgenticService } from "../service/agentic-service";
-import { warnOfGlobalDatabases } from "./aurora-warnings";
 import { buildEdge, type RegionEdge } from "./edge";
-import { checkEvents } from "./event-checks";
 import { buildGateway, buildGuestRoutes, type RegionGateway } from "./gateway";
-import { guarded, type Reporter } from "./guards/guards";
+import { withLateGuards } from "./guards/guards";
 import type { History } from "./history/history";
-import { warnOfLibrary } from "./library-warnings";
 import type { RegionModel } from "./model";
 import { buildNamespaces } from "./namespaces";
 import { buildObservability } from "./observability";
@@ -17,12 +14,12 @@ import { UpdateOrder } from "./order/update-order";
 import { checkOwners } from "./owners/owners";
 import { withoutOthersVitess } from "./owners/vitess";
 import type { Placement } from "./placement";
+import type { Reporter } from "./reporter";
 import type { Site } from "./site";
 import { withStoreDefaults } from "./store-defaults";
 import { buildStores, type RegionStores, type StoreExtensions } from "./stores";
 import { teamNamespaces } from "./team-spaces";
-import { warnOfPartitions, warnOfRelations } from "./warnings";
-import { buildWorkloads, type WorkloadExtensions } from "./workloads";
+import { buildWorkloads, warnOfVariables, type WorkloadExtensions } from "./workloads";
 import type { ServiceJob } from "../service/service-job";
 
 /** Where a stack file adds what only it has: previews, tenants, links, secrets and the archive. */
@@ -44,26 +41,21 @@ export interface Region extends Site {
 export interface FrontEnd<Placed> {
   history: History;
   reporter: Reporter;
-  /** It is called after the guards, so it may create resources, such as the cluster. */
+  /** It may create resources, such as the cluster. */
   place: () => Placed;
 }
 
 /**
  * Creates everything in one region, with both ends of each relation.
  *
- * @throws the reporter's refusal if the update isn't safe for data. Then nothing is registered
+ * @param wanted a model that has passed `check` of rules/check.ts
  */
 export function buildRegion<Placed extends Placement & Extensions>(
   wanted: RegionModel,
   { history, reporter, place }: FrontEnd<Placed>,
 ): Region & { placement: Placed } {
-  const complete = withStoreDefaults(wanted, history, reporter);
-  const safe = guarded(complete, history, reporter);
-  checkEvents(safe, history, reporter);
-  warnOfRelations(safe, reporter);
-  warnOfPartitions(safe, reporter);
-  warnOfLibrary(safe, reporter);
-  warnOfGlobalDatabases(safe, history, reporter);
+  const complete = withStoreDefaults(wanted, history).model;
+  const safe = withLateGuards(complete, history, reporter);
   const placement = place();
   const order = new UpdateOrder(safe, history, placement, reporter);
   const { model } = order;
@@ -73,7 +65,9 @@ export function buildRegion<Placed extends Placement & Extensions>(
   const namespaces = buildNamespaces(model, placement, operators.istio, ofTeams);
   const site = { model, placement, operators, namespaces };
   const stores = buildStores(site, placement);
-  const { services, jobs } = buildWorkloads(site, stores, order, placement.beforeWorkloads?.(site, stores) ?? {});
+  const extensions = placement.beforeWorkloads?.(site, stores) ?? {};
+  warnOfVariables(model, { stores, extensions }, reporter);
+  const { services, jobs } = buildWorkloads(site, stores, order, extensions);
   const gateway = model.gateway && buildGateway(model.gateway, site, { cache: stores.cache, services, order });
   const edge = gateway && buildOwnEdge(model, placement, gateway);
   order.finish();

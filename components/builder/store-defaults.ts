@@ -7,7 +7,6 @@ import { partitionsFor } from "../events/topics";
 import type { ArgumentProblem } from "../shared/arguments";
 import type { Defaults } from "../shared/dated-defaults";
 import { isPending } from "../shared/inputs";
-import type { Reporter } from "./guards/guards";
 import { deletedExpiredBackups, hadEtcdAcrossZones } from "./history/database";
 import { formerPartitions, hadUsersWithBrokers } from "./history/events";
 import type { History } from "./history/history";
@@ -31,15 +30,17 @@ interface Context {
 }
 
 /** A rehearsal shows a warning that compares with the last update only if it has "This change". */
-const headline = "This change leaves deployed stores without some defaults of defaultsVersion:";
+export const keptDefaultsHeadline = "This change leaves deployed stores without some defaults of defaultsVersion:";
 
-/** Fills in the stores' switches that aren't set, and warns of each that a deployed store keeps off. */
-export function withStoreDefaults(model: RegionModel, history: History, reporter: Reporter): RegionModel {
+/** Fills in the stores' switches that aren't set, and names each that a deployed store keeps off. */
+export function withStoreDefaults(
+  model: RegionModel,
+  history: History,
+): { model: RegionModel; keptDefaults: ArgumentProblem[] } {
   const context: Context = { defaults: model.defaults, history, warnings: [] };
   const events = model.events && withExactPartitions(withStrimziDefaults(model.events, context), context);
   const databases = model.databases.map((each, index) => withVitessDefaults(each, `databases[${index}]`, context));
-  if (context.warnings.length > 0) reporter.warn(context.warnings, headline);
-  return { ...model, events, databases };
+  return { model: { ...model, events, databases }, keptDefaults: context.warnings };
 }
 
 function decide({ warnings }: Context, { path, given, isDefault, deployed, risk, page }: Switch): boolean | undefined {

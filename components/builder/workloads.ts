@@ -7,17 +7,20 @@ import { ContractRegistry } from "../service/contract-registry";
 import { splitExternalHosts } from "../service/outside";
 import { ServiceJob } from "../service/service-job";
 import type { WorkloadArgs } from "../service/workload";
+import { placed } from "../shared/arguments";
 import { isPending } from "../shared/inputs";
 import type { StoreConnection } from "../shared/store-connection";
 import { Calls } from "./calls";
 import { serviceDrainSeconds } from "./draining";
 import { buildExternalHosts } from "./external-hosts";
 import { libraryConnection, withAcceptedPool } from "./library";
-import type { JobModel, Workload } from "./model";
+import type { JobModel, RegionModel, Workload } from "./model";
 import { isAutoscaled, scalesByRequests } from "./operator-needs";
 import type { UpdateOrder } from "./order/update-order";
 import { workloadOrder } from "./order/workload-order";
 import { cloudAt, inCluster } from "./placement";
+import type { Reporter } from "./reporter";
+import { variableWarnings } from "./rules/variables";
 import type { Site } from "./site";
 import type { RegionStores } from "./stores";
 import { isBeforeUpdate, JobOrder, scheduleOf, waitSecondsFor } from "./job-order";
@@ -186,7 +189,7 @@ function commonParts(
 ): { args: WorkloadArgs & { stores: StoreConnection[] }; before: pulumi.Resource[] } {
   const { name, settings, awsPolicies = [] } = workload;
   const { namespaceName, imagePullSecretName } = namespaces.of(name);
-  const connections = [...stores.connectionsOf(name), ...(extensions.connectionsOf?.(name) ?? [])];
+  const { stores: connections, secretConfiguration } = providedTo(workload, { stores, extensions });
   const cloud = cloudAt(placement, placement.ofWorkload(name));
   const role = cloud && podRole(name, namespaceName, connections, cloud, awsPolicies);
   const args = {
@@ -198,10 +201,33 @@ function commonParts(
     dependsOn: calls.awaitedBy(workload, connections),
     dependencyNamespaces: calls.namespacesCalledBy(workload),
     hasAwsRole: awsPolicies.length > 0,
-    secretConfiguration: { ...extensions.secretsOf?.(name), ...settings.secretConfiguration },
+    secretConfiguration,
   };
   const before = [stores.requiredBy(name), role ?? [], extensions.requiredBy?.(name) ?? []].flat();
   return { args, before };
+}
+
+type Providers = Pick<WorkloadSite, "stores" | "extensions">;
+
+/** Its connections and its secret variables. */
+function providedTo(
+  { name, settings }: Workload,
+  { stores, extensions }: Providers,
+): Required<Pick<WorkloadArgs, "stores" | "secretConfiguration">> {
+  return {
+    stores: [...stores.connectionsOf(name), ...(extensions.connectionsOf?.(name) ?? [])],
+    secretConfiguration: { ...extensions.secretsOf?.(name), ...settings.secretConfiguration },
+  };
+}
+
+export function warnOfVariables({ workloads }: RegionModel, providers: Providers, reporter: Reporter): void {
+  const warnings = workloads.flatMap((workload, index) => {
+    // A tier's pool has the settings of its service.
+    if (workload.poolOf !== undefined) return [];
+    const container = { ...workload.settings, ...providedTo(workload, providers) };
+    return placed(`workloads[${index}]`, variableWarnings(container, reporter.terms));
+  });
+  if (warnings.length > 0) reporter.warn(warnings);
 }
 
 /** They say who calls whom, which is known only with a mesh. */

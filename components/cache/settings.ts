@@ -40,18 +40,24 @@ function defaultRecovery({ engine, snapshots, tiers }: CacheValues, everyMinutes
   return { pointSeconds: Math.min(pointSeconds, daySeconds), timeSeconds };
 }
 
-/** Everything that is wrong with the arguments. */
-export function cacheProblems(args: RegionalCacheArgs): ArgumentProblem[] {
-  const { engine, snapshots, recovery, tiers = {} } = args;
-  const problems = [
+/** What is wrong with the settings, wherever the cache runs and whoever uses it. */
+export function cacheSettingProblems(args: Pick<RegionalCacheArgs, keyof CacheValues>): ArgumentProblem[] {
+  const { engine, evictionPolicy, snapshots, recovery, tiers = {} } = args;
+  return [
     ...boundsProblems("", args, cacheBounds),
     ...ifKnown(snapshots ?? {}, (known) => snapshotProblems("snapshots", known)),
     ...(recovery === undefined ? [] : recoveryProblems("recovery", recovery)),
     ...ifKnown(tiers, (known) => tierProblems("tiers", known)),
-    ...ifKnown(args.clients, (clients) => emptyProblems("clients", clients)),
+    ...(engine === CacheEngine.ElastiCache ? ifKnown({ evictionPolicy, snapshots }, serverlessProblems) : []),
   ];
-  return [...problems, ...(engine === CacheEngine.ElastiCache ? elastiCacheProblems(args) : dragonflyProblems(args))];
 }
+
+/** Everything that is wrong with the arguments. */
+export const cacheProblems = (args: RegionalCacheArgs): ArgumentProblem[] => [
+  ...cacheSettingProblems(args),
+  ...ifKnown(args.clients, (clients) => emptyProblems("clients", clients)),
+  ...(args.engine === CacheEngine.ElastiCache ? elastiCacheProblems(args) : dragonflyProblems(args)),
+];
 
 function dragonflyProblems({ namespace, issuer }: RegionalCacheArgs): ArgumentProblem[] {
   return Object.entries({ namespace, issuer })
@@ -75,8 +81,7 @@ function serverlessProblems({
   return problems;
 }
 
-const elastiCacheProblems = ({ evictionPolicy, snapshots, placement }: RegionalCacheArgs): ArgumentProblem[] => [
-  ...ifKnown({ evictionPolicy, snapshots }, serverlessProblems),
+const elastiCacheProblems = ({ placement }: RegionalCacheArgs): ArgumentProblem[] => [
   ...(placement === undefined
     ? [{ path: "placement", reason: "is missing: ElastiCache needs a VPC and subnets" }]
     : []),

@@ -89,9 +89,11 @@ export class AmongStacks {
   errors(hosts?: string[]): string[] {
     const { declared, related } = this;
     const party = this.party(hosts);
+    const { databases, cache, events, gateway } = declared;
+    const parts = [...databases, cache, events, gateway].filter((part) => part !== undefined);
     const problems = [
       ...related.errors,
-      ...teamProblems(party, new Map()),
+      ...teamProblems(party, new Map(parts.map((part) => [part.namespace, titleOf(part)]))),
       ...withdrawalProblems(party, related),
       ...membershipProblems(party, related),
       ...callProblems(party, related),
@@ -137,31 +139,19 @@ export class AmongStacks {
     return hosts === undefined ? [] : own.routes.map((route) => ({ ...route, hosts: route.hosts ?? hosts }));
   }
 
-  /** The rules name services and teams by their positions in a stack file's lists. */
+  /** These rules have each route at its service, as a stack file does. */
   private located(problems: readonly ArgumentProblem[]): ArgumentProblem[] {
-    const { services, teams, gateway, routes: own } = this.declared;
+    const { services, gateway, routes: own } = this.declared;
     const routes = (gateway ?? own)?.routes ?? [];
-    const places = services.flatMap(({ workload, uses }, index) => {
-      const calls = uses.flatMap(({ kind }, position) => (kind === "service" ? position : []));
-      const ofCalls = calls.flatMap((position, call) => {
-        const from = `services[${index}].dependencies[${call}]`;
-        const to = `services[${index}].uses[${position}]`;
-        return [from, `${from}.service`, `${from}.team`].map((path) => [path, to]);
-      });
-      const ofRoutes = routesTo(workload.name, routes).map((route, position) => [
+    const places = services.flatMap(({ workload }, index) =>
+      routesTo(workload.name, routes).map((route, position) => [
         `services[${index}].routes[${position}]`,
         `${gateway === undefined ? "routes" : "gateway"}.routes[${routes.indexOf(route)}]`,
-      ]);
-      return [...ofCalls, ...ofRoutes];
-    });
-    const titled = (reason: string): string =>
-      reason.replace(/\b(services|teams)\[(\d+)\](\.\w+\[\d+\])?/g, (place, list: string, index: string) => {
-        const member = (list === "teams" ? teams : services)[Number(index)];
-        return member === undefined ? place : titleOf(member);
-      });
+      ]),
+    );
     return placed(Object.fromEntries(places), problems).map(({ path, reason }) => ({
       path,
-      reason: titled(reason).replaceAll(ownerTitle(undefined), "the platform's stack"),
+      reason: reason.replaceAll(ownerTitle(undefined), "the platform's stack"),
     }));
   }
 }

@@ -8,7 +8,6 @@ import type { Gateway } from "../gateway/gateway";
 import type { GatewayArgs } from "../gateway/gateway-args";
 import { gatewayProblems } from "../gateway/gateway-problems";
 import { internet } from "../gateway/internet";
-import { defaultGatewayName } from "../gateway/proxy";
 import type { RateLimiter, RateLimiterArgs } from "../gateway/rate-limiter";
 import type { GatewayRoute, RouteBackend } from "../gateway/routes";
 import { Protocol } from "../mesh/bulkheads";
@@ -134,7 +133,7 @@ export class ApiGateway extends MeshComponent {
     const model = (): GatewayModel => gatewayModel(args, namespace);
     const output = relations.join(this, {
       title,
-      claims: [`the namespace ${namespace}`, `the name ${defaultGatewayName}`, "the mesh's only gateway"],
+      role: "the mesh's only gateway",
       problems: () => [
         ...nameProblems({ name, namespace }),
         ...relations.needsIstio("mesh"),

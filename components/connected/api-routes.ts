@@ -40,7 +40,7 @@ export class ApiRoutes extends MeshComponent {
     super("omega:index:ApiRoutes", name, {}, inMesh(given.mesh, options));
     const args = ownArguments(title, given);
     const relations = relationsOf(args.mesh);
-    relations.join(this, { title, claims: ["the mesh's only routes"], problems: () => ownProblems(args) });
+    relations.join(this, { title, role: "the mesh's only ApiRoutes", problems: () => ownProblems(args) });
     relations.routes = { resource: this, resourceName: name, routes: routesOf(args), hosts: args.hosts };
     this.registerOutputs({});
   }

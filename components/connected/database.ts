@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { databaseShape, type RegionDatabase } from "../builder/database";
+import type { RegionDatabase } from "../builder/database";
 import type { DatabaseModel } from "../builder/model";
 import type { Region } from "../builder/region";
 import type { DataNamespace } from "../data/data-namespace";
@@ -8,14 +8,13 @@ import { DatabaseEngine } from "../database/capabilities";
 import { completed, type ShardedDatabaseArgs } from "../database/database-args";
 import type { Keyspace } from "../database/engine";
 import { engineFacts } from "../database/engines";
-import { databaseProblems } from "../database/problems";
 import type { ShardedDatabase } from "../database/sharded-database";
 import type { TableDefinition } from "../database/tables";
 import type { VitessSettings } from "../database/vitess/settings";
 import { etcdMembers } from "../database/vitess/topology";
 import { entityTable } from "../entities/expansion";
 import type { Size } from "../service/size";
-import { applyDefaults, type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
+import { applyDefaults, type ArgumentProblem } from "../shared/arguments";
 import type { Defaults } from "../shared/dated-defaults";
 import { isPending } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
@@ -27,12 +26,13 @@ import { present } from "./present";
 import { inMesh, nameProblems, relationsOf } from "./relations";
 import type { DatabaseUse, Use } from "./uses";
 import {
-  auroraProblems,
   auroraSettings,
   type DatabaseAurora,
   nightOf,
   rdsIdentifier,
   type RegionOfStore,
+  soleWriter,
+  spansRegions,
 } from "../builder/aws/stores";
 import type { RdsPostgresArgs } from "../database/postgres/rds/rds-postgres";
 import type { PostgresSettings } from "../database/postgres/settings";
@@ -133,21 +133,29 @@ export class Database extends MeshComponent {
     const { engine = DatabaseEngine.Vitess, namespace = `${relations.mesh.namespace}-${name}` } = args;
     const chosen = { ...args, name, engine, namespace };
     const model = (): DatabaseModel => databaseModel(chosen, relations.usersOf(this));
-    const output = relations.join(this, {
-      title,
-      claims: [`the namespace ${namespace}`],
-      problems: () => [
-        ...nameProblems({ name, namespace }),
-        ...engineProblems(chosen),
-        ...problemsOf(model(), relations.usersOf(this)),
-      ],
-    });
-    const { usualMaxReplicas } = engineFacts(
+    const { usualMaxReplicas, operators } = engineFacts(
       { ...chosen, instanceClass: args.aurora?.instanceClass },
       relations.mesh.aws !== undefined,
     );
-    const soleWriter = soleWriterOf(chosen);
-    relations.databases.push({ resource: this, resourceName, name, model, namespace, usualMaxReplicas, soleWriter });
+    const output = relations.join(this, {
+      title,
+      args,
+      problems: () => [
+        ...nameProblems({ name, namespace }),
+        ...(operators.includes("istio") ? relations.needsIstio("engine", engine) : []),
+        ...undecidedUsers(args, relations.usersOf(this)),
+      ],
+    });
+    const writer = soleWriterOf(chosen);
+    relations.databases.push({
+      resource: this,
+      resourceName,
+      name,
+      model,
+      namespace,
+      usualMaxReplicas,
+      soleWriter: writer,
+    });
     const built = ({ stores }: Region): RegionDatabase =>
       present(stores.databases.find((each) => each.model.namespace === namespace));
     this.namespace = output((region) => built(region).namespace);
@@ -211,6 +219,7 @@ function databaseModel(chosen: ChosenArgs, services: readonly DeclaredService[])
       takesZonesOfVpc,
     },
     ...(site && settingsOnAws(chosen, site)),
+    auroraChoices: site && auroraOf(chosen, site),
     users,
     furtherTables: Object.fromEntries(entityTables),
     hasEventTables: true,
@@ -222,7 +231,7 @@ const createsVpc = ({ region, regions }: RegionOfStore): boolean =>
   regions.find(({ name }) => name === region)?.network === undefined;
 
 const isGlobal = ({ engine, keyspaces }: ChosenArgs, { regions }: RegionOfStore): boolean =>
-  engine === DatabaseEngine.Aurora && regions.length > 1 && keyspaces.some(({ spansRegions = true }) => spansRegions);
+  engine === DatabaseEngine.Aurora && spansRegions({ regions, keyspaces });
 
 /** With the defaults of a program. */
 function auroraOf({ aurora = {} }: ChosenArgs, { regions }: RegionOfStore): DatabaseAurora {
@@ -232,9 +241,7 @@ function auroraOf({ aurora = {} }: ChosenArgs, { regions }: RegionOfStore): Data
 
 function soleWriterOf(args: ChosenArgs): string | undefined {
   const site = relationsOf(args.mesh).awsSite();
-  if (site === undefined || !isGlobal(args, site)) return undefined;
-  const { writeForwarding, writerRegion, primaryRegion } = auroraOf(args, site);
-  return writeForwarding === true ? undefined : (writerRegion ?? primaryRegion);
+  return site !== undefined && isGlobal(args, site) ? soleWriter(auroraOf(args, site)) : undefined;
 }
 
 function settingsOnAws(args: ChosenArgs, site: RegionOfStore): Pick<DatabaseModel, "aurora" | "rds"> {
@@ -244,18 +251,6 @@ function settingsOnAws(args: ChosenArgs, site: RegionOfStore): Pick<DatabaseMode
   if (engine !== DatabaseEngine.Postgres) return {};
   const identifier = rdsIdentifier(site.environment, site.region, name);
   return { rds: { ...postgres, identifier, size, gibibytes, ...site.deletion, night: nightOf(site) } };
-}
-
-function engineProblems(args: ChosenArgs): ArgumentProblem[] {
-  const { engine } = args;
-  const relations = relationsOf(args.mesh);
-  const site = relations.awsSite();
-  const needsIstio = engineFacts({ engine }, site !== undefined).operators.includes("istio");
-  const problems = needsIstio ? relations.needsIstio("engine", engine) : [];
-  if (engine !== DatabaseEngine.Aurora) return problems;
-  if (site === undefined) return [...problems, ...relations.needsAws("engine", engine)];
-  const spread = { isInSeveral: site.regions.length > 1, isGlobal: isGlobal(args, site) };
-  return [...problems, ...auroraProblems(auroraOf(args, site), site.regions, spread)];
 }
 
 function vitessOf(
@@ -277,15 +272,8 @@ function vitessOf(
   };
 }
 
-function problemsOf(model: DatabaseModel, users: readonly DeclaredService[]): ArgumentProblem[] {
-  const hasSeveral = model.settings.keyspaces.length > 1;
-  const undecided = hasSeveral ? users.filter(({ database }) => database?.keyspace === undefined) : [];
-  const names = users.map(({ workload }) => workload.name);
-  return [
-    ...undecided.map(({ workload }) => ({
-      path: `${workload.name}.keyspace`,
-      reason: "is missing, and there are several: choose one by with({ keyspace })",
-    })),
-    ...placed(listPlaces("clients", names), databaseProblems(databaseShape(model))),
-  ];
+function undecidedUsers({ keyspaces }: DatabaseArgs, users: readonly DeclaredService[]): ArgumentProblem[] {
+  const undecided = keyspaces.length > 1 ? users.filter(({ database }) => database?.keyspace === undefined) : [];
+  const reason = "is missing, and there are several: choose one by with({ keyspace })";
+  return undecided.map(({ workload }) => ({ path: `${workload.name}.keyspace`, reason }));
 }

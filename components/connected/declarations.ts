@@ -186,6 +186,7 @@ export class Declarations {
     return {
       ...own,
       operators: { ...own.operators, further },
+      deployment: { regions: [{ name: own.region }], ...own.aws, region: own.region, isOnAws: own.aws !== undefined },
       joined,
       teams: this.teamModels(),
       guests: this.teamClients().map(({ workload }) => workload),

@@ -132,7 +132,7 @@ function beforeGateway(resource: Edge, name: string, args: EdgeArgs): EdgeOutput
   });
   const output = relations.join(resource, {
     title: titleOf(name),
-    claims: ["the gateway's only edge"],
+    role: "the gateway's only edge",
     problems: () =>
       plainHosts() === undefined
         ? [

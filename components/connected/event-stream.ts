@@ -6,7 +6,6 @@ import type { DataNamespace } from "../data/data-namespace";
 import { type EventBus, type EventBusArgs, EventBusEngine, eventBusProblems } from "../events/event-bus";
 import { type EventContract, eventProblems } from "../events/event-plan";
 import type { EventTopic } from "../events/event-topic";
-import { operatorName } from "../events/operator-rights";
 import type { TopicDeclaration } from "../events/topics";
 import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
@@ -78,7 +77,8 @@ export class EventStream extends MeshComponent {
     const localTopics = topics.filter(({ isCopied = true }) => !isCopied).map((topic) => topic.name);
     const output = relations.join(this, {
       title,
-      claims: [`the namespace ${namespace}`, `the name ${operatorName}`, "the mesh's only Kafka"],
+      args,
+      role: "the mesh's only Kafka",
       problems: () => [
         ...nameProblems({ name, namespace }),
         ...eventBusProblems({

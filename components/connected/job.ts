@@ -1,9 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { jobRuns, scheduleOf } from "../builder/job-order";
-import type { Workload } from "../builder/model";
 import { noPort } from "../service/ports";
-import { jobProblems, type ServiceJob, type ServiceJobArgs } from "../service/service-job";
-import { type ArgumentProblem, placed } from "../shared/arguments";
+import type { ServiceJob, ServiceJobArgs } from "../service/service-job";
 import type { WithLiterals } from "../shared/literals";
 import { MeshComponent } from "./member";
 import { ownArguments } from "./own-arguments";
@@ -11,7 +8,6 @@ import { assertPlain } from "./plain";
 import { present } from "./present";
 import { inMesh, relationsOf } from "./relations";
 import type { ServiceArgs, WorkloadKey } from "./service";
-import { startupProblems } from "./startup-wait";
 import { declareWorkload, plainWorkloadKeys, relationProblems } from "./workload";
 
 export interface JobArgs
@@ -65,30 +61,9 @@ export class Job extends MeshComponent {
     const relations = relationsOf(args.mesh);
     const declared = declareWorkload(name, args);
     const workload = { ...declared.workload, job: { runs, timeoutSeconds, retries, timeZone } };
-    const output = relations.join(this, {
-      title,
-      claims: [`the name ${name}`],
-      problems: () => [
-        ...relationProblems(name, args),
-        ...startupProblems(declared, relations),
-        ...ownProblems(workload),
-      ],
-    });
+    const output = relations.join(this, { title, args, problems: () => relationProblems(name, args) });
     relations.services.push({ ...declared, workload, resource: this, resourceName });
     this.serviceJob = output(({ jobs }) => present(jobs[name]));
     this.registerOutputs({ mesh: relations.mesh.resourceName });
   }
-}
-
-function ownProblems(workload: Workload & Required<Pick<Workload, "job">>): ArgumentProblem[] {
-  const { name: jobName, settings, contract, job } = workload;
-  const { dependsOn: _dependsOn, ...own } = settings;
-  const args = { ...own, ...job, jobName, schedule: scheduleOf(job), runsOnce: job.runs === "once" };
-  const problems = jobRuns.pattern.test(job.runs)
-    ? placed({ jobName: "name", schedule: "runs", runsOnce: "runs" }, jobProblems(args))
-    : [{ path: "runs", reason: jobRuns.reason }];
-  if (contract.consumes.length > 0) {
-    problems.push({ path: "uses", reason: "consumes events, which needs pods that stay: use a Service with port 0" });
-  }
-  return problems;
 }

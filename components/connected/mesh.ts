@@ -1,10 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { RegionModel } from "../builder/model";
 import type { Operators, OperatorsArgs } from "../foundation/operators";
 import type { Operator } from "../foundation/operators/charts";
 import type { MeshNamespace, MeshNamespaceArgs } from "../mesh/mesh-namespace";
-import { calledServices, contractGraphProblems } from "../service/contract-graph";
-import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
+import { type ArgumentProblem, placed } from "../shared/arguments";
 import { defaultsOf, isDefaultsVersion, unknownVersionReason } from "../shared/dated-defaults";
 import { picked, withEntries } from "../shared/inputs";
 import { runError } from "../shared/run-error";
@@ -13,7 +11,6 @@ import { MeshComponent } from "./member";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
 import { nameProblems, type PartOutput, Relations, relationsOf } from "./relations";
-import { foundationProblems } from "../builder/aws/problems";
 import type { AwsArgs } from "../builder/aws/settings";
 import type { ChartChange } from "../builder/charts";
 import { regionLabels } from "../builder/namespaces";
@@ -173,15 +170,13 @@ export class Mesh extends MeshComponent {
     const relations = new Relations({ ...own, resource: this, resourceName: name }, args.connect === "manual");
     const output = relations.join(this, {
       title,
-      // The namespace has policies of these names.
-      claims: [`the namespace ${namespace}`, "the name default", "the name default-deny"],
-      problems: (model) => [
+      args,
+      problems: () => [
         ...nameProblems({ namespace }),
         ...versionProblems(defaultsVersion),
         ...awsProblems(own),
         ...(region === undefined ? [] : joiningProblems(args)),
         ...observabilityProblems(relations),
-        ...callProblems(model),
       ],
     });
     builtParts.set(this, output);
@@ -382,23 +377,8 @@ function observabilityProblems(relations: Relations): ArgumentProblem[] {
   return [...relations.needsIstio("observability"), ...(ownsCluster ? [] : [{ path: "observability", reason }])];
 }
 
-function awsProblems({ aws, region }: MeshSettings): ArgumentProblem[] {
+function awsProblems({ aws }: MeshSettings): ArgumentProblem[] {
   if (aws === undefined) return [];
-  const names = aws.regions.map(({ name }) => name);
-  const unknown = names.includes(region)
-    ? []
-    : [{ path: "region", reason: `must be one of aws.regions: ${names.join(", ")}` }];
-  const ofRegions = Object.fromEntries(names.map((name, index) => [`regions[${index}].name`, name]));
-  return [
-    ...unknown,
-    ...placed("aws", [...nameProblems({ environment: aws.environment, ...ofRegions }), ...foundationProblems(aws)]),
-  ];
-}
-
-function callProblems({ workloads, foreign }: RegionModel): ArgumentProblem[] {
-  const nodes = [...workloads, ...(foreign?.nodes ?? [])];
-  const names = nodes.map(({ name }) => name);
-  // A service reports a callee of another mesh itself.
-  if (workloads.flatMap(calledServices).some((called) => !names.includes(called))) return [];
-  return placed(listPlaces("", names), contractGraphProblems(nodes));
+  const ofRegions = Object.fromEntries(aws.regions.map(({ name }, index) => [`regions[${index}].name`, name]));
+  return placed("aws", nameProblems({ environment: aws.environment, ...ofRegions }));
 }

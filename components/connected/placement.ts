@@ -1,7 +1,7 @@
 /** Where a program has the builder's parts: each below the object of its class, and named after it. */
 
 import * as pulumi from "@pulumi/pulumi";
-import { eksCluster } from "../builder/aws/cluster";
+import { eksCluster } from "../builder/eks-cluster";
 import type { ChartChanges } from "../builder/charts";
 import { clusterProvider, type RegionCluster } from "../builder/cluster";
 import { type Host, nameInStackFile, type Place, type Placement } from "../builder/placement";

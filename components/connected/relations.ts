@@ -1,20 +1,23 @@
 import * as pulumi from "@pulumi/pulumi";
-import { Calls } from "../builder/calls";
-import { lastState } from "../builder/history/history";
+import { type History, lastState } from "../builder/history/history";
 import type { RegionModel } from "../builder/model";
 import { buildRegion, type Region } from "../builder/region";
+import { check, checkMistakes, type Findings, reportWarnings } from "../builder/rules/check";
 import { IssuerKind, type IssuerReference } from "../certificates/certificates";
 import { dnsLabel } from "../kubernetes/names";
 import type { ArgumentProblem } from "../shared/arguments";
+import { isPending } from "../shared/inputs";
 import { isRecord } from "../shared/records";
 import { runError } from "../shared/run-error";
+import { valueAt } from "../shared/stored-state";
 import { AmongStacks } from "./among-stacks";
 import { Declarations, type DeclaredMesh } from "./declarations";
 import { programHistory } from "./history";
 import { joinedProblems } from "./joined";
 import { clusterProviderOf, connections } from "./member";
 import { type ProgramPlacement, programPlacement } from "./placement";
-import { lineOf, programReporter, titleOf, unprefixedError } from "./reporter";
+import { locate } from "./places";
+import { lineOf, placeOf, programReporter, programTerms, titleOf, unprefixedError } from "./reporter";
 import { Scopes } from "./scopes";
 import { ChartChanges } from "../builder/charts";
 import { onProgramEnd } from "../updates/resource-tree";
@@ -22,9 +25,12 @@ import { onProgramEnd } from "../updates/resource-tree";
 export interface Member {
   /** E.g. `Service "web"`. */
   title: string;
-  /** What no other member may have, e.g. `the namespace shop`. */
-  claims?: string[];
-  problems: (model: RegionModel, calls: Calls) => ArgumentProblem[];
+  /** As the program gave them. */
+  args?: object;
+  /** What no other member may be, e.g. `the mesh's only cache`. */
+  role?: string;
+  /** What keeps its arguments from being translated. All other rules are in components/builder/rules. */
+  problems: () => ArgumentProblem[];
 }
 
 const outputsForTeams = ["outputsVersion", "platform", "contracts"];
@@ -122,24 +128,47 @@ export class Relations extends Declarations {
     const state = await lastState();
     const others = await AmongStacks.read(this, state);
     const model = others.completed(this.model());
-    const calls = new Calls(model);
-    const members = [...this.members.values()];
-    const problems = members.flatMap(({ title, problems: problemsOf }) =>
-      problemsOf(model, calls).map(({ path, reason }) => `${title}: ${path}: ${reason}`),
-    );
-    const ofJoining = joinedProblems(this).map((problem) => lineOf(problem, this));
-    const errors = [...conflictsOf(members), ...problems, ...ofJoining, ...others.errors()];
-    if (errors.length > 0) throw unprefixedError("The components can't be connected:", errors);
+    const history = programHistory(this, scopes, state);
+    const reporter = programReporter(this);
+    const findings = this.checked(model, history, others);
+    if (findings.unsafe.length > 0) throw reporter.refusal(findings.unsafe);
+    reportWarnings(findings, reporter);
     this.warnOfOtherProviders();
     const charts = new ChartChanges(this.mesh.charts);
     const region = buildRegion(model, {
-      history: programHistory(this, scopes, state),
-      reporter: programReporter(this),
+      history,
+      reporter,
       place: () => programPlacement(this, { parentOf: (member) => scopes.parentOf(member, state), state, charts }),
     });
     const unused = charts.errors().map(({ path, reason }) => `${titleOf(this.mesh)}: ${path}: ${reason}`);
     if (unused.length > 0) throw unprefixedError("The charts can't be changed:", unused);
     return { ...region, others };
+  }
+
+  /** @throws pulumi.RunError with the mistakes of all members */
+  private checked(model: RegionModel, history: History, others: AmongStacks): Findings {
+    const members = [...this.members.values()];
+    const own = [
+      ...conflictsOf(members),
+      ...members.flatMap(({ title, problems }) => problems().map(({ path, reason }) => `${title}: ${path}: ${reason}`)),
+      ...joinedProblems(this).map((problem) => lineOf(problem, this)),
+      ...others.errors(),
+    ];
+    const rules = own.length > 0 ? checkMistakes : check;
+    const findings = rules(model, history, { ...programTerms, isSet: (path) => this.isSet(path) });
+    if (own.length + findings.errors.length === 0) return findings;
+    // An argument that can't be translated gets no further errors.
+    const further = [...findings.errors, ...findings.unsafe]
+      .filter(({ path }) => !own.some((line) => line.startsWith(`${placeOf(path, this)}: `)))
+      .map((problem) => lineOf(problem, this));
+    throw unprefixedError("The components can't be connected:", [...own, ...further]);
+  }
+
+  private isSet(path: string): boolean {
+    const { member, argument } = locate(path, this);
+    // An Output seems to have every property.
+    const inside = (value: unknown, key: string): unknown => (isPending(value) ? undefined : valueAt(value, key));
+    return argument.split(".").reduce(inside, this.members.get(member.resource)?.args) !== undefined;
   }
 
   /** It is no error, because two providers may lead to one cluster. */
@@ -197,14 +226,8 @@ export function nameProblems(names: Record<string, string>): ArgumentProblem[] {
 }
 
 function conflictsOf(members: readonly Member[]): string[] {
-  const owners = new Map<string, string>();
-  const conflicts: string[] = [];
-  for (const { title, claims = [] } of members) {
-    for (const claim of claims) {
-      const owner = owners.get(claim);
-      if (owner === undefined) owners.set(claim, title);
-      else conflicts.push(`${title}: ${owner} already has ${claim}: change or remove one of them`);
-    }
-  }
-  return conflicts;
+  return members.flatMap(({ title, role }, index) => {
+    const first = role === undefined ? undefined : members.slice(0, index).find((other) => other.role === role);
+    return first === undefined ? [] : `${title}: ${first.title} is ${role} already: remove one of them`;
+  });
 }

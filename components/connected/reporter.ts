@@ -1,9 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { Reporter } from "../builder/guards/guards";
+import type { Reporter, Terms } from "../builder/reporter";
 import type { ArgumentProblem } from "../shared/arguments";
 import { runError } from "../shared/run-error";
 import { kindOf } from "../shared/stored-state";
 import type { Declarations, Declared } from "./declarations";
+import { locate } from "./places";
 
 /** E.g. `Service "web"`. */
 export const titleOf = ({ resource, resourceName }: Declared): string =>
@@ -15,16 +16,18 @@ export function unprefixedError(headline: string, lines: readonly string[]): pul
   return Object.defineProperty(runError(message), "message", { get: () => message, set: () => {} });
 }
 
-/** Names the class and the argument of a problem that the builder has found. */
-export function lineOf({ path, reason }: ArgumentProblem, declared: Declarations): string {
-  const [member, argument] = locate(path, declared);
-  return [titleOf(member), ...(argument === "" ? [] : [argument]), reason].join(": ");
-}
+export const programTerms: Terms = {
+  frontEnd: "program",
+  callsKey: "uses",
+  secretsKey: "secretConfiguration",
+  awsFix: "give the Mesh aws",
+  observability: "the Mesh's observability",
+};
 
 export function programReporter(declared: Declarations): Reporter {
   const linesOf = (problems: readonly ArgumentProblem[]): string[] => problems.map((each) => lineOf(each, declared));
   return {
-    callsKey: "uses",
+    terms: programTerms,
     refusal: (problems) => unprefixedError("This update isn't safe, so it stops:", linesOf(problems)),
     warn: (problems, headline) => {
       const lines = linesOf(problems);
@@ -33,23 +36,15 @@ export function programReporter(declared: Declarations): Reporter {
   };
 }
 
-/** The member that a path of the model leads to, and the rest of the path. */
-function locate(path: string, declared: Declarations): [Declared, string] {
-  if (path === "edge.environment" && declared.edge !== undefined) return [declared.edge, "namePrefix"];
-  // What is missing from these lists has no component.
-  if (path === "services" || path === "teams") return [declared.mesh, ""];
-  const [, part = "", index = "0", rest = ""] = /^(\w+)(?:\[(\d+)\])?\.?(.*)$/.exec(path) ?? [];
-  const { services, databases, cache, events, gateway, routes, teams } = declared;
-  const members = new Map<string, readonly (Declared | undefined)[]>([
-    ["workloads", services],
-    ["services", services],
-    ["teams", teams],
-    ["routes", [routes]],
-    ["databases", databases],
-    ["cache", [cache]],
-    ["events", [events]],
-    ["gateway", [gateway]],
-  ]);
-  const member = members.get(part)?.[Number(index)];
-  return member === undefined ? [declared.mesh, path] : [member, rest];
+/** Names the class and the argument of a problem that the builder has found. */
+export function lineOf({ path, reason }: ArgumentProblem, declared: Declarations): string {
+  const otherMember = /\b(workloads|services|teams)\[\d+\](\.\w+\[\d+\])?/g;
+  const titled = reason.replace(otherMember, (other) => titleOf(locate(other, declared).member));
+  return `${placeOf(path, declared)}: ${titled}`;
+}
+
+/** E.g. `Service "web": uses[1]`. */
+export function placeOf(path: string, declared: Declarations): string {
+  const { member, argument } = locate(path, declared);
+  return argument === "" ? titleOf(member) : `${titleOf(member)}: ${argument}`;
 }

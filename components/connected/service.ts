@@ -1,29 +1,21 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { Calls } from "../builder/calls";
-import type { Workload } from "../builder/model";
-import { isAutoscaled } from "../builder/operator-needs";
-import { objectiveOf } from "../builder/observability";
 import type { BreakerArgs } from "../mesh/breaker";
 import type { Bulkhead, Protocol } from "../mesh/bulkheads";
-import { objectiveProblems, type ServiceObjective } from "../observability/objectives";
+import type { ServiceObjective } from "../observability/objectives";
 import type { AgenticService } from "../service/agentic-service";
 import type { AgenticServiceArgs } from "../service/agentic-service-args";
-import { argumentProblems } from "../service/argument-problems";
 import type { Replicas } from "../service/autoscaling";
 import type { HealthCheck, ServiceContract } from "../service/contract";
 import type { ExternalDependencyArgs } from "../service/contract-args";
 import type { ReleaseArgs } from "../service/release";
-import { type ArgumentProblem, placed } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
 import type { Database } from "./database";
-import type { DeclaredMesh } from "./declarations";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import type { OtherService } from "./other-service";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
 import { inMesh, relationsOf } from "./relations";
-import { startupProblems } from "./startup-wait";
 import type { TieredCache } from "./tiered-cache";
 import { type CallSettings, dependencyOn, type PlatformStore, type ServiceCaller, type Use } from "./uses";
 import { assertPlain } from "./plain";
@@ -163,17 +155,7 @@ export class Service extends MeshComponent {
     const relations = relationsOf(args.mesh);
     const service = { ...declareWorkload(name, args), resource: this, resourceName };
     const { workload } = service;
-    const output = relations.join(this, {
-      title,
-      claims: [`the name ${name}`],
-      problems: (_, calls) => [
-        ...relationProblems(name, args),
-        ...startupProblems(service, relations),
-        ...ownProblems(workload, calls),
-        ...(args.targetConcurrency === undefined ? [] : relations.needsIstio("targetConcurrency")),
-        ...measuredProblems(workload, relations.mesh),
-      ],
-    });
+    const output = relations.join(this, { title, args, problems: () => relationProblems(name, args) });
     relations.services.push(service);
     this.serviceName = name;
     this.host = `${name}.${workload.namespace}.svc.cluster.local`;
@@ -190,33 +172,4 @@ export class Service extends MeshComponent {
     const settings = { ...dependencyOn(this.serviceName, call), fallbacks: names };
     return { kind: "service", targets: [this, ...fallbacks], settings };
   }
-}
-
-function ownProblems(workload: Workload, calls: Calls): ArgumentProblem[] {
-  const { name, namespace, contract, replicas, settings, consumerLag: wanted } = workload;
-  // The brokers don't exist yet, and the checks read only the settings.
-  const consumerLag = wanted && { ...wanted, bootstrapServers: "", subscriptions: [{ topic: "", group: "" }] };
-  const derived = { namespace, contract, replicas, consumerLag, callers: calls.admittedBy(workload) };
-  const { dependsOn: _dependsOn, ...own } = settings;
-  const problems = argumentProblems({ ...own, ...derived, isAutoscaled: isAutoscaled(workload) }, name);
-  return problems.map(({ path, reason }) => ({ path: path.replace(/^contract\./, ""), reason }));
-}
-
-const onlyInPlatform = "is only for services of the platform's own stack: leave it out";
-
-/** Without the rules that measure its errors, a canary would promote any version. */
-function measuredProblems(workload: Workload, { observability, platform }: DeclaredMesh): ArgumentProblem[] {
-  const problems = placed(
-    { "objectives[0]": "objective" },
-    objectiveProblems([objectiveOf(workload, workload.namespace)]),
-  );
-  if (workload.settings.release !== undefined && observability === undefined) {
-    const reason =
-      platform === undefined ? "needs the rules that measure its errors: give the Mesh observability" : onlyInPlatform;
-    problems.push({ path: "release", reason });
-  }
-  if (workload.settings.targetConcurrency !== undefined && platform !== undefined) {
-    problems.push({ path: "targetConcurrency", reason: onlyInPlatform });
-  }
-  return problems;
 }

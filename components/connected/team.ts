@@ -97,7 +97,6 @@ export class Team extends MeshComponent {
     const quota = applyDefaults(teamDefaults.quota, args.quota ?? {});
     relations.join(this, {
       title,
-      claims: [`the namespace ${namespace}`],
       problems: () => [
         ...nameProblems({ name }),
         ...relations.needsIstio("mesh"),

@@ -1,19 +1,18 @@
 import * as pulumi from "@pulumi/pulumi";
-import { cacheUseDefaults, connectionProblems } from "../builder/cache";
-import { storeClients } from "../builder/model";
+import { cacheUseDefaults } from "../builder/cache";
 import { CacheEngine } from "../cache/engine";
 import type { CacheUse, RegionalCache } from "../cache/regional-cache";
-import { cacheProblems, type RegionalCacheArgs } from "../cache/settings";
+import type { RegionalCacheArgs } from "../cache/settings";
 import type { TierSettings } from "../cache/tiers";
 import type { DataNamespace } from "../data/data-namespace";
-import { applyDefaults, type ArgumentProblem } from "../shared/arguments";
+import { applyDefaults } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
 import { MeshComponent } from "./member";
 import type { StoreArgs } from "./mesh";
 import { ownArguments } from "./own-arguments";
-import { futureIssuer, futurePlacement, inMesh, nameProblems, relationsOf } from "./relations";
+import { inMesh, nameProblems, relationsOf } from "./relations";
 import type { Use } from "./uses";
-import { cacheIdentifierProblem, cachePrefix } from "../builder/aws/stores";
+import { cachePrefix } from "../builder/aws/stores";
 import { assertPlain } from "./plain";
 
 export interface TieredCacheArgs
@@ -66,26 +65,13 @@ export class TieredCache extends MeshComponent {
     const settings = { ...own, engine, namespace, protectData };
     const site = relations.awsSite();
     const elastiCache = site && { prefix: cachePrefix(site.environment, site.region), ecpuPerSecond };
-    const tooLong = elastiCache && cacheIdentifierProblem(`${elastiCache.prefix}${countersName}`);
-    const engineProblems = (): ArgumentProblem[] => [
-      ...relations.managedStoreProblems(engine),
-      ...(tooLong === undefined ? [] : [{ path: "countersName", reason: tooLong }]),
-    ];
     const output = relations.join(this, {
       title,
-      claims: [`the namespace ${namespace}`, "the mesh's only cache"],
-      problems: (region) => [
+      args,
+      role: "the mesh's only cache",
+      problems: () => [
         ...nameProblems({ name, namespace }),
-        // A cache without users is no error, so any name stands for them.
-        ...cacheProblems({
-          ...settings,
-          clientsNamespace,
-          clients: [name],
-          issuer: futureIssuer,
-          placement: futurePlacement,
-        }),
-        ...(engine === CacheEngine.ElastiCache ? engineProblems() : []),
-        ...connectionProblems("the store", storeClients(region)),
+        ...(engine === CacheEngine.ElastiCache ? relations.needsIstio("engine", engine) : []),
       ],
     });
     const model = { name, countersName, settings, elastiCache };

@@ -10,7 +10,7 @@ import { Bulkhead, Protocol } from "../mesh/bulkheads";
 import { defaultReplicas, type Replicas } from "../service/autoscaling";
 import { type ExternalDependencyArgs, filledContract } from "../service/contract-args";
 import { versionOfImage } from "../service/image-version";
-import { defaultPort, noPort } from "../service/ports";
+import { defaultPort } from "../service/ports";
 import type { ArgumentProblem } from "../shared/arguments";
 import { type Texts, unwrapped } from "../shared/inputs";
 import type { Declarations, Declared, DeclaredService } from "./declarations";
@@ -152,12 +152,10 @@ function replicasOf(
 
 export function relationProblems(
   name: string,
-  args: Pick<WorkloadDeclaration, "mesh" | "uses" | "externalHosts" | "awsPolicies">,
+  args: Pick<WorkloadDeclaration, "mesh" | "uses" | "externalHosts">,
 ): ArgumentProblem[] {
   const relations = relationsOf(args.mesh);
   const uses = usesOf(args);
-  const isWorker = (target: pulumi.Resource): boolean =>
-    relations.services.some(({ resource, workload }) => resource === target && workload.port === noPort);
   const ofUses = uses.flatMap((entry, index) => {
     const { kind, targets } = entry;
     const path = `uses[${index}]`;
@@ -174,14 +172,9 @@ export function relationProblems(
         : "a service has one: give the other to a second service or a Job";
       problems.push({ path, reason: `is a second entry for ${kind}, after uses[${first}]: ${fix}` });
     }
-    if (targets.some(isWorker)) problems.push({ path, reason: "is a worker, which nobody can call: give it a port" });
     return problems;
   });
-  return [
-    ...ofUses,
-    ...(args.externalHosts === undefined ? [] : relations.needsIstio("externalHosts")),
-    ...(args.awsPolicies === undefined ? [] : relations.needsAws("awsPolicies")),
-  ];
+  return [...ofUses, ...(args.externalHosts === undefined ? [] : relations.needsIstio("externalHosts"))];
 }
 
 /** Why a workload can't use a store or a service of the platform's stack. The builder checks the calls that can be meant. */

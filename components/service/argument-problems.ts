@@ -1,3 +1,4 @@
+import type * as pulumi from "@pulumi/pulumi";
 import { breakerBounds } from "../mesh/breaker";
 import { type ArgumentProblem, boundsProblems, ifKnown, ifUnwrapped } from "../shared/arguments";
 import { Protocol } from "../mesh/bulkheads";
@@ -5,6 +6,7 @@ import { isPlain, picked } from "../shared/inputs";
 import { type AgenticServiceArgs, serviceBounds } from "./agentic-service-args";
 import {
   autoscalingBounds,
+  type ConsumerLag,
   consumerLagBounds,
   defaultReplicas,
   isSingle,
@@ -88,7 +90,10 @@ export function targetConcurrencyProblems(
   return reasons.map((reason) => ({ path: "targetConcurrency", reason }));
 }
 
-function serviceReplicaProblems(args: AgenticServiceArgs): ArgumentProblem[] {
+/** The builder checks a service before its brokers exist. */
+type CheckedArgs = Omit<AgenticServiceArgs, "consumerLag"> & { consumerLag?: pulumi.Input<Partial<ConsumerLag>> };
+
+function serviceReplicaProblems(args: CheckedArgs): ArgumentProblem[] {
   const { replicas, isAutoscaled = true, consumerLag, callers = [] } = args;
   if (replicas === undefined || isSingle(replicas) || isStopped(replicas)) return [];
   const problems = boundsProblems("replicas.", replicas, {
@@ -107,7 +112,7 @@ function serviceReplicaProblems(args: AgenticServiceArgs): ArgumentProblem[] {
  *
  * @param component its name, which is the service's by default
  */
-export function argumentProblems(args: AgenticServiceArgs, component = ""): ArgumentProblem[] {
+export function argumentProblems(args: CheckedArgs, component = ""): ArgumentProblem[] {
   const { contract = {}, consumerLag } = args;
   const { name = component, externalHosts } = contract;
   const ports = picked(args, "port", "targetPort", "ports", "protocol");
@@ -136,7 +141,7 @@ export function argumentProblems(args: AgenticServiceArgs, component = ""): Argu
   problems.push(...workloadProblems(args, name), ...waitProblems(args));
   problems.push(
     ...ifUnwrapped(consumerLag, (lag) =>
-      lag?.subscriptions.length === 0
+      lag?.subscriptions?.length === 0
         ? [{ path: "consumerLag.subscriptions", reason: "must have at least one topic" }]
         : [],
     ),

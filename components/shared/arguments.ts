@@ -94,7 +94,7 @@ export function placed(places: string | Places, problems: readonly ArgumentProbl
   }));
 }
 
-function placeOf(path: string, places: Places): string {
+export function placeOf(path: string, places: Places): string {
   const parts = path.split(/(?=[.[])/);
   for (let length = parts.length; length > 0; length--) {
     const place = places[parts.slice(0, length).join("")];

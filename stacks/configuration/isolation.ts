@@ -1,4 +1,4 @@
-import { Isolation } from "../../components";
+import { Egress, Isolation } from "../../components";
 import { teamNamespace } from "../../components/builder/teams/parties";
 import { engineFacts } from "../../components/database/engines";
 import { fieldsOntoDedicatedNodes } from "../../components/service/isolation";
@@ -67,11 +67,6 @@ export function isolationErrors(sections: PlatformSections): ConfigurationError[
     if (keyspace !== undefined && owner !== undefined && owner.name !== service.name) {
       report(`${at}.database.keyspace`, `"${keyspace}" belongs only to "${owner.name}", whose isolation is dedicated`);
     }
-    service.owns.forEach((datum, position) => {
-      const first = services.findIndex(({ owns }) => owns.includes(datum));
-      if (first === index && service.owns.indexOf(datum) === position) return;
-      report(`${at}.owns[${position}]`, `"${datum}" is owned by services[${first}]: one service writes it`);
-    });
     if (service.pool !== undefined) return;
     if (!dedicated.has(service.name)) {
       if (service.database?.size === undefined) return;
@@ -80,6 +75,9 @@ export function isolationErrors(sections: PlatformSections): ConfigurationError[
     }
     if (Object.keys(service.tierPools).length > 0) {
       report(`${at}.tierPools`, "are reached from the gateway, and its isolation is dedicated: leave them out");
+    }
+    if (service.egress === Egress.Public) {
+      report(`${at}.egress`, "is public, and its isolation is dedicated: list its externalHosts");
     }
     if (service.cache !== undefined) {
       report(`${at}.cache`, "is shared with other services, and its isolation is dedicated: leave it out");

@@ -1,5 +1,3 @@
-import { placed } from "../../components/shared/arguments";
-import { jobProblems } from "../../components/service/service-job";
 import { noPort } from "../../components/service/ports";
 import { Isolation } from "../../components";
 import type { ConfigurationError } from "./configuration-error";
@@ -8,7 +6,6 @@ import { lenient } from "./lenient";
 import type { JobWorkload, PlatformSections, Workload } from "../schema";
 import type { JobSection } from "../schema/jobs";
 import { serviceSchema } from "../schema/service";
-import { scheduleOf } from "../../components/builder/job-order";
 
 /** The services, followed by each job as a service that nobody calls. So stores, networks and rights include jobs. */
 export const withJobs = (services: readonly Workload[], jobs: readonly JobSection[]): Workload[] => [
@@ -63,11 +60,9 @@ function asService(job: JobSection, index: number, services: readonly Workload[]
 }
 
 export function jobErrors({ jobs, services }: Pick<PlatformSections, "jobs" | "services">): ConfigurationError[] {
-  return jobs.flatMap(({ like, image, ...job }, index) => {
+  return jobs.flatMap(({ like, image }, index) => {
     const at = `jobs[${index}]`;
-    const schedule = scheduleOf(job);
-    const problems = jobProblems({ ...job, image: image ?? "", jobName: job.name, ...(schedule && { schedule }) });
-    const errors = placed({ "": at, jobName: `${at}.name`, schedule: `${at}.runs` }, problems);
+    const errors: ConfigurationError[] = [];
     const other = services.find((service) => service.name === like && !isJob(service));
     if (like === undefined && image === undefined) {
       errors.push({

@@ -1,6 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { ImageRegistry } from "../../components";
-import type { ForeignService } from "../../components/builder/teams/calls";
 import type { Contracts } from "../../components/builder/teams/outputs";
 import type { RelatedTeams } from "../../components/builder/teams/related-stacks";
 import type { Stack } from "../../stack-file/stack";
@@ -8,25 +7,29 @@ import type { PlatformSections, SecretKey } from "../schema";
 import type { DataLayout } from "./previous";
 import type { PreviewsOutput, ReleaseStoreOutput } from "./stack-outputs";
 
-/** A stack file's settings, checked and with their defaults. */
-export interface PlatformConfig extends Omit<PlatformSections, "imageRegistry"> {
-  /** Folder of the stack files, from which they name other files. */
-  directory: string;
-  /** As its files have it. */
-  stack: Stack;
+/** What the builder's model is translated from. The rules run before any secret is read, so they get none. */
+export interface StackSettings extends Omit<PlatformSections, "imageRegistry"> {
+  directory?: string;
+  stack?: Stack;
   imageRegistry: ImageRegistry | undefined;
   /** Only the ones that are set. */
   secrets: Partial<Record<SecretKey, pulumi.Output<string>>>;
   serviceSecrets: ServiceSecrets;
+  relatedStacks: RelatedStacks;
+}
+
+/** A stack file's settings, checked and with their defaults. */
+export interface PlatformConfig extends StackSettings {
+  /** Folder of the stack files, from which they name other files. */
+  directory: string;
+  /** As its files have it. */
+  stack: Stack;
   /** Secrets that a parent stack fills and this one doesn't. */
   expectedSecrets: string[];
   /** Those of `edge.files`, in the stack that has the edge. */
   staticFiles: StaticFile[];
   /** How data was divided at the last update. */
   previous: DataLayout;
-  relatedStacks: RelatedStacks;
-  /** Services of other stacks that this one's services call. */
-  foreign: ForeignService[];
 }
 
 export interface StaticFile {

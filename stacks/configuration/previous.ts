@@ -1,11 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { z } from "zod";
 import { TenantIsolation } from "../../components";
+import { type History, historyOfStack } from "../../components/builder/history/history";
 import { type ReshardingOutputs, type ShardLayout, shardLayoutIn } from "../../components/database/shard-layout";
-import { storedResources } from "../../components/shared/stored-resources";
-import { textAt } from "../../components/shared/stored-state";
+import { type StoredState, textAt } from "../../components/shared/stored-state";
 import { ownName, readOutputs } from "../references";
-import { type StoredVolumes, storedVolumes } from "./stored-volumes";
 
 /** Steps of a tenant that leaves. */
 export enum TenantStage {
@@ -37,8 +36,6 @@ export interface DataLayout extends ShardLayout {
   singleRegion?: string[];
   /** Tenants with data, by id. */
   tenants: Record<string, TenantPlace>;
-  /** From the stores' own resources, so that `pulumi refresh` forgets those of a lost cluster. */
-  volumes?: StoredVolumes;
 }
 
 /** Layout of a stack that was never updated. */
@@ -65,7 +62,7 @@ export const layoutOutput = "layout";
 /**
  * The layout as an output. Tenants that leave are known only after their jobs, and without tenants there is no entry for them.
  */
-export interface LayoutOutput extends Omit<DataLayout, "tenants" | "reshardings" | "volumes" | "namespace"> {
+export interface LayoutOutput extends Omit<DataLayout, "tenants" | "reshardings" | "namespace"> {
   reshardings?: ReshardingOutputs;
   tenants?: Record<string, pulumi.Input<TenantPlace>>;
 }
@@ -79,11 +76,12 @@ export async function previousLayout(): Promise<DataLayout> {
   const outputs = await readOutputs(ownName());
   if (outputs === undefined) return emptyLayout;
   const recorded = outputs[layoutOutput];
-  const volumes = storedVolumes(await storedResources());
   return {
     ...layoutSchema.parse(recorded),
     ...shardLayoutIn(recorded),
     namespace: textAt(outputs, "namespace"),
-    volumes,
   };
 }
+
+export const stackHistory = (previous: DataLayout, state: StoredState): History =>
+  historyOfStack(state, { namespace: previous.namespace, layout: previous });

@@ -10,7 +10,6 @@ import { vitessInStack } from "./vitess";
 /** For a database that somebody else runs, the stack only passes the settings on. */
 const passedOn: StackEngine = {
   argsOf: (section) => ({ external: externalOf(section) }),
-  connectionLimit: ({ external }) => external?.connectionBudget,
 };
 
 const engines: Record<DatabaseEngine, StackEngine> = {

@@ -1,8 +1,4 @@
 import { DatabaseEngine, type PostgresBackups, type PostgresRestore } from "../../components";
-import { regionProblems } from "../../components/database/amazon-rds/authorities";
-import { rdsProblems } from "../../components/database/postgres/rds/rds-postgres";
-import { connectionLimit } from "../../components/database/postgres/sizes";
-import { placed } from "../../components/shared/arguments";
 import { deletionArgs, isProduction } from "../protection";
 import { ClusterSource, type DatabaseSection, type PlatformSections, Scope } from "../schema";
 import type { EngineSections, StackEngine } from "./engine";
@@ -24,7 +20,7 @@ function backupsIn(
     ...settings,
     folder,
     credentialsSecretName: credentials?.secretName,
-    secretAccessKey: secrets?.databaseBackupKey,
+    secretAccessKey: secrets.databaseBackupKey,
   };
 }
 
@@ -50,20 +46,6 @@ export function backupWarnings(sections: PlatformSections): string[] {
     : [];
 }
 
-const needPreloading = ["pgaudit", "pg_cron", "pglogical"];
-
-/** It is no error, because a program may have changed the instance's parameter group. */
-export function preloadWarnings({ database, cluster }: PlatformSections): string[] {
-  if (database?.engine !== DatabaseEngine.Postgres || cluster.source !== ClusterSource.Eks) return [];
-  const reason =
-    "fails on RDS until it is in shared_preload_libraries of the parameter group, and the instance has rebooted";
-  return database.keyspaces.flatMap(({ extensions = [] }, index) =>
-    extensions
-      .filter((name) => needPreloading.includes(name))
-      .map((name) => `database.keyspaces[${index}].extensions: ${name} ${reason}. The platform does neither`),
-  );
-}
-
 export const postgresInStack: StackEngine = {
   argsOf: ({ postgres }, sections, region) => ({
     postgres: {
@@ -74,17 +56,6 @@ export const postgresInStack: StackEngine = {
     },
     isOnAws: sections.cluster.source === ClusterSource.Eks,
   }),
-  errors: ({ gibibytes }, { cluster, environment, regions }) =>
-    cluster.source === ClusterSource.Eks
-      ? regions.flatMap(({ name, aws }, index) => [
-          ...placed(
-            { "": "database", identifier: "environment" },
-            rdsProblems({ identifier: rdsIdentifier(environment, name), gibibytes }),
-          ),
-          ...(aws === undefined ? [] : regionProblems(`regions[${index}].aws`, aws)),
-        ])
-      : [],
-  connectionLimit: ({ size, postgres }, isOnAws) => connectionLimit(size, isOnAws, postgres.instanceClass),
   onAws: ({ section }, config, { postgres, region }) => {
     const { environment, regions } = config;
     const deletion = deletionArgs(config);

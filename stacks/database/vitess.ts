@@ -14,10 +14,6 @@ export const vitessInStack: StackEngine = {
       takesZonesOfVpc: createsVpc && vitess?.zones[region] === undefined,
     };
   },
-  placesOf: (region) => ({
-    "vitess.zones": `database.vitess.zones.${region}`,
-    "vitess.backups.bucket": `database.vitess.backups.buckets.${region}`,
-  }),
 };
 
 /** Also of what can't be checked without an earlier update: in a plan, and in a stack's first update. */

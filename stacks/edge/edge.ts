@@ -4,7 +4,7 @@ import { DatabaseEdge, type EdgeWorkerArgs } from "../../components";
 import type { buildAssets, RegionEdge } from "../../components/builder/edge";
 import type { EdgeModel } from "../../components/builder/model";
 import type { Place } from "../../components/builder/placement";
-import type { PlatformConfig } from "../configuration/platform-config";
+import type { PlatformConfig, StackSettings } from "../configuration/platform-config";
 import { flagArgs } from "../flags";
 import { protectsData } from "../protection";
 import type { EdgeSection } from "../schema";
@@ -22,7 +22,7 @@ export interface EdgeOutputs {
   releaseStore?: ReleaseStore;
 }
 
-export function edgeModel(edge: EdgeSection, config: PlatformConfig, accountId: string): EdgeModel {
+export function edgeModel(edge: EdgeSection, config: StackSettings, accountId: string): EdgeModel {
   const { secrets } = config;
   const { edgeClientKey: privateKey, edgeLogsKey } = secrets;
   const { assetsHost, canary, logs, clientCertificate: certificate } = edge;
@@ -120,7 +120,7 @@ export function buildHyperdrives(
 }
 
 /** What all of the stack's stores at Cloudflare have in common. */
-export const accountOf = (config: PlatformConfig, accountId: string): Parameters<typeof buildAssets>[0] => ({
+export const accountOf = (config: StackSettings, accountId: string): Parameters<typeof buildAssets>[0] => ({
   accountId,
   environment: config.environment,
   protectData: protectsData(config),

@@ -13,8 +13,8 @@ import type { RegionCloud } from "../../components/foundation/region-cloud";
 import type { ForceDestroyArgs } from "../../components/shared/protection";
 import { runError } from "../../components/shared/run-error";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import { bucketAddress } from "../configuration/stored-volumes";
 import { ClusterSource, type EventArchiveSection, type EventsSection, type PlatformSections } from "../schema";
+import { bucketAddress } from "./stored-archive";
 
 const storesOf = ({ topics }: Pick<EventsSection, "topics">): string[] =>
   topics.filter(({ kind }) => kind === TopicKind.EventStore).map(({ name }) => name);

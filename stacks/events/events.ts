@@ -1,5 +1,4 @@
 import { type EventBusArgs, EventBusEngine, type EventPlan, IssuerKind, registryContract } from "../../components";
-import { partitionProblems } from "../../components/builder/guards/layout";
 import type { EventsModel } from "../../components/builder/model";
 import { eventBusProblems } from "../../components/events/event-bus";
 import { eventPlan, eventProblems } from "../../components/events/event-plan";
@@ -7,16 +6,15 @@ import { connectionWarning } from "../../components/events/msk/connections";
 import { operatorName } from "../../components/events/operator-rights";
 import { listPlaces, placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import type { PlatformConfig } from "../configuration/platform-config";
-import type { DataLayout } from "../configuration/previous";
+import type { StackSettings } from "../configuration/platform-config";
 import { eventDeclarations } from "../entities";
 import { ClusterSource, type EventsSection, type PlatformSections, type RegionSection } from "../schema";
 import { keptElsewhereErrors, regionErrors, replicationOf } from "./regions";
 import { strimziErrors } from "./strimzi";
 import { withReplication } from "../../components/builder/replication";
 
-/** Rules of topics, also together with services, regions and the last update. */
-export function eventsErrors(sections: PlatformSections, previous: DataLayout): ConfigurationError[] {
+/** Rules of topics, also together with services and regions. */
+export function eventsErrors(sections: PlatformSections): ConfigurationError[] {
   const { events, services, namespace, cluster } = sections;
   if (events === undefined) {
     return services.flatMap(({ consumerLag }, index) =>
@@ -53,19 +51,18 @@ export function eventsErrors(sections: PlatformSections, previous: DataLayout): 
     report("events.engine", "is msk, which needs cluster.source eks: its brokers are in the VPC of the cluster");
   }
   errors.push(...keptElsewhereErrors(events, sections));
-  services.forEach(({ name, consumerLag }, index) => {
+  services.forEach(({ name, consumerLag, ofTeam }, index) => {
     if (consumerLag !== undefined && contracts[index]?.consumes.length === 0) {
       report(`services[${index}].consumerLag`, `"${name}" consumes nothing that it could fall behind on`);
     }
-    if (name === operatorName) {
+    if (name === operatorName && ofTeam !== undefined) {
       report(`services[${index}].name`, `"${name}" is reserved for the job that handles dead letters`);
     }
     if (events.regions.length > 0 && ["mirror", "mirror-reader"].includes(name)) {
       report(`services[${index}].name`, `"${name}" is reserved for the replication of topics between regions`);
     }
   });
-  errors.push(...placed(places, partitionProblems(previous.partitions, topics)));
-  return [...errors, ...strimziErrors(sections, previous.volumes?.brokers), ...regionErrors(events, sections)];
+  return [...errors, ...strimziErrors(sections), ...regionErrors(events, sections)];
 }
 
 /** Valid settings that may not be enough at the peak. */
@@ -101,7 +98,7 @@ function busArgs(events: EventsSection, { clients }: EventPlan, clientsNamespace
   };
 }
 
-export function eventsModel(section: EventsSection, config: PlatformConfig, region: RegionSection): EventsModel {
+export function eventsModel(section: EventsSection, config: StackSettings, region: RegionSection): EventsModel {
   const { engine, namespace, kafkaVersion, brokers, quotas, usersWithBrokers, alarmTopics } = section;
   const { topics, contracts } = eventDeclarations(config);
   const events = {
@@ -124,5 +121,5 @@ export function eventsModel(section: EventsSection, config: PlatformConfig, regi
 }
 
 /** The registry keeps its schemas in the bus, unless it has a database. */
-const registryClients = ({ schemaRegistry }: PlatformConfig): string[] =>
+const registryClients = ({ schemaRegistry }: StackSettings): string[] =>
   schemaRegistry === undefined || schemaRegistry.database !== undefined ? [] : [registryContract.name];

@@ -4,7 +4,7 @@ import { sagasVariable } from "../../components/events/saga-definition";
 import { sagaProblems, type SagaNeighbours } from "../../components/events/saga-problems";
 import { placed } from "../../components/shared/arguments";
 import type { TopicDeclaration } from "../../components";
-import type { PlatformConfig } from "../configuration/platform-config";
+import type { StackSettings } from "../configuration/platform-config";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { eventDeclarations } from "../entities";
 import { platformSchemas } from "./schemas";
@@ -27,14 +27,14 @@ export function sagaErrors(sections: PlatformSections): ConfigurationError[] {
 }
 
 /** Environment of a service with the sagas that it coordinates. */
-export function sagaEnvironment(config: PlatformConfig, service: string): Record<string, string> {
+export function sagaEnvironment(config: StackSettings, service: string): Record<string, string> {
   const sagas = config.sagas.filter((saga) => saga.service === service);
   return sagas.length === 0 ? {} : { OMEGA_SAGAS: sagasVariable(sagas, platformSchemas(config)) };
 }
 
 /** @returns their diagrams, by name */
 export function buildSagas(
-  config: PlatformConfig,
+  config: StackSettings,
   namespace: pulumi.Input<string>,
   options: pulumi.ComponentResourceOptions,
 ): Record<string, string> {

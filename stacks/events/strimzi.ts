@@ -1,23 +1,15 @@
 import { EventBusEngine } from "../../components";
-import { brokerVolumeProblems } from "../../components/builder/guards/layout";
-import type { StoreVolumes } from "../../components/builder/history/volumes";
 import { supportedKafkaVersions } from "../../components/events/strimzi/cluster";
 import { charts } from "../../components/foundation/operators/charts";
-import { placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { installs } from "../configuration/operator-needs";
 import { type EventsSection, type PlatformSections, Scope } from "../schema";
 
-/**
- * What Strimzi would refuse or ignore.
- *
- * @param stored the brokers' volumes after the last update
- */
-export function strimziErrors(sections: PlatformSections, stored: StoreVolumes | undefined): ConfigurationError[] {
+/** What Strimzi would refuse or ignore. */
+export function strimziErrors(sections: PlatformSections): ConfigurationError[] {
   const { events, scope } = sections;
   if (events?.engine !== EventBusEngine.Strimzi) return [];
   const errors = versionErrors(events, sections);
-  errors.push(...placed("events", brokerVolumeProblems(stored, events)));
   if (events.brokers.requireThreeZones && scope === Scope.Services) {
     const reason = "needs the scope single or region: with the scope services, zones are only preferred";
     errors.push({ path: "events.brokers.requireThreeZones", reason });

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { eksCluster } from "../../components/builder/aws/cluster";
+import { eksCluster } from "../../components/builder/eks-cluster";
 import type { RegionCluster } from "../../components/builder/cluster";
 import { picked } from "../../components/shared/inputs";
 import { runError } from "../../components/shared/run-error";

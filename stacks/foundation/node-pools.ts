@@ -9,7 +9,7 @@ import { buildDefaults } from "../../stack-file/short-forms";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { isDedicated } from "../configuration/isolation";
 import { isJob } from "../configuration/job-sections";
-import type { PlatformConfig } from "../configuration/platform-config";
+import type { StackSettings } from "../configuration/platform-config";
 import { isProduction } from "../protection";
 import { ClusterSource, type PlatformSections, type Workload } from "../schema";
 
@@ -17,7 +17,7 @@ const poolOf = ({ nodePool }: Workload, { cluster }: Pick<PlatformSections, "clu
   cluster.nodePools?.find(({ name }) => name === nodePool);
 
 /** Undefined for a workload on the cluster's usual nodes. */
-export function placementInPool(workload: Workload, config: PlatformConfig): AgenticServiceArgs["placement"] {
+export function placementInPool(workload: Workload, config: StackSettings): AgenticServiceArgs["placement"] {
   const pool = poolOf(workload, config);
   if (pool === undefined) return undefined;
   const isInProduction = isProduction(config) || config.relatedStacks.joined?.platform.needsDigests === true;

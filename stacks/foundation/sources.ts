@@ -1,3 +1,4 @@
+import { valueAt } from "../../components/shared/stored-state";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformConfig } from "../configuration/platform-config";
 import { ClusterSource, type PlatformSections, type RegionSection, Scope } from "../schema";
@@ -31,6 +32,12 @@ export function sourceErrors(sections: PlatformSections): ConfigurationError[] {
   );
   return [...missing, ...foreign];
 }
+
+/** @param given the sections as they stand in the files */
+export const unusedOfCluster = (given: Record<string, unknown>, { cluster }: PlatformSections): string[] =>
+  sources[cluster.source].unusedSettings
+    .filter((path) => valueAt(given, ...path.split(".")) !== undefined)
+    .map((path) => `${path}: is set, but not used by ${cluster.source}`);
 
 /** Creates or finds a region's cluster. */
 export const regionCluster = (config: PlatformConfig, region: RegionSection): RegionCluster =>

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { variableName } from "../../stack-file/secret-variables";
 import { Bulkhead, Egress, ExternalProtocol, Isolation, Protocol, Size } from "../../components";
+import { variableName } from "../../components/kubernetes/variable-name";
 import { breakerBounds, breakerDefaults } from "../../components/mesh/breaker";
 import { defaultTimeoutMilliseconds } from "../../components/mesh/bulkheads";
 import { callBounds, callDefaults } from "../../components/mesh/call-policy";

@@ -14,7 +14,7 @@ import type { Stack } from "../../stack-file/stack";
 import { isRecord, keyPath } from "../../stack-file/values";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { namespaceOf } from "../configuration/isolation";
-import type { PlatformConfig } from "../configuration/platform-config";
+import type { PlatformConfig, StackSettings } from "../configuration/platform-config";
 import { dataChanges } from "../patches/restarts";
 import type { PlatformSections, Workload } from "../schema";
 import { buildExternalSecret } from "./external-secrets";
@@ -91,7 +91,7 @@ function unsetWarning(name: string, keys: string[], parentFile: string | undefin
 /** The values in this stack that a service's pods read from Secrets. */
 export const serviceSecretsOf = (
   service: Partial<Workload>,
-  { serviceSecrets, database }: PlatformConfig,
+  { serviceSecrets, database }: StackSettings,
 ): pulumi.Output<string>[] =>
   secretKeysOf(service, database).flatMap(({ secretName, key }) => serviceSecrets[secretName]?.[key] ?? []);
 
@@ -101,7 +101,7 @@ export const serviceSecretsOf = (
  */
 export function copiedSecretArgs(
   service: Workload,
-  config: PlatformConfig,
+  config: StackSettings,
 ): Pick<AgenticServiceArgs, "secretValues" | "restartTriggers"> {
   if (!hasImmutableConfiguration(service)) return {};
   const secretValues: SecretValues = {};

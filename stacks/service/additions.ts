@@ -1,4 +1,3 @@
-import * as pulumi from "@pulumi/pulumi";
 import { inCluster } from "../../components/builder/placement";
 import type { Site } from "../../components/builder/site";
 import type { RegionStores } from "../../components/builder/stores";
@@ -13,7 +12,6 @@ import { buildServiceSecrets } from "../secrets/service-secrets";
 import { buildTiers } from "../tenancy/tier-pools";
 import { buildTenantFiles } from "./settings";
 import { buildSharedVolumes, sharesVolumes } from "./shared-volumes";
-import { serviceWarnings } from "./warnings";
 
 /**
  * Creates what only the workloads of a stack file have: tiers, secrets, links, shared volumes and the tenants' files.
@@ -34,14 +32,9 @@ export function buildAdditions(
   const place = { context: { ...context, namespace: shared.namespaceName }, namespaces, options };
   const links = buildLinks(stores, args, config, place);
   const claims = buildSharedVolumes(config, shared);
-  const linked = {
-    connectionsOf: ({ name }: Workload) => [...stores.connectionsOf(name), ...links.connectionsOf(name)],
-    linkedSecretsOf: ({ name }: Workload) => links.secretsOf(name),
-  };
-  const errors = storeVariableErrors(config, linked);
+  const connectionsOf = ({ name }: Workload) => [...stores.connectionsOf(name), ...links.connectionsOf(name)];
+  const errors = storeVariableErrors(config, { connectionsOf });
   if (errors.length > 0) throw stackFileError(config.stack, errors);
-  const warnings = serviceWarnings(config, linked);
-  if (warnings.length > 0) void pulumi.log.warn(warnings.join("\n"));
   buildTenantFiles(config, namespaces);
   const sharing = new Set(config.services.filter(sharesVolumes).map(({ name }) => name));
   return {

@@ -1,18 +1,18 @@
 import { reachedFrom } from "../../components/builder/edge-regions";
 import type { ReleaseArgs } from "../../components/service/release";
-import type { PlatformConfig } from "../configuration/platform-config";
+import type { StackSettings } from "../configuration/platform-config";
 import { soleWriterRegion } from "../database/aurora";
 import { withRegionChoices } from "../edge/regions";
 import type { Workload } from "../schema";
 
 /** Where a service gets no requests by design, its canary waits for none. The errors of its new pods still count. */
-export function releaseInRegion(service: Workload, config: PlatformConfig): ReleaseArgs | undefined {
+export function releaseInRegion(service: Workload, config: StackSettings): ReleaseArgs | undefined {
   const { release } = service;
   if (release?.requests === undefined || getsRequests(service, config)) return release;
   return { ...release, requests: 0 };
 }
 
-function getsRequests({ name, pool }: Workload, config: PlatformConfig): boolean {
+function getsRequests({ name, pool }: Workload, config: StackSettings): boolean {
   const { edge, region, services } = config;
   if (region !== undefined && edge?.drained.includes(region) === true) return false;
   // A tier may have no tenants.

@@ -3,14 +3,14 @@ import { ExternalProtocol } from "../../components";
 import type { LibrarySettings } from "../../components/builder/model";
 import type { RegionNamespaces } from "../../components/builder/namespaces";
 import { telemetrySettings } from "../../components/builder/observability";
-import type { PlatformConfig } from "../configuration/platform-config";
+import type { StackSettings } from "../configuration/platform-config";
 import type { Workload } from "../schema";
 import { storageConnections, storageFiles } from "../tenancy/storage";
 
 const tenantsName = "tenants";
 
 /** Settings that `omega-platform/runtime` reads in a service's container. */
-export const librarySettings = (service: Workload, config: PlatformConfig): LibrarySettings => ({
+export const librarySettings = (service: Workload, config: StackSettings): LibrarySettings => ({
   platformSettings: {
     ...flagsOf(service, config),
     ...telemetrySettings({ observability: config.observability, joined: config.relatedStacks.joined }),
@@ -22,7 +22,7 @@ export const librarySettings = (service: Workload, config: PlatformConfig): Libr
 });
 
 /** The tenants are in a file of their own. Running pods see its changes, so nothing restarts for a new tenant. */
-export function buildTenantFiles(config: PlatformConfig, { shared, of }: RegionNamespaces): void {
+export function buildTenantFiles(config: StackSettings, { shared, of }: RegionNamespaces): void {
   const ids = servedTenants(config);
   const readers = config.services.filter((service) => hasTenants(service, config));
   for (const [parent, reader] of new Map(readers.map(({ name }) => [of(name), name]))) {
@@ -38,15 +38,15 @@ export function buildTenantFiles(config: PlatformConfig, { shared, of }: RegionN
   }
 }
 
-const servedTenants = ({ tenants }: PlatformConfig): string[] =>
+const servedTenants = ({ tenants }: StackSettings): string[] =>
   tenants.filter(({ offboarding }) => !offboarding?.deleteData).map(({ id }) => id);
 
-const hasTenants = ({ database: use }: Workload, { database }: PlatformConfig): boolean =>
+const hasTenants = ({ database: use }: Workload, { database }: StackSettings): boolean =>
   database?.keyspaces.some(({ name, tenantIsolation }) => name === use?.keyspace && tenantIsolation !== undefined) ===
   true;
 
 /** Address for flags, if the service may reach that host. */
-function flagsOf({ externalHosts }: Workload, { edge, relatedStacks }: PlatformConfig): { flagsUrl?: string } {
+function flagsOf({ externalHosts }: Workload, { edge, relatedStacks }: StackSettings): { flagsUrl?: string } {
   const flagsHost = edge?.flagsHost ?? relatedStacks.joined?.platform.flagsHost;
   const external = externalHosts.find(({ host }) => host === flagsHost);
   if (external === undefined) return {};

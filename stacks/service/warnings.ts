@@ -1,108 +1,37 @@
-import type { StoreConnection } from "../../components";
 import { callersOf } from "../../components/service/contract-graph";
-import { referencesIn } from "../../components/service/environment";
-import { variableNames } from "../../components/service/workload";
 import { placed } from "../../components/shared/arguments";
-import { suggestion } from "../../components/shared/suggestion";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { isServing } from "../configuration/job-sections";
 import { hasMesh } from "../configuration/operator-needs";
-import type { PlatformConfig } from "../configuration/platform-config";
-import { sagaEnvironment } from "../events/sagas";
 import { isRouted } from "../gateway";
-import type { Workload } from "../schema";
-import { secretVariablesOf } from "../secrets/secret-variables";
+import type { PlatformSections, Workload } from "../schema";
 import { placedOnce } from "../tenancy/tier-pools";
 
-/**
- * Valid settings that can't work.
- *
- * @param stores with the databases, caches, brokers and links of each service
- */
-export function serviceWarnings(
-  config: PlatformConfig,
-  stores: {
-    connectionsOf: (service: Workload) => StoreConnection[];
-    linkedSecretsOf: (service: Workload) => Record<string, unknown>;
-  },
-): string[] {
-  const { services } = config;
+/** Valid keys of services that can't work. */
+export function serviceWarnings(sections: PlatformSections): string[] {
+  const { services } = sections;
+  const unreachable =
+    "nobody can call it: name it in the dependencies of a service, or give it routes; " +
+    "if it takes no requests, set port: none";
   const found = services.flatMap((service, index) => {
     // A pool has the settings of its service, which are already reported.
     if (service.pool !== undefined) return [];
-    const { secrets = [] } = service;
-    const given = variableNames({ stores: stores.connectionsOf(service), secrets });
     return placed(`services[${index}]`, [
-      ...variableWarnings(
-        service,
-        [...given, ...Object.keys(sagaEnvironment(config, service.name))],
-        Object.keys({ ...stores.linkedSecretsOf(service), ...secretVariablesOf(service, config.stack) }),
-      ),
-      ...eventWarnings(service, config),
+      ...sagaWarnings(service, sections),
+      ...eventWarnings(service, sections),
       ...volumeWarnings(service, services.slice(0, index)),
-      ...(isReachable(service, config)
-        ? []
-        : [
-            {
-              path: "",
-              reason:
-                "nobody can call it: name it in the dependencies of a service, or give it routes; " +
-                "if it takes no requests, set port: none",
-            },
-          ]),
+      ...(isReachable(service, sections) ? [] : [{ path: "", reason: unreachable }]),
     ]);
   });
   return placedOnce(services, found).map(({ path, reason }) => `${path}: ${reason}`);
 }
 
-/** Variables that Kubernetes always sets, and those of each Service that is older than the pod. */
-const ofKubernetes = /^KUBERNETES_SERVICE_(HOST|PORT)$/;
-const ofServices = /_SERVICE_(HOST|PORT)$/;
-
-function variableWarnings(
-  { configuration = {}, command = [], args = [], pod, secrets = [] }: Workload,
-  given: readonly string[],
-  secret: readonly string[],
-): ConfigurationError[] {
-  const known = new Set([...given, ...secret, ...Object.keys(configuration)]);
-  const isSet = pod?.spec?.enableServiceLinks === true ? ofServices : ofKubernetes;
-  const texts = [
-    ...Object.entries(configuration).map(([name, text]) => ({ path: `configuration.${name}`, text })),
-    ...command.map((text, index) => ({ path: `command[${index}]`, text })),
-    ...args.map((text, index) => ({ path: `args[${index}]`, text })),
-  ];
-  return [
-    ...texts.flatMap(({ path, text }) =>
-      referencesIn(text)
-        .filter((name) => !known.has(name) && !isSet.test(name))
-        .map((name) => {
-          const near = suggestion(name, [...known]);
-          const advice = ofServices.test(name)
-            ? ": write the name and the port of the service"
-            : near === undefined
-              ? ""
-              : `; did you mean ${near}?`;
-          return { path, reason: `$(${name}) isn't defined, so it isn't replaced${advice}` };
-        }),
-    ),
-    ...Object.keys(configuration)
-      .filter((name) => given.includes(name))
-      .map((name) => ({
-        path: `configuration.${name}`,
-        reason: secrets.some(({ variable }) => variable === name)
-          ? "is ignored, because secrets has this variable: list the secrets without it"
-          : "is ignored, for the platform sets this variable",
-      })),
-    ...Object.keys(configuration)
-      .filter((name) => secret.includes(name))
-      .map((name) => ({
-        path: `configuration.${name}`,
-        reason: "is ignored, because omega:secrets sets this variable",
-      })),
-  ];
+function sagaWarnings({ name, configuration }: Workload, { sagas }: PlatformSections): ConfigurationError[] {
+  if (configuration?.OMEGA_SAGAS === undefined || sagas.every(({ service }) => service !== name)) return [];
+  return [{ path: "configuration.OMEGA_SAGAS", reason: "is ignored, because the platform sets this variable" }];
 }
 
-const eventWarnings = (service: Workload, { events }: PlatformConfig): ConfigurationError[] =>
+const eventWarnings = (service: Workload, { events }: PlatformSections): ConfigurationError[] =>
   events !== undefined
     ? []
     : (["publishes", "consumes"] as const)
@@ -124,7 +53,7 @@ function volumeWarnings(service: Workload, earlier: readonly Workload[]): Config
 }
 
 /** A service that consumes events has work even if nobody calls it. */
-function isReachable(service: Workload, config: PlatformConfig): boolean {
+function isReachable(service: Workload, config: PlatformSections): boolean {
   const { services } = config;
   if (!hasMesh(config) || !isServing(service) || service.consumes.length > 0 || service.callers.length > 0) return true;
   return callersOf(service.name, services).length > 0 || isRouted(service.name, services);

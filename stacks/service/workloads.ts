@@ -5,7 +5,7 @@ import { isAwaited } from "../../stack-file/images";
 import { clusterCidrs } from "../configuration/egress";
 import { hasDedicatedNodes, isDedicated, namespaceOf } from "../configuration/isolation";
 import { isJob } from "../configuration/job-sections";
-import type { PlatformConfig } from "../configuration/platform-config";
+import type { StackSettings } from "../configuration/platform-config";
 import { hasReadOnlyDatabase } from "../database/aurora";
 import { sagaEnvironment } from "../events/sagas";
 import { placementInPool } from "../foundation/node-pools";
@@ -31,7 +31,7 @@ export function contractOf(service: Workload): ServiceContract {
 }
 
 /** The stack's services, pools and jobs, as the builder takes them. */
-export function workloadModels(config: PlatformConfig): WorkloadModel[] {
+export function workloadModels(config: StackSettings): WorkloadModel[] {
   const { joined } = config.relatedStacks;
   const granted = joined?.platform.teams[joined.team]?.clients ?? [];
   return config.services.map((workload) => {
@@ -68,7 +68,7 @@ export function workloadModels(config: PlatformConfig): WorkloadModel[] {
 }
 
 /** Most keys of a service or a job are arguments of its component, with the same names. */
-function commonSettings(workload: Workload, config: PlatformConfig): WorkloadModel["settings"] {
+function commonSettings(workload: Workload, config: StackSettings): WorkloadModel["settings"] {
   const configuration = { ...workload.configuration, ...sagaEnvironment(config, workload.name) };
   const mounted = { ...workload, pod: podWithSharedVolumes(workload) };
   const hasOwnNodes = isDedicated(workload) && hasDedicatedNodes(config);
@@ -77,13 +77,13 @@ function commonSettings(workload: Workload, config: PlatformConfig): WorkloadMod
     ...secretArgs(mounted, config),
     clusterCidrs: clusterCidrs(config),
     configuration: Object.keys(configuration).length === 0 ? undefined : configuration,
-    secretConfiguration: secretValuesOf(workload, config.stack),
+    secretConfiguration: config.stack && secretValuesOf(workload, config.stack),
     restartTriggers: serviceSecretsOf(workload, config),
     placement: hasOwnNodes ? dedicatedPlacement(workload.name) : placementInPool(workload, config),
   };
 }
 
-function serviceSettings(service: Workload, config: PlatformConfig): Partial<WorkloadModel["settings"]> {
+function serviceSettings(service: Workload, config: StackSettings): Partial<WorkloadModel["settings"]> {
   const { chaos } = config;
   const takesFaults = chaos?.enabled === true && chaos.targets.some((target) => target.service === service.name);
   return {
@@ -96,7 +96,7 @@ function serviceSettings(service: Workload, config: PlatformConfig): Partial<Wor
   };
 }
 
-function jobModel(workload: JobWorkload, config: PlatformConfig): JobModel {
+function jobModel(workload: JobWorkload, config: StackSettings): JobModel {
   const { image, job } = workload;
   return {
     timeoutSeconds: job.timeoutSeconds,
@@ -110,5 +110,5 @@ function jobModel(workload: JobWorkload, config: PlatformConfig): JobModel {
 }
 
 /** What patches do to a service's variables and files. */
-const patchedData = (name: string, config: PlatformConfig): string[] =>
+const patchedData = (name: string, config: StackSettings): string[] =>
   dataChanges(config.patches, { ConfigMap: [name, `${name}.files`] }, namespaceOf(name, config));

@@ -4,7 +4,7 @@ import type { Party, TeamModel } from "../../components/builder/teams/parties";
 import { namespaceOf } from "../configuration/isolation";
 import { isJob } from "../configuration/job-sections";
 import { hasReadOnlyDatabase } from "../database/aurora";
-import type { PlatformConfig } from "../configuration/platform-config";
+import type { StackSettings } from "../configuration/platform-config";
 import type { PlatformSections } from "../schema";
 
 export function partyOf(sections: Omit<PlatformSections, "imageRegistry">): Party {
@@ -26,7 +26,7 @@ export function partyOf(sections: Omit<PlatformSections, "imageRegistry">): Part
 }
 
 /** Of their clients, only what a team's stack may know. */
-export const teamModels = (config: PlatformConfig): TeamModel[] =>
+export const teamModels = (config: StackSettings): TeamModel[] =>
   config.teams.map((team) => ({
     ...team,
     clients: team.clients.map(({ service, replicas, publishes, consumes, database }) => ({

@@ -58,10 +58,6 @@ function joinedErrors({ services }: PlatformSections, joined: JoinedRegion): Con
       path: `services[${index}].${key}`,
       reason: `belongs in ${grantTitle(joined)}, which gives services their stores: see its clients`,
     }));
-    if (service.targetConcurrency !== undefined) {
-      const reason = "is only for services of the region's own stack: leave it out";
-      errors.push({ path: `services[${index}].targetConcurrency`, reason });
-    }
     if (isDedicated(service)) {
       const reason = "is dedicated, which only services of the region's own stack are";
       errors.push({ path: `services[${index}].isolation`, reason });

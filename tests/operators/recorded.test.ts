@@ -5,12 +5,14 @@ import { claimedGigabytes, podsOf, specOf } from "../../cli/assess/cost/pods";
 import { gibibytes } from "../../cli/assess/cost/sizes";
 import { designOfPlan } from "../../cli/assess/stack";
 import { at, groupBy, listAt, recordAt, sum, unique } from "../../cli/assess/values";
+import { brokerVolumes } from "../../components/builder/history/volumes";
 import { supportedKafkaVersions } from "../../components/events/strimzi/cluster";
 import { charts } from "../../components/foundation/operators/charts";
 import { Bulkhead, podPriority } from "../../components/mesh/bulkheads";
 import type { Plan } from "../../cli/plan/plan";
 import { quantity } from "../../components/kubernetes/quantity";
 import { isMet, parseExpectation } from "../../cli/rehearsal/providers/kubernetes/jsonpath";
+import { StoredState } from "../../components/shared/stored-state";
 import {
   inputOf,
   type Labels,
@@ -21,7 +23,6 @@ import {
   resourcesFor,
   type Selector,
 } from "../../scripts/operators/recording";
-import { storedVolumes } from "../../stacks/configuration/stored-volumes";
 import { quietly } from "../stacks/planned";
 import { connects, type Endpoint, type Policy, selects } from "./network";
 
@@ -379,6 +380,8 @@ describe("Kafka", () => {
     expect(listAt(status, "conditions")).toContainEqual({ type: "Ready", status: "True" });
     expect(isMet(parseExpectation(String(path).replace("jsonpath=", "")), live)).toBe(isDone);
     // Only confirmed volumes limit the next update.
-    expect(storedVolumes({ [urn]: live }).brokers).toEqual(isDone ? { namespace: "kafka", gibibytes: 20 } : undefined);
+    expect(brokerVolumes(StoredState.of({ [urn]: live }), "events")).toEqual(
+      isDone ? { namespace: "kafka", gibibytes: 20 } : undefined,
+    );
   });
 });

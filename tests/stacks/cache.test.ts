@@ -91,7 +91,9 @@ test.each<[string, object, string[]]>([
   [
     "a namespace of somebody else",
     { ...dev, cache: { namespace: "dragonfly-operator" } },
-    ["cache.namespace: must be a namespace of its own: dragonfly-operator belongs to a controller"],
+    [
+      "cache.namespace: must be a namespace of its own: dragonfly-operator belongs to a controller, and the platform's policies would cut off its other pods",
+    ],
   ],
 ])("%s", (_, input, errors) => expect(errorsOf(input)).toEqual(errors));
 

@@ -16,5 +16,4 @@ export const firstConfig = (sections: PlatformSections): PlatformConfig => ({
   staticFiles: [],
   previous: emptyLayout,
   relatedStacks: noRelatedStacks,
-  foreign: [],
 });

@@ -1,6 +1,7 @@
-import { unusedSettings, unusedWithoutMesh } from "../../stacks/unused-settings";
+import { unusedOfCluster } from "../../stacks/foundation/sources";
 import { validate } from "../../stacks/validation";
 import { planned } from "./planned";
+import { ruleWarnings } from "./rule-warnings";
 import { sampleSections } from "./sample";
 
 const inherited = sampleSections("prod-us-east");
@@ -24,7 +25,7 @@ const useless = {
 test("what the chosen engines don't use is told, and nothing else", () => {
   const { sections, errors } = validate({ ...inherited, ...useless }, []);
   if (sections === undefined) throw new Error(JSON.stringify(errors));
-  expect(unusedSettings(useless, sections)).toEqual([
+  expect([...ruleWarnings({ ...inherited, ...useless }, /not used/), ...unusedOfCluster(useless, sections)]).toEqual([
     "events.quotas: is set, but not used by msk",
     "events.brokers.gibibytes: is set, but not used by msk",
     "events.brokers.storageClassName: is set, but not used by msk",
@@ -35,19 +36,17 @@ test("what the chosen engines don't use is told, and nothing else", () => {
     "cluster.context: is set, but not used by eks",
     "cluster.dedicatedNodes: is set, but not used by eks",
   ]);
-  expect(unusedSettings(inherited, sections)).toEqual([]);
+  expect(ruleWarnings(inherited, /not used/)).toEqual([]);
 });
 
 test("what only a mesh obeys is told where there is none", () => {
   const web = { name: "web", image: "registry.example.com/web:1.0.0", breaker: { ejectionSeconds: 9 } };
   const messages = (services: object[]) => {
     const given = { environment: "hello", regions: [{ name: "default" }], services };
-    const { sections, errors } = validate(given, []);
-    if (sections === undefined) throw new Error(JSON.stringify(errors));
-    return unusedWithoutMesh(given, sections);
+    return ruleWarnings(given, /does nothing/);
   };
   expect(messages([web])).toEqual([
-    "services[0].breaker: does nothing without a mesh, which comes with dependencies or a gateway",
+    "services[0].breaker: does nothing without Istio's sidecars (docs/components/mesh.md)",
   ]);
   expect(messages([web, { ...web, name: "shop", dependencies: [{ service: "web" }] }])).toEqual([]);
 });

@@ -38,6 +38,16 @@ export function nightOf({ regions, region }: RegionOfStore): { place: number; lo
   return { place, longitude: regions[place]?.location?.longitude };
 }
 
+/** Whether several regions share its rows. On Aurora that takes a Global Database. */
+export const spansRegions = (database: {
+  regions: readonly unknown[];
+  keyspaces: readonly { spansRegions?: boolean }[];
+}): boolean => database.regions.length > 1 && database.keyspaces.some((keyspace) => keyspace.spansRegions !== false);
+
+/** The only region that takes a Global Database's writes. Undefined if the others forward theirs. */
+export const soleWriter = ({ writeForwarding, writerRegion, primaryRegion }: DatabaseAurora): string | undefined =>
+  writeForwarding === false ? (writerRegion ?? primaryRegion) : undefined;
+
 /** @param isGlobal whether all regions share its rows */
 export function auroraSettings(
   database: string,
@@ -102,14 +112,5 @@ export function auroraProblems(
 export const rdsIdentifier = (environment: string, region: string, database = databaseName): string =>
   `${environment}-${region}-${database === databaseName ? "postgres" : database}`;
 
-/** A longer one would leave no room for suffixes in the names of AWS users and groups. */
-const longestCacheIdentifier = 32;
-
 /** The start of the identifiers of a region's stores on ElastiCache. */
 export const cachePrefix = (environment: string, region: string): string => `${environment}-${region}-`;
-
-/** Undefined if AWS accepts it. */
-export const cacheIdentifierProblem = (identifier: string): string | undefined =>
-  identifier.length <= longestCacheIdentifier
-    ? undefined
-    : `is too long: the cache would be "${identifier}", and AWS accepts ${longestCacheIdentifier} characters`;

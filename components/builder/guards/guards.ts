@@ -1,65 +1,49 @@
-/** Compares a region with its last update, before anything is registered. */
+/** Compares a region with its last update. */
 
-import { keyProblems } from "../../database/key-problems";
-import { type ArgumentProblem, placed } from "../../shared/arguments";
-import { derived } from "../../shared/inputs";
+import { type ArgumentProblem, ifKnown, placed } from "../../shared/arguments";
+import { derived, isPending, isPlain, picked } from "../../shared/inputs";
 import { databaseShape } from "../database";
 import { formerLayout } from "../history/database";
 import { formerPartitions } from "../history/events";
 import type { History } from "../history/history";
 import { brokerVolumes, snapshotVolumes } from "../history/volumes";
 import type { CacheModel, EventsModel, RegionModel } from "../model";
+import type { Reporter } from "../reporter";
 import { brokerVolumeProblems, partitionProblems, shardChangeProblems, snapshotVolumeProblems } from "./layout";
 import { losses } from "./losses";
 import { type Rename, renames } from "./renames";
 import { replicationProblems } from "./replication";
 import { tableEdits } from "./table-edits";
 
-/** Tells the user, in a front end's own terms. Paths begin at the model, e.g. `databases[0].keyspaces[1].shards`. */
-export interface Reporter {
-  /** The setting that names the services which a service calls. */
-  callsKey: string;
-  refusal(problems: readonly ArgumentProblem[]): Error;
-  /** @param headline a line before the problems. Default none */
-  warn(problems: readonly ArgumentProblem[], headline?: string): void;
+/** Edits that a store would refuse, ignore, or carry out by dropping rows. No setting allows them. */
+export function impossibleEdits({ databases, events, cache }: RegionModel, history: History): ArgumentProblem[] {
+  const problems = databases.flatMap((database, index) =>
+    placed(`databases[${index}]`, [
+      ...shardChangeProblems(formerLayout(database, history), databaseShape(database)),
+      ...replicationProblems(database, history),
+    ]),
+  );
+  if (events !== undefined) {
+    problems.push(...placed("events", partitionProblems(formerPartitions(events, history), events.topics)));
+    problems.push(...brokerEdits(events, history));
+  }
+  return cache === undefined ? problems : [...problems, ...snapshotEdits(cache, history)];
 }
 
-/** Above warnings that compare with the last update. A rehearsal finds them by the first two words. */
-export const riskyChange = "This change puts data or running pods at risk:";
+export interface JudgedEdits {
+  refused: ArgumentProblem[];
+  risks: ArgumentProblem[];
+}
 
-/**
- * Returns the model to build. A setting that is an Output is checked when it has a value, and its store waits for that.
- *
- * @throws the reporter's refusal, with each change that is unsafe
- */
-export function guarded(model: RegionModel, history: History, reporter: Reporter): RegionModel {
-  const problems = model.databases.flatMap((database, index) =>
-    placed(`databases[${index}]`, shardChangeProblems(formerLayout(database, history), databaseShape(database))),
-  );
-  for (const [index, database] of model.databases.entries()) {
-    problems.push(...placed(`databases[${index}]`, replicationProblems(database, history)));
-  }
-  let isReported = false;
-  const report = (found: ArgumentProblem[]): void => {
-    if (isReported && found.length > 0) throw reporter.refusal(found);
-    problems.push(...found);
-  };
-  const events = model.events && guardedEvents(model.events, history, report);
-  const cache = model.cache && guardedCache(model.cache, history, report);
-  const weakKeys = model.databases.flatMap((database, index) =>
-    placed(`databases[${index}]`, keyProblems(databaseShape(database))),
-  );
-  if (model.defaults.strictKeys) problems.push(...weakKeys);
+/** Edits that leave data behind. `allowDataRenames` decides which of them are refused. */
+export function riskyEdits(model: RegionModel, history: History): JudgedEdits {
   const found = [...renames(model, history), ...tableEdits(model, history)];
-  const refused = found.filter((rename) => isRefused(rename, model));
   const consent = "To go on all the same, set allowDataRenames to true for one update";
-  problems.push(...refused.map(({ path, reason }) => ({ path, reason: `${reason}. ${consent}` })));
-  isReported = true;
-  if (problems.length > 0) throw reporter.refusal(problems);
-  if (weakKeys.length > 0) reporter.warn(weakKeys);
-  const risks = [...found, ...losses(model, history, found)];
-  if (risks.length > 0) reporter.warn(risks, riskyChange);
-  return { ...model, events, cache };
+  const refused = found.filter((rename) => isRefused(rename, model));
+  return {
+    refused: refused.map(({ path, reason }) => ({ path, reason: `${reason}. ${consent}` })),
+    risks: [...found, ...losses(model, history, found)],
+  };
 }
 
 function isRefused({ deletesData = false, mayBeUndo = false }: Rename, model: RegionModel): boolean {
@@ -68,32 +52,59 @@ function isRefused({ deletesData = false, mayBeUndo = false }: Rename, model: Re
   return isAllowed === undefined ? deletesData && model.protectData : !isAllowed;
 }
 
-type Report = (problems: ArgumentProblem[]) => void;
-
-function guardedEvents(events: EventsModel, history: History, report: Report): EventsModel {
-  const { settings } = events;
-  report(placed("events", partitionProblems(formerPartitions(events, history), events.topics)));
-  const stored = brokerVolumes(history.of("events"), events.name);
-  if (stored === undefined) return events;
-  const given = settings.brokers?.storageClassName;
-  const checked = derived(given, (storageClassName) => {
+function brokerEdits({ name, settings }: EventsModel, history: History): ArgumentProblem[] {
+  const stored = brokerVolumes(history.of("events"), name);
+  return ifKnown(settings.brokers?.storageClassName, (storageClassName) => {
     const brokers = { ...settings.brokers, storageClassName };
-    report(placed("events", brokerVolumeProblems(stored, { ...settings, brokers })));
-    return storageClassName ?? "";
+    return placed("events", brokerVolumeProblems(stored, { ...settings, brokers }));
   });
-  const brokers = { ...settings.brokers, storageClassName: checked };
-  return given === undefined ? events : { ...events, settings: { ...settings, brokers } };
 }
 
-function guardedCache(cache: CacheModel, history: History, report: Report): CacheModel {
-  const { settings } = cache;
-  const stored = snapshotVolumes(history.of("cache"), cache.name);
-  if (stored === undefined || settings.snapshots === undefined) return cache;
-  const snapshots = derived({ gibibytes: settings.gibibytes, snapshots: settings.snapshots }, (known) => {
+function snapshotEdits({ name, settings }: CacheModel, history: History): ArgumentProblem[] {
+  const stored = snapshotVolumes(history.of("cache"), name);
+  return ifKnown(picked(settings, "gibibytes", "snapshots"), ({ gibibytes, snapshots }) => {
+    if (snapshots === undefined) return [];
     // Without the argument, the volumes may have their class from a user's transform.
-    const { storageClassName = stored.storageClassName } = known.snapshots;
-    const wanted = { ...settings, ...known, snapshots: { ...known.snapshots, storageClassName } };
-    report(placed("cache", snapshotVolumeProblems(stored, wanted)));
+    const { storageClassName = stored?.storageClassName } = snapshots;
+    const wanted = { ...settings, gibibytes, snapshots: { ...snapshots, storageClassName } };
+    return placed("cache", snapshotVolumeProblems(stored, wanted));
+  });
+}
+
+type Refuse = (problems: readonly ArgumentProblem[]) => void;
+
+/** Returns the model to build. A volume's setting that is an Output is checked when it has a value, and its store waits for that. */
+export function withLateGuards(model: RegionModel, history: History, reporter: Reporter): RegionModel {
+  const refuse: Refuse = (problems) => {
+    if (problems.length > 0) throw reporter.refusal(problems);
+  };
+  const events = model.events && guardedEvents(model.events, history, refuse);
+  const cache = model.cache && guardedCache(model.cache, history, refuse);
+  return { ...model, events, cache };
+}
+
+function guardedEvents(events: EventsModel, history: History, refuse: Refuse): EventsModel {
+  const { settings } = events;
+  const given = settings.brokers?.storageClassName;
+  if (!isPending(given) || brokerVolumes(history.of("events"), events.name) === undefined) return events;
+  const withClass = (storageClassName: typeof given | string): EventsModel => ({
+    ...events,
+    settings: { ...settings, brokers: { ...settings.brokers, storageClassName } },
+  });
+  const checked = derived(given, (known) => {
+    refuse(brokerEdits(withClass(known), history));
+    return known ?? "";
+  });
+  return withClass(checked);
+}
+
+function guardedCache(cache: CacheModel, history: History, refuse: Refuse): CacheModel {
+  const { settings } = cache;
+  if (settings.snapshots === undefined || snapshotVolumes(history.of("cache"), cache.name) === undefined) return cache;
+  const given = { gibibytes: settings.gibibytes, snapshots: settings.snapshots };
+  if (isPlain(given)) return cache;
+  const snapshots = derived(given, (known) => {
+    refuse(snapshotEdits({ ...cache, settings: { ...settings, ...known } }, history));
     return known.snapshots;
   });
   return { ...cache, settings: { ...settings, snapshots } };

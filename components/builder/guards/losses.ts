@@ -8,9 +8,10 @@ import { textAt, valueAt } from "../../shared/stored-state";
 import { formerSubscriptionTopics } from "../history/events";
 import type { History } from "../history/history";
 import type { RegionModel } from "../model";
+import type { Rename } from "./renames";
 
 /** @param renames what is reported already */
-export function losses(model: RegionModel, history: History, renames: readonly ArgumentProblem[]): ArgumentProblem[] {
+export function losses(model: RegionModel, history: History, renames: readonly Rename[]): ArgumentProblem[] {
   return [
     ...lostDeadLetters(model, history, renames),
     ...lostRetries(model, history),
@@ -19,18 +20,14 @@ export function losses(model: RegionModel, history: History, renames: readonly A
   ];
 }
 
-function lostDeadLetters(
-  { events }: RegionModel,
-  history: History,
-  renames: readonly ArgumentProblem[],
-): ArgumentProblem[] {
+function lostDeadLetters({ events }: RegionModel, history: History, renames: readonly Rename[]): ArgumentProblem[] {
   const stored = events === undefined ? [] : formerSubscriptionTopics(events, history);
   if (events === undefined || stored.length === 0) return [];
   const subscriptions = eventPlan(events.topics, events.contracts).clients.flatMap((client) => client.subscriptions);
   const kept = new Set(subscriptions.map(({ deadLetterTopic }) => deadLetterTopic));
   return stored
     .filter((name) => name.endsWith(".dead-letter") && !kept.has(name))
-    .filter((name) => !renames.some(({ reason }) => reason.includes(` ${name}.`)))
+    .filter((name) => !renames.some(({ deadLetterTopic }) => deadLetterTopic === name))
     .map((name) => ({
       path: "events",
       reason: `the topic ${name} goes with its subscription: redrive its dead letters first (docs/components/events.md#dead-letters)`,

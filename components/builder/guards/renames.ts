@@ -19,6 +19,8 @@ export interface Rename extends ArgumentProblem {
   deletesData?: boolean;
   /** Whether it may only undo an edit that has failed. Then it is never refused. */
   mayBeUndo?: boolean;
+  /** The topic with dead letters that it would delete. */
+  deadLetterTopic?: string;
 }
 
 /** Paths begin at the model, e.g. `databases[0].keyspaces`. */
@@ -210,7 +212,7 @@ function consumerRenames(model: RegionModel, history: History): Rename[] {
       `"${successor.consumer}" takes the place of the consumer "${consumer}", whose dead letters are in the topic ${name}. ` +
       `The update would delete that topic, and "${successor.consumer}" would read "${successor.topic}" from its beginning: ` +
       "keep the name, or redrive the dead letters first (docs/components/events.md#dead-letters)";
-    return { path: "events", reason, deletesData: true };
+    return { path: "events", reason, deletesData: true, deadLetterTopic: name };
   });
 }
 

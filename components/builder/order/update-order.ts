@@ -7,7 +7,7 @@ import { calledServices } from "../../service/contract-graph";
 import { textAt } from "../../shared/stored-state";
 import { hideFromParent, typesBelow } from "../../updates/resource-tree";
 import { waitingFor, withOutcome } from "../../updates/waits";
-import { type Reporter, riskyChange } from "../guards/guards";
+import { type Reporter, riskyChange } from "../reporter";
 import type { History } from "../history/history";
 import { namespacesOf, type RegionModel, type Workload } from "../model";
 import type { Placement } from "../placement";

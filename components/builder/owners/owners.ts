@@ -8,7 +8,7 @@ import { disposable } from "../../shared/protection";
 import { type StoredState, textAt } from "../../shared/stored-state";
 import { ClusterAccess, providerOf } from "../../updates/cluster-access";
 import { hasEngine, runKey } from "../../updates/engine";
-import { type Reporter, riskyChange } from "../guards/guards";
+import { type Reporter, riskyChange } from "../reporter";
 import type { RegionModel } from "../model";
 import { needs } from "../operator-needs";
 import { inCluster, type Placement } from "../placement";

@@ -1,7 +1,7 @@
 /** Databases may be older than the stack's ability to install Vitess' operator. They keep the operator that they have. */
 
 import { vitess } from "../../foundation/operators/vitess";
-import type { Reporter } from "../guards/guards";
+import type { Reporter } from "../reporter";
 import type { History } from "../history/history";
 import type { OperatorsModel, RegionModel } from "../model";
 import { needs } from "../operator-needs";

@@ -16,6 +16,10 @@ export interface ServiceSketch {
   volume?: string;
   configuration?: Record<string, string>;
   externalHosts?: { host: string }[];
+  /** With this it is a job, which has only `further` settings. */
+  runs?: string;
+  /** Settings with the same name and form in both front ends. */
+  further?: object;
 }
 
 export interface Sketch {
@@ -40,25 +44,47 @@ export interface Sketch {
   };
   cache?: { gibibytes?: number; tiers?: omega.TierSettings; snapshots?: { storageClassName?: string } };
   services: ServiceSketch[];
+  /** On AWS. The first is the stack's own. */
+  regions?: omega.AwsRegion[];
+  /** Settings with the same name and form in both front ends. */
+  gateway?: object;
 }
 
 const usualImage = "registry.example.com/app:1.0.0";
 const usualZones = ["local-1a", "local-1b", "local-1c"];
 const hosts = ["www.shop.example"];
 
-const settingsOf = ({ image = usualImage, rolloutSeconds, volume, configuration, externalHosts }: ServiceSketch) => ({
+const settingsOf = ({
+  image = usualImage,
+  rolloutSeconds,
+  volume,
+  configuration,
+  externalHosts,
+  further,
+}: ServiceSketch) => ({
   image,
   rolloutSeconds,
   configuration,
   externalHosts,
   replicas: volume === undefined ? 2 : 1,
   volumes: volume === undefined ? undefined : [{ path: volume, gibibytes: 1 }],
+  ...further,
 });
 
 const hasRoutes = ({ services }: Sketch): boolean => services.some(({ paths }) => paths !== undefined);
 
 export function sectionsOf(sketch: Sketch): Record<string, unknown> {
-  const { database, events, services, ...others } = sketch;
+  const { database, events, regions, ...others } = sketch;
+  const services = sketch.services.filter(({ runs }) => runs === undefined);
+  const jobs = sketch.services.filter(({ runs }) => runs !== undefined);
+  const ofAws = regions && {
+    scope: "region",
+    environment: "dev",
+    regions,
+    region: regions[0]?.name,
+    cluster: { source: "eks" },
+  };
+  const image = regions === undefined ? usualImage : `${usualImage}@sha256:${"a".repeat(64)}`;
   const { folder, zones = usualZones, durability, etcdAcrossZones, deleteExpired, ...ofDatabase } = database ?? {};
   const buckets = { default: { bucket: "backups", region: "local-1", folder } };
   const vitess =
@@ -67,15 +93,17 @@ export function sectionsOf(sketch: Sketch): Record<string, unknown> {
       : undefined;
   const sections = {
     ...others,
+    ...ofAws,
+    jobs: jobs.map(({ name, runs, further }) => ({ name, runs, image, ...further })),
     database: database && { ...ofDatabase, vitess },
     events: events && {
       ...events,
       namespace: `${sketch.namespace}-events`,
       brokers: { size: "small", ...events.brokers },
     },
-    gateway: hasRoutes(sketch) ? { hosts, sources: ["internet"], size: "small" } : undefined,
+    gateway: hasRoutes(sketch) ? { hosts, sources: ["internet"], size: "small", ...sketch.gateway } : undefined,
     services: services.map((service) => ({
-      ...settingsOf(service),
+      ...settingsOf({ image, ...service }),
       name: service.name,
       publishes: service.publishes,
       consumes: service.consumes,
@@ -86,14 +114,16 @@ export function sectionsOf(sketch: Sketch): Record<string, unknown> {
       routes: service.paths?.map((path) => ({ path, isPublic: true })),
     })),
   };
+  const asInFile = (key: string, value: unknown): unknown => (key === "port" && value === 0 ? "none" : value);
   // Without what is undefined.
-  return JSON.parse(JSON.stringify(sections));
+  return JSON.parse(JSON.stringify(sections, asInFile));
 }
 
 /** A callee must come before its callers. @param classes of this or of a released version */
 export function declare(sketch: Sketch, classes: typeof omega): void {
-  const { namespace, defaultsVersion, allowDataRenames, revokeAfterRollout } = sketch;
-  const mesh = new classes.Mesh("mesh", { namespace, defaultsVersion, allowDataRenames, revokeAfterRollout });
+  const { namespace, defaultsVersion, allowDataRenames, revokeAfterRollout, regions } = sketch;
+  const ofAws = regions && { region: regions[0]?.name, aws: { environment: "dev", regions } };
+  const mesh = new classes.Mesh("mesh", { namespace, defaultsVersion, allowDataRenames, revokeAfterRollout, ...ofAws });
   const {
     folder,
     zones = usualZones,
@@ -112,7 +142,11 @@ export function declare(sketch: Sketch, classes: typeof omega): void {
   const cache = sketch.cache && new classes.TieredCache("cache", { mesh, ...sketch.cache });
   const services = new Map<string, omega.Service>();
   for (const service of sketch.services) {
-    const { name, calls = [], keyspace, publishes, consumes, consumer } = service;
+    const { name, calls = [], keyspace, publishes, consumes, consumer, runs } = service;
+    if (runs !== undefined) {
+      new classes.Job(name, { mesh, runs, image: usualImage, ...service.further });
+      continue;
+    }
     const uses = [
       ...calls.map((called) => services.get(called)!),
       ...(keyspace === undefined ? [] : [database!.with({ keyspace })]),
@@ -127,7 +161,7 @@ export function declare(sketch: Sketch, classes: typeof omega): void {
   const routes = sketch.services.flatMap(({ name, paths = [] }) =>
     paths.map((path) => ({ path, service: services.get(name)!, isPublic: true })),
   );
-  new classes.ApiGateway("gateway", { mesh, hosts, routes, size: "small" });
+  new classes.ApiGateway("gateway", { mesh, hosts, routes, size: "small", ...sketch.gateway });
 }
 
 /** The sketch with other settings of one service. */

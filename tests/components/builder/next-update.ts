@@ -7,6 +7,8 @@ import { type Plan, planProgram, type PlannedResource } from "../../../cli/plan/
 import { structOf } from "../../../cli/plan/quick-mocks";
 import { projectRoot } from "../../../cli/shared/paths";
 import * as classes from "../../../components";
+import { MeshComponent } from "../../../components/connected/member";
+import { unprefixedError } from "../../../components/connected/reporter";
 import { reachedFrom } from "../../../components/shared/reached";
 import { rawValueOf } from "../../../components/updates/engine";
 import { waitsOf } from "../../../components/updates/waits";
@@ -35,24 +37,48 @@ export interface Update extends Plan {
   named(name: string): PlannedResource | undefined;
 }
 
+type Source = (() => unknown) | object;
+type Last = Pick<Update, "state" | "outputs">;
+
 /**
  * Plans a program, or a stack file's sections, with the state that an earlier plan would have left.
  *
  * @param isPreview false: it also waits as an update does
  */
-export async function updateOf(
-  source: (() => unknown) | object,
-  last?: Pick<Update, "state" | "outputs">,
-  isPreview = true,
+export const updateOf = (source: Source, last?: Last, isPreview = true): Promise<Update> =>
+  run(source, last, { isPreview, warnings: [], mayBuild: true });
+
+export interface Verdict {
+  /** Empty if the rules pass it. */
+  refusal: string;
+  warnings: string;
+}
+
+const passed = "The builder has begun.";
+
+/** What the rules say. The run ends at the builder's first resource, so nothing is planned. */
+export async function verdictOf(source: Source, last?: Last): Promise<Verdict> {
+  const warnings: string[] = [];
+  const end = await run(source, last, { isPreview: true, warnings, mayBuild: false }).then(() => passed, String);
+  return { refusal: end.includes(passed) ? "" : end, warnings: warnings.join("\n") };
+}
+
+async function run(
+  source: Source,
+  last: Last | undefined,
+  options: { isPreview: boolean; warnings: string[]; mayBuild: boolean },
 ): Promise<Update> {
+  const { isPreview, warnings, mayBuild } = options;
   const sections = typeof source === "function" ? {} : source;
   const config = Object.fromEntries(Object.entries(sections).map(([key, value]) => [`omega:${key}`, value]));
   const dependencies = new Map<string, string[]>();
   const ofComponents: Record<string, object> = {};
-  const warnings: string[] = [];
   const created: pulumi.Resource[] = [];
   const program = async () => {
-    pulumi.runtime.registerStackTransformation(({ resource }) => void created.push(resource));
+    pulumi.runtime.registerStackTransformation(({ resource }) => {
+      if (!mayBuild && !(resource instanceof MeshComponent)) throw unprefixedError(passed, []);
+      return void created.push(resource);
+    });
     console.warn = (text: string) => warnings.push(text);
     const monitor = pulumi.runtime.getMonitor() as unknown as Monitor;
     const { invoke, registerResource, registerResourceOutputs } = monitor;
@@ -120,5 +146,11 @@ export async function orRefusal<Result>(work: Promise<Result>): Promise<Result> 
   }
 }
 
+const sourceOf = (frontEnd: FrontEnd, sketch: Sketch): Source =>
+  frontEnd === "program" ? () => declare(sketch, classes) : sectionsOf(sketch);
+
 export const sketchUpdate = (frontEnd: FrontEnd, sketch: Sketch, last?: Update): Promise<Update> =>
-  updateOf(frontEnd === "program" ? () => declare(sketch, classes) : sectionsOf(sketch), last);
+  updateOf(sourceOf(frontEnd, sketch), last);
+
+export const sketchVerdict = (frontEnd: FrontEnd, sketch: Sketch, last?: Update): Promise<Verdict> =>
+  verdictOf(sourceOf(frontEnd, sketch), last);

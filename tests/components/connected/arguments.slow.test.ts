@@ -28,7 +28,7 @@ test("dependsOn can't name a store or a service that is missing from uses", asyn
     new Job("seed", { mesh, image, runs: "once", dependsOn: ["stock"] });
   });
   await expect(planning).rejects.toThrow(
-    /"stock": dependsOn\[0\]: "database" must.*\n.*"seed": dependsOn\[0\]: "stock" must/,
+    /"stock": dependsOn\[0\]: "database" must.*\n.*"seed": dependsOn\[0\]: "stock" can't be reached/,
   );
 });
 

@@ -40,7 +40,7 @@ test("release without observability, and an impossible SLO, are refused together
     new Service("web", { ...web, mesh: new Mesh("books"), objective: { availabilityPercent: 100 } });
   });
   await expect(planning).rejects.toThrow(
-    /objective.availabilityPercent: is 100.*\n.*release: .*give the Mesh observability/,
+    /objective.availabilityPercent: is 100.*\n.*release: .*the Mesh's observability/,
   );
 });
 

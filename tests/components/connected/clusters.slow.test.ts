@@ -81,7 +81,7 @@ test("what needs AWS or Istio is refused without it, all at once", async () => {
   });
   const message = await planning.then(String, (error: Error) => error.message);
   for (const engine of ["aurora", "msk", "elasticache"])
-    expect(message).toContain(`engine: ${engine} works only on AWS`);
+    expect(message).toMatch(new RegExp(`engine: .*${engine}.* only on AWS`));
   expect(message).toContain('Service "web": externalHosts: it needs Istio');
   expect(message).toContain('ApiGateway "gateway": mesh: it needs Istio');
 });
@@ -93,7 +93,7 @@ test("a region that the platform lacks, and a Global Database without a primary 
     new Database("database", { mesh, engine: "aurora", keyspaces: [{ name: "books" }] });
   });
   await expect(planning).rejects.toThrow(
-    /region: must be one of aws.regions: home, far\n.*aurora.primaryRegion: is missing/,
+    /aurora.primaryRegion: is missing.*\n.*region: must be one of the regions: home, far/,
   );
 });
 

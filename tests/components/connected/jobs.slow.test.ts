@@ -73,6 +73,6 @@ test("a wrong schedule, a subscription and a service's name are reported togethe
     new Job("mail", { mesh, image, runs: "nightly", uses: [events.with({ consumes: ["order.created"] })] });
   });
   await expect(planning).rejects.toThrow(
-    /Job "web": Service "web" already has the name web.*\n.*Job "mail": runs: .*\n.*Job "mail": uses: consumes events/,
+    /Job "web": name: "web" is also the name of Service "web".*\n.*Job "mail": runs: .*\n.*Job "mail": uses\[0\].consumes: needs pods that stay/,
   );
 });

@@ -1,6 +1,6 @@
-import { emptyLayout } from "../../../stacks/configuration/previous";
-import { type StoredVolumes, storedVolumes } from "../../../stacks/configuration/stored-volumes";
+import { StoredState } from "../../../components/shared/stored-state";
 import { eventArchiveWarnings } from "../../../stacks/events/archive";
+import { storedArchive } from "../../../stacks/events/stored-archive";
 import { validate } from "../../../stacks/validation";
 import { plannedSections } from "../planned";
 
@@ -30,8 +30,8 @@ beforeAll(async () => {
   inputs = Object.fromEntries(resources.map(({ urn, props }) => [urn, props]));
 });
 
-const errorsOf = (change: object, volumes: StoredVolumes = storedVolumes(stateWith(ready))) =>
-  validate({ ...before, ...change }, [], { ...emptyLayout, volumes }).errors.map(
+const errorsOf = (change: object, status: object = ready) =>
+  validate({ ...before, ...change }, [], undefined, undefined, StoredState.of(stateWith(status))).errors.map(
     ({ path, reason }) => `${path}: ${reason}`,
   );
 const brokers = (given: object) => ({ events: { topics, brokers: given } });
@@ -69,13 +69,13 @@ test.each([
   ["hasn't seen the last change", { ...ready, observedGeneration: 1 }],
   ["has failed", { ...ready, conditions: [{ type: "NotReady", status: "True" }] }],
 ])("the brokers' volumes may change back if Strimzi %s", (_, status) => {
-  expect(errorsOf(brokers({ gibibytes: 10 }), storedVolumes(stateWith(status)))).toEqual([]);
+  expect(errorsOf(brokers({ gibibytes: 10 }), status)).toEqual([]);
 });
 
 test("another bucket for the archive, or none, gets a warning", () => {
   const warningsOf = (eventArchive: object | undefined) => {
     const { sections } = validate({ ...before, eventArchive }, []);
-    return sections && eventArchiveWarnings(sections, storedVolumes(inputs).archive);
+    return sections && eventArchiveWarnings(sections, storedArchive(StoredState.of(inputs)));
   };
   expect(warningsOf(archive)).toEqual([]);
   expect(warningsOf({ ...archive, bucket: { ...archive.bucket, name: "new-events" } })).toEqual([

@@ -202,7 +202,7 @@ describe("a wrong configuration", () => {
     [
       "the mesh's own namespace",
       { namespace: "istio-system" },
-      "namespace: must be a namespace of its own: istio-system belongs to the cluster",
+      "namespace: must be a namespace of its own: istio-system belongs to the cluster, and the platform's policies would cut off its other pods",
     ],
     [
       "a size that is none",
@@ -301,8 +301,8 @@ describe("a wrong configuration", () => {
       'services[1].dependencies[0].service: "catalog" is standard, so critical "payment" can\'t wait for it: make it critical, or use events',
       'services[4].dependencies[0].fallbacks[0]: "archive" depends on its primary "catalog"',
       "services[2].dependencies: wait for each other in a cycle: left, right",
-      "services[5].dependencies[0].timeoutMilliseconds: is 99, must be at least 150: 3 tries of 50 ms",
       "services[0].replicas.max: must be at least replicas.min, which is 9",
+      "services[5].dependencies[0].timeoutMilliseconds: is 99, must be at least 150: 3 tries of 50 ms",
       'gateway.sources[0]: "0.0.0.0/0" must be /8 or narrower, not the internet; a public site without an edge has [internet]',
       "services[6].routes[0].backends: have weights that add up to 90, must be 100",
       'services[6].routes[0].backends[1].service: "next" must be one of the services',
@@ -316,11 +316,11 @@ describe("a wrong configuration", () => {
     const chaos = { namespace: "istio-system", window, limits, targets: [{ service: "default" }] };
     const reserved = { ...service, name: "default", protocol: "http2" };
     expect(errorsOf({ ...valid, namespace: "keda", services: [reserved], gateway, chaos })).toEqual([
-      'services[0].name: "default" is reserved: the platform has objects of that name in this namespace',
+      `services[0].name: "default" is reserved for the namespace's own policies: choose another name`,
       "services[0].health.port: is missing: health checks use HTTP/1.1, so a service with protocol http2 needs another port for them",
-      "namespace: must be a namespace of its own: keda belongs to a controller",
-      "gateway.namespace: must be a namespace of its own: monitoring belongs to a controller",
-      "chaos.namespace: must be a namespace of its own: istio-system belongs to the cluster",
+      "namespace: must be a namespace of its own: keda belongs to a controller, and the platform's policies would cut off its other pods",
+      "gateway.namespace: must be a namespace of its own: monitoring belongs to a controller, and the platform's policies would cut off its other pods",
+      "chaos.namespace: must be a namespace of its own: istio-system belongs to the cluster, and the platform's policies would cut off its other pods",
     ]);
   });
 
@@ -331,8 +331,8 @@ describe("a wrong configuration", () => {
     ]);
     const gateway = { namespace: "shop", hosts: ["api.shop.example"], sources: ["10.0.0.0/8"] };
     expect(errorsOf({ ...valid, services: [routed], gateway })).toEqual([
+      "gateway.namespace: must be a namespace of its own: shop belongs to the services",
       "services[0].routes[0].isPublic: is false: callers need a token, so set it to true, or `authentication` of the gateway",
-      "gateway.namespace: must be a namespace of its own: shop is also in namespace",
     ]);
   });
 
@@ -345,12 +345,12 @@ describe("a wrong configuration", () => {
       targets: [{ service: "catalog", entry: "cart" }, { service: "cart" }, { service: "wishes" }],
     };
     expect(errorsOf({ ...valid, services: [service, cart], chaos })).toEqual([
+      "chaos.namespace: must be a namespace of its own: shop belongs to the services",
       'chaos.targets[0].path: must be a path on which "cart" calls "catalog": health checks call no dependencies',
       'chaos.targets[1].bulkhead: "cart" is critical: experiments never touch it',
       "chaos.window.minutes: is 30, must be at least 54 for 9 experiments of 5 minutes",
       'chaos.targets[0].entry: "cart" doesn\'t depend on "catalog": its requests would meet no fault',
       'chaos.targets[2].service: "wishes" must be one of the services',
-      "chaos.namespace: must be a namespace of its own: shop is also in namespace",
     ]);
   });
 

@@ -1,6 +1,5 @@
-import { validate } from "../../../stacks/validation";
-import { poolWarnings } from "../../../stacks/database/database";
 import { fullStack } from "../full-stack";
+import { ruleWarnings } from "../rule-warnings";
 
 const sections = Object.fromEntries(
   Object.entries(fullStack().config).flatMap(([key, value]) =>
@@ -10,9 +9,7 @@ const sections = Object.fromEntries(
 
 function warningsWith(service: object): string[] {
   const services = [...(sections.services as object[]), { name: "loyalty", image: "loyalty:1.0.0", ...service }];
-  const { sections: valid, errors } = validate({ ...sections, services }, []);
-  if (valid === undefined) throw new Error(JSON.stringify(errors));
-  return poolWarnings(valid);
+  return ruleWarnings({ ...sections, services }, /connections/);
 }
 
 test("a service with so many replicas that each gets one connection is named", () => {
@@ -39,9 +36,7 @@ describe("a rollout", () => {
   const job = (runs: string) => [{ name: "report", like: "web", command: ["report"], runs }];
 
   function warningsOf(stack: object, services: object[], jobs: object[] = []): string[] {
-    const { sections: valid, errors } = validate({ ...stack, services, jobs }, []);
-    if (valid === undefined) throw new Error(JSON.stringify(errors));
-    return poolWarnings(valid);
+    return ruleWarnings({ ...stack, services, jobs }, /connections/);
   }
 
   test("of seven replicas has nine pods, for which only the server in the cluster has room", () => {

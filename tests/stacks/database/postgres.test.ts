@@ -2,13 +2,13 @@ import type { PlannedResource } from "../../../cli/plan/plan";
 import { productionOf } from "../../../policies/pack/production";
 import { withSmallDefaults } from "../../../stacks/configuration/small-stack";
 import { operatorReasons } from "../../../stacks/configuration/operator-needs";
-import { preloadWarnings } from "../../../stacks/database/postgres";
 import { isProduction } from "../../../stacks/protection";
 import { platformSchema, Scope } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";
 import { assessState } from "../../cli/assess/fixture";
 import { evaluate } from "../../policies/evaluate";
 import { plannedFile } from "../planned";
+import { ruleWarnings } from "../rule-warnings";
 
 type Props = { resources: string[]; spec: { egress: unknown; template: { spec: { containers: [{ env: unknown }] } } } };
 
@@ -125,7 +125,5 @@ test.each(["prod", "prod2", "production", "eu-prod", "live", "prd-1", "dev", "pr
 
 test("on RDS an extension that must be preloaded gets a warning", () => {
   const database = { engine: "postgres", keyspaces: [{ name: "app", extensions: ["vector", "pgaudit"] }] };
-  expect(preloadWarnings(platformSchema.parse({ ...onEks, database }))).toEqual([
-    expect.stringContaining("pgaudit fails on RDS"),
-  ]);
+  expect(ruleWarnings({ ...onEks, database }, /extensions/)).toEqual([expect.stringContaining("pgaudit fails on RDS")]);
 });

@@ -130,7 +130,7 @@ test.each<[string, object, string[]]>([
   [
     "another namespace's name",
     { ...dev, events: { namespace: "shop", topics: [orders] } },
-    ["events.namespace: must be a namespace of its own: shop is also in namespace"],
+    ["events.namespace: must be a namespace of its own: shop belongs to the services"],
   ],
   [
     "copies between regions that aren't there, twice, and without a way to them",

@@ -55,7 +55,7 @@ describe("dependsOn", () => {
     expect(checked({ services }).errors).toEqual([
       { path: "services[0].dependsOn[1]", reason: expect.stringContaining("add it to dependencies") },
       { path: "services[0].dependsOn[2]", reason: expect.stringContaining("with a port") },
-      { path: "services[0].dependsOn[3]", reason: expect.stringContaining("must be database, cache, events") },
+      { path: "services[0].dependsOn[3]", reason: expect.stringContaining("must be one of its stores") },
     ]);
   });
 });

@@ -3,7 +3,6 @@ import { routesOf } from "../../../stacks/gateway";
 import { versionOfImage } from "../../../components/service/image-version";
 import { serviceWarnings } from "../../../stacks/service/warnings";
 import { validate } from "../../../stacks/validation";
-import { firstConfig } from "../first-config";
 
 const platform = { scope: "single", environment: "dev", regions: [{ name: "here" }] };
 const image = "registry.example.com/api:1.2.3";
@@ -47,7 +46,7 @@ test("two volumes can't have one claim, by default or by name", () => {
     return { name, image, replicas: 1, volumes: [{ path, gibibytes: 1, ...(claimName && { claimName }) }] };
   };
   const shared = [
-    "services[1].volumes[0]: would share the claim shop/app-db-data with services[0].volumes[0]: set another claimName",
+    "services[1].volumes[0]: would share the claim shop/app-db-data with services[0]: set another claimName",
   ];
   expect(errorsOf(holding("app", "/db/data"), holding("app-db", "/data"))).toEqual(shared);
   expect(errorsOf(holding("app", "/db/data"), holding("worker", "/data", "app-db-data"))).toEqual(shared);
@@ -130,22 +129,8 @@ test("a job is its service's program once more: with what that reaches, and call
 
 describe("what is accepted and can't work", () => {
   const warningsOf = (services: object[], further: object = {}) =>
-    serviceWarnings(firstConfig(sectionsOf({ services, ...further })), {
-      connectionsOf: () => [],
-      linkedSecretsOf: () => ({}),
-    });
+    serviceWarnings(sectionsOf({ services, ...further }));
   const web = { name: "web", image, dependencies: [{ service: "api" }], port: "none" };
-
-  test("a variable that nobody gives, and nothing about one that is there", () => {
-    const configuration = { URL: "redis://$(CACHE_HOST)/$(DATABASE)", DATABASE: 0, PEER: "$(API_SERVICE_HOST)" };
-    const unset = "services[1].configuration.URL: $(CACHE_HOST) isn't defined, so it isn't replaced";
-    expect(warningsOf([web, { name: "api", image, configuration }])).toEqual([
-      unset,
-      "services[1].configuration.PEER: $(API_SERVICE_HOST) isn't defined, so it isn't replaced: write the name and the port of the service",
-    ]);
-    const pod = { spec: { enableServiceLinks: true } };
-    expect(warningsOf([web, { name: "api", image, configuration, pod }])).toEqual([unset]);
-  });
 
   test("a service that nobody can call", () => {
     expect(warningsOf([web, { name: "api", image }, { name: "cart", image }])).toEqual([

@@ -1,66 +1,55 @@
 /** Relations that are valid as they stand, and can't work. */
 
 import type * as pulumi from "@pulumi/pulumi";
-import { brokerSettings } from "../events/brokers";
-import { EventBusEngine } from "../events/event-bus";
-import { eventPlan } from "../events/event-plan";
-import { ownPartitions, partitionWarning, replicatedPartitions } from "../events/msk/partitions";
-import { isStream } from "../gateway/routes";
-import { inboundLimits } from "../mesh/bulkheads";
-import { reachingBulkheads } from "../mesh/routing";
-import { calledServices } from "../service/contract-graph";
-import { noPort } from "../service/ports";
-import type { ArgumentProblem } from "../shared/arguments";
-import { derived, isPending, unwrapped } from "../shared/inputs";
-import { Calls } from "./calls";
-import type { Reporter } from "./guards/guards";
-import type { Callee, RegionModel, Workload } from "./model";
+import { brokerSettings } from "../../events/brokers";
+import { EventBusEngine } from "../../events/event-bus";
+import { eventPlan } from "../../events/event-plan";
+import { ownPartitions, partitionWarning, replicatedPartitions } from "../../events/msk/partitions";
+import { isStream } from "../../gateway/routes";
+import { inboundLimits } from "../../mesh/bulkheads";
+import { reachingBulkheads } from "../../mesh/routing";
+import { calledServices } from "../../service/contract-graph";
+import { noPort } from "../../service/ports";
+import type { ArgumentProblem } from "../../shared/arguments";
+import { derived, isPending, unwrapped } from "../../shared/inputs";
+import type { Calls } from "../calls";
+import type { Callee, Workload } from "../model";
+import type { Subject } from "./rule";
 
-/** What a setting that is an Output shows is reported later, when it has a value. */
-export function warnOfRelations(model: RegionModel, reporter: Reporter): void {
+/** What a setting that is an Output shows is known later, when it has a value. */
+export function callWarnings({ model, calls, source: { callsKey } }: Subject): pulumi.Input<ArgumentProblem[]>[] {
   const { inMesh, workloads, foreign } = model;
-  if (!inMesh) return;
-  const calls = new Calls(model);
+  if (!inMesh) return [];
   const callees = [...(foreign?.callees ?? []), ...workloads];
   const serving = new Map(callees.filter(({ port }) => port !== noPort).map((service) => [service.name, service]));
-  const warnings: ArgumentProblem[] = [];
-  const report = (found: pulumi.Input<ArgumentProblem[]>): void => {
-    if (!isPending(found)) warnings.push(...found);
-    else void derived(found, (known) => known.length > 0 && reporter.warn(known));
-  };
-  workloads.forEach((workload, index) => {
+  return workloads.flatMap((workload, index) => {
     // A tier's pool has the settings of its service.
-    if (workload.poolOf !== undefined) return;
+    if (workload.poolOf !== undefined) return [];
     const at = `workloads[${index}]`;
-    report(clusterHostWarnings(at, workload, reporter.callsKey));
-    report(lateScalingWarnings(at, workload, calls));
-    void unwrapped(workload.settings.configuration ?? {}, (variables) => {
-      for (const [variable, value] of Object.entries(variables)) {
-        const undeclared = derived(value, (text) => undeclaredCallees(variable, String(text), workload, serving));
-        const reasonOf = (name: string): string =>
-          `calls to "${name}" are refused, for it isn't in ${reporter.callsKey}`;
-        report(
-          derived(undeclared, (names) =>
-            names.map((name) => ({ path: `${at}.configuration.${variable}`, reason: reasonOf(name) })),
-          ),
-        );
-      }
-    });
+    const ofVariable = ([variable, text]: readonly [string, string]): ArgumentProblem[] =>
+      undeclaredCallees(variable, String(text), workload, serving).map((name) => ({
+        path: `${at}.configuration.${variable}`,
+        reason: `calls to "${name}" are refused, for it isn't in ${callsKey}`,
+      }));
+    const { configuration = {} } = workload.settings;
+    const ofVariables = isPending(configuration)
+      ? [derived(configuration, (variables) => Object.entries(variables).flatMap(ofVariable))]
+      : Object.entries(configuration).map((entry) => derived(entry, ofVariable));
+    return [clusterHostWarnings(at, workload, callsKey), lateScalingWarnings(at, workload, calls), ...ofVariables];
   });
-  if (warnings.length > 0) reporter.warn(warnings);
 }
 
 /** MSK's brokers hold the region's own topics, and those that are replicated from other regions. */
-export function warnOfPartitions({ events }: RegionModel, reporter: Reporter): void {
-  if (events?.settings.engine !== EventBusEngine.Msk) return;
+export function partitionWarnings({ model: { events } }: Subject): pulumi.Input<ArgumentProblem[]> {
+  if (events?.settings.engine !== EventBusEngine.Msk) return [];
   const { settings, topics, contracts, mirror } = events;
   const own = ownPartitions(eventPlan(topics, contracts));
-  const warn = (replicated: number): void => {
+  const warningsWith = (replicated: number): ArgumentProblem[] => {
     const reason = partitionWarning(brokerSettings(settings.brokers ?? {}), own, replicated);
-    if (reason !== undefined) reporter.warn([{ path: "events.brokers", reason }]);
+    return reason === undefined ? [] : [{ path: "events.brokers", reason }];
   };
-  if (mirror === undefined) warn(0);
-  else void unwrapped(mirror.plan, (plan) => warn(replicatedPartitions(plan, mirror.sources.length)));
+  if (mirror === undefined) return warningsWith(0);
+  return unwrapped(mirror.plan, (plan) => warningsWith(replicatedPartitions(plan, mirror.sources.length)));
 }
 
 /** Streams count for the target and not for the limit, so a service with streams may have a higher target. */

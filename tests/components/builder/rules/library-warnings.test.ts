@@ -1,4 +1,4 @@
-import { updateOf } from "./next-update";
+import { ruleWarnings } from "../../../stacks/rule-warnings";
 
 const image = "registry.example.com/app:1.0.0";
 const schemas = [{ type: "object", properties: { text: { type: "string" } } }];
@@ -48,11 +48,8 @@ const coordinating = {
   services: [coordinator, payment],
 };
 
-async function warningsOf(change: object): Promise<string[]> {
-  const { warnings } = await updateOf({ ...stack, ...change });
-  const lines = warnings.split("\n").map((line) => line.trim());
-  return lines.filter((line) => /library|table of the entity/.test(line));
-}
+const warningsOf = (change: object): string[] =>
+  ruleWarnings(JSON.parse(JSON.stringify({ ...stack, ...change })), /library|table of the entity/);
 
 test.each<[string, object, string]>([
   [
@@ -94,8 +91,8 @@ test.each<[string, object, string]>([
     },
     'services[0].database.keyspace: is "app", and the table of the entity note is in another one',
   ],
-])("a plan warns of %s", async (_, change, warning) => {
-  expect(await warningsOf(change)).toEqual([expect.stringContaining(warning)]);
+])("the rules warn of %s", (_, change, warning) => {
+  expect(warningsOf(change)).toEqual([expect.stringContaining(warning)]);
 });
 
 test.each<[string, object]>([
@@ -109,6 +106,6 @@ test.each<[string, object]>([
       services: [{ ...web, publishes: ["order.*"] }],
     },
   ],
-])("a plan says nothing of %s", async (_, change) => {
-  expect(await warningsOf(change)).toEqual([]);
+])("the rules say nothing of %s", (_, change) => {
+  expect(warningsOf(change)).toEqual([]);
 });

@@ -1,34 +1,29 @@
 /** What Strimzi and the library can't do with valid settings. */
 
-import { brokerSettings } from "../events/brokers";
-import { EventBusEngine } from "../events/event-bus";
-import { clusterName } from "../events/strimzi/cluster";
-import { replicatedNameProblem } from "../events/topic-names";
-import { watchedNamespaceVariable } from "../foundation/operators/strimzi";
-import { Protocol } from "../mesh/bulkheads";
-import { probes } from "../service/health";
-import type { ArgumentProblem } from "../shared/arguments";
-import { textAt, valueAt } from "../shared/stored-state";
-import { type Reporter, riskyChange } from "./guards/guards";
-import type { History } from "./history/history";
-import type { EventsModel, RegionModel } from "./model";
+import { brokerSettings } from "../../events/brokers";
+import { EventBusEngine } from "../../events/event-bus";
+import { clusterName } from "../../events/strimzi/cluster";
+import { replicatedNameProblem } from "../../events/topic-names";
+import { watchedNamespaceVariable } from "../../foundation/operators/strimzi";
+import { Protocol } from "../../mesh/bulkheads";
+import { probes } from "../../service/health";
+import type { ArgumentProblem } from "../../shared/arguments";
+import { textAt, valueAt } from "../../shared/stored-state";
+import type { JudgedEdits } from "../guards/guards";
+import type { EventsModel, RegionModel } from "../model";
+import type { Subject } from "./rule";
 
 const zones = 3;
 
-/** @throws the reporter's refusal if a topic can't be replicated, or the users would leave the brokers' namespace */
-export function checkEvents(model: RegionModel, history: History, reporter: Reporter): void {
+export function eventWarnings({ model }: Subject): ArgumentProblem[] {
   const { events } = model;
-  if (events === undefined) return;
-  const problems = replicatedNameProblems(events);
-  if (problems.length > 0) throw reporter.refusal(problems);
+  if (events === undefined) return [];
   const isStrimzi = events.settings.engine === EventBusEngine.Strimzi;
-  const moves = isStrimzi ? userWarnings(events, history, reporter) : [];
-  if (moves.length > 0) reporter.warn(moves, riskyChange);
-  const warnings = [...probeWarnings(events, model), ...(isStrimzi ? brokerWarnings(events) : [])];
-  if (warnings.length > 0) reporter.warn(warnings);
+  return [...probeWarnings(events, model), ...(isStrimzi ? brokerWarnings(events) : [])];
 }
 
-function replicatedNameProblems({ topics, mirror }: EventsModel): ArgumentProblem[] {
+export function replicatedNameProblems({ model }: Subject): ArgumentProblem[] {
+  const { topics = [], mirror } = model.events ?? {};
   if (mirror === undefined) return [];
   const regions = [mirror, ...mirror.sources].map(({ region }) => region);
   return topics.flatMap(({ name }, index) => {
@@ -68,10 +63,14 @@ function brokerWarnings({ settings }: EventsModel): ArgumentProblem[] {
   return [{ path: "events.brokers.replicas", reason }];
 }
 
-function userWarnings({ name, settings }: EventsModel, history: History, reporter: Reporter): ArgumentProblem[] {
+/** Strimzi's users may move to the brokers' namespace, and never back. */
+export function userMoves({ model: { events }, history }: Subject): JudgedEdits {
+  const none = { refused: [], risks: [] };
+  if (events?.settings.engine !== EventBusEngine.Strimzi) return none;
+  const { name, settings } = events;
   const state = history.of("events");
   const kafka = state.outputsOf("Kafka", `${name}-kafka`);
-  if (textAt(kafka, "metadata", "namespace") !== settings.namespace) return [];
+  if (textAt(kafka, "metadata", "namespace") !== settings.namespace) return none;
   const watched = textAt(kafka, "spec", "entityOperator", "userOperator", "watchedNamespace");
   const path = "events.usersWithBrokers";
   // An update that was interrupted may have moved only the users.
@@ -81,13 +80,13 @@ function userWarnings({ name, settings }: EventsModel, history: History, reporte
   if (hasMoved && settings.usersWithBrokers !== true) {
     const reason =
       "was true. Moving the users back would give them new passwords under the running pods: set it to true";
-    throw reporter.refusal([{ path, reason }]);
+    return { ...none, refused: [{ path, reason }] };
   }
-  if (watched === undefined || settings.usersWithBrokers !== true) return [];
+  if (watched === undefined || settings.usersWithBrokers !== true) return none;
   const leftovers = `role/${clusterName}-entity-operator rolebinding/${clusterName}-entity-user-operator-role`;
   const reason =
     `moves the KafkaUsers to "${settings.namespace}" with their passwords, and restarts their services. A Strimzi that this stack ` +
     `installs loses ${watchedNamespaceVariable}, so other stacks that use it must set this key first. Strimzi may leave its right ` +
     `to the services' Secrets behind. After the update, run: kubectl -n ${watched} delete --ignore-not-found ${leftovers}`;
-  return [{ path, reason }];
+  return { ...none, risks: [{ path, reason }] };
 }

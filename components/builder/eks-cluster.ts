@@ -1,12 +1,12 @@
 import * as aws from "@pulumi/aws";
 import type * as pulumi from "@pulumi/pulumi";
-import { AutoModeDefaults } from "../../foundation/auto-mode-defaults";
-import { Cluster } from "../../foundation/cluster";
-import { DataClass } from "../../foundation/data-keys";
-import type { LogKeeping } from "../../foundation/log-retention";
-import { clusterProvider, type RegionCluster } from "../cluster";
-import { awsTags, buildAlarmTopic, buildDataKeys, buildSafeguards, regionId, regionNetwork } from "./foundation";
-import type { AwsModel } from "./settings";
+import { AutoModeDefaults } from "../foundation/auto-mode-defaults";
+import { Cluster } from "../foundation/cluster";
+import { DataClass } from "../foundation/data-keys";
+import type { LogKeeping } from "../foundation/log-retention";
+import { clusterProvider, type RegionCluster } from "./cluster";
+import { awsTags, buildAlarmTopic, buildDataKeys, buildSafeguards, regionId, regionNetwork } from "./aws/foundation";
+import type { AwsModel } from "./aws/settings";
 
 /**
  * Creates a region's providers, keys, VPC and EKS cluster, at the top of the stack.

@@ -1,15 +1,15 @@
 /** Valid settings with which `omega-platform/runtime` can serve nothing. */
 
-import type { Keyspace } from "../database/engine";
-import { KeyspaceIsolation } from "../database/tenancy";
-import { inboxTable, outboxTable, sagaTable } from "../entities/event-tables";
-import { entityTable } from "../entities/expansion";
-import type { ArgumentProblem } from "../shared/arguments";
-import { Calls } from "./calls";
-import { databaseShape } from "./database";
-import type { Reporter } from "./guards/guards";
-import { usesLibrary } from "./library";
-import type { DatabaseModel, RegionModel, Workload } from "./model";
+import type { Keyspace } from "../../database/engine";
+import { KeyspaceIsolation } from "../../database/tenancy";
+import { inboxTable, outboxTable, sagaTable } from "../../entities/event-tables";
+import { entityTable } from "../../entities/expansion";
+import type { ArgumentProblem } from "../../shared/arguments";
+import { Calls } from "../calls";
+import { databaseShape } from "../database";
+import { usesLibrary } from "../library";
+import type { DatabaseModel, RegionModel, Workload } from "../model";
+import type { Subject } from "./rule";
 
 /** A keyspace with all its tables, and the services that reach it through the library. */
 interface UsedKeyspace {
@@ -19,16 +19,15 @@ interface UsedKeyspace {
   services: Workload[];
 }
 
-export function warnOfLibrary(model: RegionModel, reporter: Reporter): void {
+export function libraryWarnings({ model }: Subject): ArgumentProblem[] {
   // A tier's pool has the settings of its service.
   const services = model.workloads.filter((service) => usesLibrary(service) && service.poolOf === undefined);
-  if (services.length === 0) return;
+  if (services.length === 0) return [];
   const keyspaces = usedKeyspaces(model, services);
-  const warnings = [
+  return [
     ...services.flatMap((service) => databaseWarnings(service, keyspaces, model)),
     ...keyspaces.flatMap((used) => [...tenantWarnings(used, model), ...tableWarnings(used, model)]),
   ];
-  if (warnings.length > 0) reporter.warn(warnings);
 }
 
 function usedKeyspaces({ databases }: RegionModel, all: readonly Workload[]): UsedKeyspace[] {

@@ -1,22 +1,21 @@
 /** What a Global Database allows, and what fails under load or after a change of the writer. */
 
-import { roleOf } from "../database/aurora/aurora-cluster";
-import type { AuroraSettings } from "../database/aurora/on-aws";
-import { forwardingQuota } from "../database/aurora/sizes";
-import { databaseDefaults, withDefaults } from "../database/database-args";
-import { excessOf } from "../database/pools";
-import { type ArgumentProblem, placed } from "../shared/arguments";
-import { type StoredState, valueAt } from "../shared/stored-state";
-import { databaseShape } from "./database";
-import type { Reporter } from "./guards/guards";
-import type { History } from "./history/history";
-import type { DatabaseModel, RegionModel } from "./model";
+import { roleOf } from "../../database/aurora/aurora-cluster";
+import type { AuroraSettings } from "../../database/aurora/on-aws";
+import { forwardingQuota } from "../../database/aurora/sizes";
+import { databaseDefaults, withDefaults } from "../../database/database-args";
+import { excessOf } from "../../database/pools";
+import { type ArgumentProblem, placed } from "../../shared/arguments";
+import { type StoredState, valueAt } from "../../shared/stored-state";
+import { databaseShape } from "../database";
+import type { DatabaseModel } from "../model";
+import type { Subject } from "./rule";
 
 const path = "aurora.writeForwarding";
 const manual = "docs/components/databases.md#stop-forwarding-writes";
 
-export function warnOfGlobalDatabases({ databases }: RegionModel, history: History, reporter: Reporter): void {
-  const warnings = databases.flatMap((database, index) => {
+export function globalDatabaseWarnings({ model, history }: Subject): ArgumentProblem[] {
+  return model.databases.flatMap((database, index) => {
     const { name, aurora } = database;
     if (aurora?.globalName === undefined) return [];
     const state = history.of(database);
@@ -26,7 +25,6 @@ export function warnOfGlobalDatabases({ databases }: RegionModel, history: Histo
       ...orderWarnings(name, aurora, state),
     ]);
   });
-  if (warnings.length > 0) reporter.warn(warnings);
 }
 
 /** All regions that forward share one quota at the writer. */
