@@ -6,11 +6,12 @@ import { type ArgumentProblem, placed } from "../shared/arguments";
 import { defaultsOf, isDefaultsVersion, unknownVersionReason } from "../shared/dated-defaults";
 import { picked, withEntries } from "../shared/inputs";
 import { runError } from "../shared/run-error";
+import { perRun } from "../shared/run-state";
 import type { Declared, DeclaredMesh } from "./declarations";
 import { MeshComponent } from "./member";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
-import { nameProblems, type PartOutput, Relations, relationsOf } from "./relations";
+import { nameProblems, Relations, relationsOf } from "./relations";
 import type { AwsArgs } from "../builder/aws/settings";
 import type { ChartChange } from "../builder/charts";
 import { regionLabels } from "../builder/namespaces";
@@ -22,7 +23,6 @@ import type { FoundRegion } from "../builder/teams/related-stacks";
 import { monitoringNamespace } from "../foundation/operators/monitoring";
 import { defaultSamplingPercent } from "../mesh/telemetry";
 import type { ObservabilityArgs } from "../observability/observability";
-import { runKey } from "../updates/engine";
 import { type JoinedPlatform, regionOf } from "./platform";
 
 /** What a `Mesh` takes. */
@@ -179,7 +179,6 @@ export class Mesh extends MeshComponent {
         ...observabilityProblems(relations),
       ],
     });
-    builtParts.set(this, output);
     this.namespaceName = output(({ namespaces }) => namespaces.shared.namespaceName).apply((known) =>
       pulumi.output(known),
     );
@@ -203,7 +202,7 @@ export class Mesh extends MeshComponent {
   get outputs(): MeshOutputs {
     const relations = relationsOf(this);
     const { namespace, region, platform: joining, aws, ownsCluster } = relations.mesh;
-    const output = present(builtParts.get(this));
+    const output = relations.partOutput();
     const facts = {
       environment: aws?.environment ?? pulumi.getStack(),
       region,
@@ -232,8 +231,6 @@ export class Mesh extends MeshComponent {
   }
 }
 
-const builtParts = new WeakMap<Mesh, PartOutput>();
-
 /** A spread object may have a key `aws` of its own. Ignoring it could delete the cluster of a program that has only misspelt a key. */
 function assertAwsShape(title: string, aws: MeshArgs["aws"]): void {
   if (Array.isArray(aws?.regions)) return;
@@ -242,16 +239,16 @@ function assertAwsShape(title: string, aws: MeshArgs["aws"]): void {
 }
 
 /** The title of the first mesh with `aws` in each run of a program. */
-const meshesWithAws = new WeakMap<object, string>();
+const meshWithAws = perRun((): { title?: string } => ({}));
 
 /** The VPC, the cluster and their providers have one name each in a stack. Unit tests may create the same mesh again in one run. */
 function refuseSecondAws(title: string): void {
-  const first = meshesWithAws.get(runKey()) ?? title;
-  meshesWithAws.set(runKey(), first);
-  if (first === title) return;
+  const first = meshWithAws();
+  first.title ??= title;
+  if (first.title === title) return;
   const fix =
     "give each region a stack of its own, or let this mesh use that cluster by a provider with its kubeconfig";
-  throw runError(`${title}: aws: ${first} has it already, and a stack can have one such mesh: ${fix}.`);
+  throw runError(`${title}: aws: ${first.title} has it already, and a stack can have one such mesh: ${fix}.`);
 }
 
 function refuseReading(mesh: Mesh, key: string, message: string): void {

@@ -6,25 +6,20 @@
 import * as pulumi from "@pulumi/pulumi";
 import { reachedFrom } from "../shared/reached";
 import { runError } from "../shared/run-error";
+import { perRun, runState } from "../shared/run-state";
 import { kindOf } from "../shared/stored-state";
-import { rawValueOf, runKey } from "../updates/engine";
+import { rawValueOf } from "../updates/engine";
 import { transformLast, withAncestors, withDescendants } from "../updates/resource-tree";
 import { waitsOf } from "../updates/waits";
-
-const byRun = new WeakMap<object, Registrations>();
 
 /** A failed run never registers its last resources, so the next run takes its listeners away. */
 let latest: Registrations | undefined;
 
-export function registrations(): Registrations {
-  const run = runKey();
-  const known = byRun.get(run);
-  if (known !== undefined) return known;
+export const registrations = perRun((): Registrations => {
   latest?.stopListening();
-  latest = new Registrations(run);
-  byRun.set(run, latest);
+  latest = new Registrations(runState());
   return latest;
-}
+});
 
 /** The resources of one run from its first mesh on, with what each waits for. */
 class Registrations {
@@ -92,7 +87,7 @@ class Registrations {
   /** The SDK leaves the first round of `beforeExit` to the program, and tells the engine in the second, after this listener. */
   private readonly onIdle = (): void => {
     // The engine has ended the run, e.g. after a failed resource.
-    if (runKey() !== this.run) return;
+    if (runState() !== this.run) return;
     if (!this.wasIdle) {
       this.wasIdle = true;
       setImmediate(() => undefined);

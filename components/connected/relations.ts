@@ -96,6 +96,10 @@ export class Relations extends Declarations {
       resource,
       this.built.catch(() => undefined),
     );
+    return this.partOutput();
+  }
+
+  partOutput(): PartOutput {
     // An Output would look into the region's objects for further Outputs, but not into a function.
     const region = pulumi.output(this.built.then((built) => () => built));
     return (pick) => region.apply((get) => pick(get()));

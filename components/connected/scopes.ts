@@ -5,8 +5,8 @@
  */
 
 import * as pulumi from "@pulumi/pulumi";
+import { perRun } from "../shared/run-state";
 import type { StoredState } from "../shared/stored-state";
-import { runKey } from "../updates/engine";
 import { typesOf } from "../updates/resource-tree";
 import type { Declarations, Declared } from "./declarations";
 
@@ -22,10 +22,10 @@ interface Claimant {
   evidence: Declared[];
 }
 
-const claimantsByRun = new WeakMap<object, Claimant[]>();
+const allClaimants = perRun((): Claimant[] => []);
 
 export class Scopes {
-  private readonly all = claimantsByRun.get(runKey()) ?? [];
+  private readonly all = allClaimants();
   private readonly own: Claimant[];
   private readonly parents = new Map<pulumi.Resource, pulumi.Resource>();
 
@@ -46,7 +46,6 @@ export class Scopes {
       ...(stores.length === 0 ? [] : [claimant(mesh, [`authority ${mesh.namespace}`], stores)]),
     ];
     this.all.push(...this.own);
-    claimantsByRun.set(runKey(), this.all);
   }
 
   /** Undefined if the member's children are directly below it. The state decides first, so that no URN ever changes. */

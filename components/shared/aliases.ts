@@ -1,7 +1,8 @@
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
+import { perRun } from "./run-state";
 
 /** Former names that a child has claimed, for each run of a program. */
-const claimed = new WeakMap<object, Set<string>>();
+const claimed = perRun(() => new Set<string>());
 
 /**
  * Alias of a child whose name in older stacks doesn't begin with its component's. Only one such child could exist there, and the
@@ -10,9 +11,8 @@ const claimed = new WeakMap<object, Set<string>>();
  * @param kind of the child, with its parent's, e.g. `CounterStore$TcpBoundary`
  */
 export function formerName(kind: string, name: string, former: string): pulumi.Alias[] {
-  const run = pulumi.runtime.getMonitor() ?? claimed;
-  const names = claimed.get(run) ?? new Set();
+  const names = claimed();
   const isFirst = !names.has(`${kind}::${former}`);
-  claimed.set(run, names.add(`${kind}::${former}`));
+  names.add(`${kind}::${former}`);
   return isFirst && name !== former ? [{ name: former }] : [];
 }

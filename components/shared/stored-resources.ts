@@ -3,6 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { ResourceInvokeRequest } from "@pulumi/pulumi/proto/resource_pb";
 import type * as structs from "google-protobuf/google/protobuf/struct_pb";
 import { isRecord } from "./records";
+import { perRun } from "./run-state";
 
 /** Outputs of resources, by their URNs. */
 export type StoredResources = Record<string, Record<string, unknown>>;
@@ -21,17 +22,11 @@ function organization(): string {
   }
 }
 
-/** Each run of a program has a monitor of its own. */
-const byRun = new WeakMap<Monitor, Promise<StoredResources>>();
-
 /** The resources in this stack's state, as they were at the first call of this run. */
-export async function storedResources(): Promise<StoredResources> {
+export const storedResources = perRun(async (): Promise<StoredResources> => {
   const monitor = pulumi.runtime.getMonitor();
-  if (monitor === undefined) return {};
-  const resources = byRun.get(monitor) ?? readOwnState(monitor);
-  byRun.set(monitor, resources);
-  return resources;
-}
+  return monitor === undefined ? {} : readOwnState(monitor);
+});
 
 async function readOwnState(monitor: Monitor): Promise<StoredResources> {
   try {

@@ -8,9 +8,6 @@ export function currentRun(): object {
   return Reflect.get(runtimeState, "getStore")();
 }
 
-/** A key for what is remembered for one run of a program. Plans in one process share the SDK's state, but each has its own monitor. */
-export const runKey = (): object => pulumi.runtime.getMonitor() ?? currentRun();
-
 /** False in a plan and in unit tests, which have no engine and must reach no cluster. */
 export const hasEngine = (): boolean => pulumi.runtime.getEngine() !== undefined;
 

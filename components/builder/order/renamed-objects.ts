@@ -4,15 +4,16 @@ import { setImmediate } from "node:timers/promises";
 import type * as pulumi from "@pulumi/pulumi";
 import { append } from "../../shared/grouping";
 import { unwrapped } from "../../shared/inputs";
+import { perRun } from "../../shared/run-state";
 import { keyOf, kindOf, type StoredResource, textAt, valueAt } from "../../shared/stored-state";
-import { runKey, valuesOf } from "../../updates/engine";
+import { valuesOf } from "../../updates/engine";
 import type { History } from "../history/history";
 
 /** For each run of a program, the keys of the resources that its regions have created. */
-const createdByRun = new WeakMap<object, Set<string>>();
+const createdInRun = perRun(() => new Set<string>());
 
 export class RenamedObjects {
-  private readonly created = createdByRun.get(runKey()) ?? new Set<string>();
+  private readonly created = createdInRun();
   /** The components' objects, by their own type. */
   private readonly candidates = new Map<string, StoredResource[]>();
 
@@ -21,7 +22,6 @@ export class RenamedObjects {
     { stack, namespace }: History,
     private readonly namespaces: ReadonlySet<string>,
   ) {
-    createdByRun.set(runKey(), this.created);
     // The state doesn't say which cluster an object is in. Two namespaces of one name are in two clusters.
     const copies = stack.ofKind("Namespace").filter(({ outputs }) => textAt(outputs, "metadata", "name") === namespace);
     if (namespace === undefined || copies.filter(({ types }) => types.includes("omega:")).length > 1) return;

@@ -5,9 +5,10 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ArgumentProblem } from "../../shared/arguments";
 import { ownerName } from "../../kubernetes/owner";
 import { disposable } from "../../shared/protection";
+import { perRun } from "../../shared/run-state";
 import { type StoredState, textAt } from "../../shared/stored-state";
 import { ClusterAccess, providerOf } from "../../updates/cluster-access";
-import { hasEngine, runKey } from "../../updates/engine";
+import { hasEngine } from "../../updates/engine";
 import { type Reporter, riskyChange } from "../reporter";
 import type { RegionModel } from "../model";
 import { needs } from "../operator-needs";
@@ -71,12 +72,12 @@ function clusterProvider(placement: Placement): pulumi.ProviderResource | undefi
   return Object.values(providers).find((each) => kubernetes.Provider.isInstance(each)) ?? providerOf({ parent });
 }
 
-const residentsByRun = new WeakMap<object, Resident[]>();
+const residents = perRun((): Resident[] => []);
 
 /** Neither mesh is in the cluster at the first preview, so only the program shows that both install the same. */
 function warnOfOtherMeshes(resident: Resident): void {
-  const earlier = residentsByRun.get(runKey()) ?? [];
-  residentsByRun.set(runKey(), [...earlier, resident]);
+  const earlier = [...residents()];
+  residents().push(resident);
   for (const other of earlier.filter(({ provider }) => provider === resident.provider)) {
     const shared = resident.installed.filter((key) => other.installed.includes(key));
     if (shared.length === 0) continue;
