@@ -90,6 +90,7 @@ function deploymentModel(config: StackSettings, region: RegionSection): Deployme
     cost,
     isOnAws: config.cluster.source === ClusterSource.Eks,
     needsDigests: scope === Scope.Region || scope === Scope.Global,
+    charts: config.charts,
     chaosNamespace: config.chaos?.namespace,
   };
 }

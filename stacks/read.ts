@@ -25,7 +25,6 @@ import { moduleFileErrors } from "./edge/modules";
 import { edgeWarnings } from "./edge/plan";
 import { teamPathWarnings, writerWarnings } from "./edge/regions";
 import { eventArchiveWarnings } from "./events/archive";
-import { eventsWarnings } from "./events/events";
 import { schemaWarnings } from "./events/schemas";
 import { ingressWarnings } from "./ingress-rules";
 import type { PlatformConfig, RelatedStacks } from "./configuration/platform-config";
@@ -113,7 +112,6 @@ export function readConfiguration(
   const engineWarnings = () => [
     ...unusedOfCluster(together, sections),
     ...serviceWarnings(sections),
-    ...eventsWarnings(sections),
     ...eventArchiveWarnings(sections, storedArchive(state)),
     ...schemaWarnings(sections),
     ...ingressWarnings(sections),

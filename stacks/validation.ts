@@ -237,10 +237,6 @@ function errorsBetweenSections(
   previous: DataLayout,
   relatedStacks: RelatedStacks,
 ): ConfigurationError[] {
-  const used = withClients(sections);
-  // A stack that joins a region uses that region's stores.
-  const ofStores = (errors: ConfigurationError[]) =>
-    sections.platform === undefined ? placed(clientPlaces(sections), errors) : [];
   return [
     ...teamErrors(sections, relatedStacks),
     ...previewErrors(sections, relatedStacks),
@@ -250,12 +246,12 @@ function errorsBetweenSections(
     ...gatewayErrors(sections),
     ...ingressErrors(sections),
     ...isolationErrors(sections),
-    ...ofStores(eventsErrors(used)),
+    ...eventsErrors(sections),
     ...eventSchemaErrors(sections),
     ...eventArchiveErrors(sections),
     ...schemaRegistryErrors(sections),
     ...sagaErrors(sections),
-    ...ofStores(missingStores(used)),
+    ...missingStores(sections),
     ...cacheErrors(sections),
     ...ownClusterErrors(sections),
     ...entityErrors(sections),
@@ -280,14 +276,26 @@ function errorsBetweenSections(
 const needsDigests = ({ scope }: PlatformSections, { joined }: RelatedStacks): boolean =>
   scope === Scope.Region || scope === Scope.Global || joined?.platform.needsDigests === true;
 
+/** Keys of a service, each with the section of the store that it uses. */
+const storeKeys = [
+  ["consumerLag", "events"],
+  ["cache", "cache"],
+  ["database", "database"],
+] as const;
+
 function missingStores(sections: PlatformSections): ConfigurationError[] {
-  const missing = (["cache", "database"] as const).filter((store) => sections[store] === undefined);
-  return missing.flatMap((store) =>
-    sections.services.flatMap((service, index) => {
-      const reason = `needs the section ${store}, which is missing`;
-      return service[store] === undefined ? [] : { path: `services[${index}].${store}`, reason };
-    }),
+  // A stack that joins a region uses that region's stores.
+  if (sections.platform !== undefined) return [];
+  const missing = storeKeys.filter(([, section]) => sections[section] === undefined);
+  const errors = withClients(sections).services.flatMap((service, index) =>
+    missing
+      .filter(([key]) => service[key] !== undefined)
+      .map(([key, section]) => ({
+        path: `services[${index}].${key}`,
+        reason: `needs the section ${section}, which is missing`,
+      })),
   );
+  return placed(clientPlaces(sections), errors);
 }
 
 function scopeErrors({ scope, regions, edge, cloudflareAccountId }: PlatformSections): ConfigurationError[] {

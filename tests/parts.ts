@@ -132,6 +132,7 @@ export const longParts: Record<string, LongPart> = {
     covers: "an AWS resource, `cli/plan/tables`, or the roles in `docs/roles`",
     paths: [
       "components/builder/aws/",
+      "components/builder/eks-cluster.ts",
       "components/foundation/",
       "components/database/aurora/",
       "components/database/amazon-rds/",

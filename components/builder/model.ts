@@ -45,6 +45,7 @@ import type { ObservabilityArgs } from "../observability/observability";
 import type { DeepInput } from "../shared/inputs";
 import type { AwsModel } from "./aws/settings";
 import type { DatabaseAurora } from "./aws/stores";
+import type { ChartChange } from "./charts";
 import type { TeamModel } from "./teams/parties";
 import type { JoinedRegion } from "./teams/related-stacks";
 
@@ -105,6 +106,8 @@ export interface DeploymentModel extends Pick<AwsModel, "regions" | "foundation"
   needsDigests?: boolean;
   /** Namespace of a stack file's chaos experiments. */
   chaosNamespace?: string;
+  /** Changes of the Helm charts that it installs, by name. */
+  charts: Readonly<Record<string, ChartChange>>;
 }
 
 export interface OperatorsModel extends Pick<OperatorsArgs, "highlyAvailable" | "metrics" | "vitessSource"> {
@@ -290,6 +293,8 @@ export interface EventsModel {
   furtherClients?: string[];
   /** Image of the job for dead letters. */
   redriveImage?: pulumi.Input<string>;
+  /** Names of the regions that replicate topics, or will once there are two. @default none */
+  regionNames?: string[];
   /** Other regions whose topics it replicates. */
   mirror?: Omit<EventMirrorArgs, "bus">;
 }

@@ -29,7 +29,8 @@ export function withReplication(
   { regions, localTopics }: Replication,
 ): EventsModel {
   const { settings, topics, contracts } = events;
-  if (!isReplicated(regions, region)) return { ...events, settings: { ...settings, isShared: false } };
+  const regionNames = regions.map((each) => each.region);
+  if (!isReplicated(regions, region)) return { ...events, regionNames, settings: { ...settings, isShared: false } };
   const { domain, annotations } = regions.find((each) => each.region === region) ?? {};
   const sources = regions.filter((each) => each.region !== region).map(({ annotations: _, ...source }) => source);
   const cidrBlocks = sources.flatMap(({ cidrBlock }) => cidrBlock ?? []);
@@ -38,6 +39,7 @@ export function withReplication(
   const recovery = settings.engine === EventBusEngine.Strimzi ? { pointSeconds: 60, timeSeconds: 900 } : undefined;
   return {
     ...events,
+    regionNames,
     settings: {
       ...settings,
       isShared: true,

@@ -154,18 +154,9 @@ export class Declarations {
     return site && region && { ...site, foundation, region, dedicatedServices: [], databases };
   }
 
-  /** @param what the argument, or its value, that runs only there */
-  needsAws(path: string, what = "it"): ArgumentProblem[] {
-    return this.mesh.aws === undefined ? [{ path, reason: `${what} works only on AWS: give the Mesh aws` }] : [];
-  }
-
+  /** @param what the argument, or its value, that needs it */
   needsIstio(path: string, what = "it"): ArgumentProblem[] {
     return this.mesh.inMesh ? [] : [{ path, reason: `${what} needs Istio: remove sidecars from the Mesh` }];
-  }
-
-  /** AWS runs the store, and the mesh knows its hosts. */
-  managedStoreProblems(engine: string): ArgumentProblem[] {
-    return [...this.needsAws("engine", engine), ...this.needsIstio("engine", engine)];
   }
 
   model(): RegionModel {
@@ -186,7 +177,13 @@ export class Declarations {
     return {
       ...own,
       operators: { ...own.operators, further },
-      deployment: { regions: [{ name: own.region }], ...own.aws, region: own.region, isOnAws: own.aws !== undefined },
+      deployment: {
+        regions: [{ name: own.region }],
+        ...own.aws,
+        region: own.region,
+        charts: own.charts,
+        isOnAws: own.aws !== undefined,
+      },
       joined,
       teams: this.teamModels(),
       guests: this.teamClients().map(({ workload }) => workload),

@@ -3,18 +3,18 @@ import type { RegionEvents } from "../builder/events";
 import type { EventsModel } from "../builder/model";
 import type { Region } from "../builder/region";
 import type { DataNamespace } from "../data/data-namespace";
-import { type EventBus, type EventBusArgs, EventBusEngine, eventBusProblems } from "../events/event-bus";
-import { type EventContract, eventProblems } from "../events/event-plan";
+import { type EventBus, type EventBusArgs, EventBusEngine } from "../events/event-bus";
+import type { EventContract } from "../events/event-plan";
 import type { EventTopic } from "../events/event-topic";
 import type { TopicDeclaration } from "../events/topics";
-import { type ArgumentProblem, listPlaces, placed } from "../shared/arguments";
+import type { ArgumentProblem } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
 import type { DeclaredService } from "./declarations";
 import { MeshComponent } from "./member";
 import type { StoreArgs } from "./mesh";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
-import { futureIssuer, futurePlacement, inMesh, nameProblems, relationsOf } from "./relations";
+import { inMesh, nameProblems, relationsOf } from "./relations";
 import type { EventUse, Use } from "./uses";
 import { type ReplicatedRegion, withReplication } from "../builder/replication";
 import { assertPlain } from "./plain";
@@ -81,15 +81,8 @@ export class EventStream extends MeshComponent {
       role: "the mesh's only Kafka",
       problems: () => [
         ...nameProblems({ name, namespace }),
-        ...eventBusProblems({
-          ...settings,
-          clientsNamespace,
-          clients: [],
-          issuer: futureIssuer,
-          placement: futurePlacement,
-        }),
-        ...(engine === EventBusEngine.Msk ? relations.managedStoreProblems(engine) : []),
-        ...useProblems(topics, relations.usersOf(this)),
+        ...(engine === EventBusEngine.Msk ? relations.needsIstio("engine", engine) : []),
+        ...emptyUses(relations.usersOf(this)),
       ],
     });
     const model = (): EventsModel => {
@@ -120,16 +113,7 @@ const contractOf = ({ workload, events }: DeclaredService): EventContract => ({
   consumer: events?.consumer,
 });
 
-function useProblems(topics: readonly TopicDeclaration[], services: readonly DeclaredService[]): ArgumentProblem[] {
-  const users = services.map(({ workload }) => workload);
-  const names = users.map(({ name }) => name);
-  const contracts = services.map(contractOf);
-  const problems = placed(listPlaces("services", names), eventProblems(topics, contracts));
-  for (const { name, contract, consumerLag } of users.filter((user) => user.contract.consumes.length === 0)) {
-    if (contract.publishes.length === 0)
-      problems.push({ path: name, reason: "names no events: give it with({ publishes, consumes })" });
-    if (consumerLag !== undefined)
-      problems.push({ path: `${name}.consumerLag`, reason: "needs events that the service consumes" });
-  }
-  return problems;
-}
+const emptyUses = (users: readonly DeclaredService[]): ArgumentProblem[] =>
+  users
+    .filter(({ workload: { contract } }) => contract.publishes.length + contract.consumes.length === 0)
+    .map(({ workload }) => ({ path: workload.name, reason: "names no events: give it with({ publishes, consumes })" }));

@@ -63,7 +63,7 @@ function usePlaces(service: DeclaredService, { teams }: Declarations): Places {
       for (const key of ["", ".service", ".team"]) places[`dependencies[${calls}]${key}`] = use;
       calls += 1;
     } else if (kind === "events") {
-      for (const key of ["publishes", "consumes", "consumerLag"]) places[key] = `${use}.${key}`;
+      for (const key of ["publishes", "consumes", "consumer", "consumerLag"]) places[key] = `${use}.${key}`;
     } else {
       places[kind] = use;
     }

@@ -156,16 +156,17 @@ export class Relations extends Declarations {
       ...conflictsOf(members),
       ...members.flatMap(({ title, problems }) => problems().map(({ path, reason }) => `${title}: ${path}: ${reason}`)),
       ...joinedProblems(this).map((problem) => lineOf(problem, this)),
-      ...others.errors(),
     ];
-    const rules = own.length > 0 ? checkMistakes : check;
+    const amongStacks = others.errors();
+    const hasErrors = own.length + amongStacks.length > 0;
+    const rules = hasErrors ? checkMistakes : check;
     const findings = rules(model, history, { ...programTerms, isSet: (path) => this.isSet(path) });
-    if (own.length + findings.errors.length === 0) return findings;
+    if (!hasErrors && findings.errors.length === 0) return findings;
     // An argument that can't be translated gets no further errors.
     const further = [...findings.errors, ...findings.unsafe]
       .filter(({ path }) => !own.some((line) => line.startsWith(`${placeOf(path, this)}: `)))
       .map((problem) => lineOf(problem, this));
-    throw unprefixedError("The components can't be connected:", [...own, ...further]);
+    throw unprefixedError("The components can't be connected:", [...own, ...further, ...amongStacks]);
   }
 
   private isSet(path: string): boolean {
@@ -192,16 +193,6 @@ export class Relations extends Declarations {
 
 /** Stands for a certificate's issuer in checks, which run before anything is created. */
 export const futureIssuer: IssuerReference = { kind: IssuerKind.ClusterIssuer, name: "future" };
-
-/** The same for the VPC of a store at AWS. */
-export const futurePlacement = {
-  identifier: "future",
-  region: "future",
-  clusterName: "future",
-  vpcId: "future",
-  cidrBlock: "10.0.0.0/16",
-  subnetIds: ["one", "two", "three"],
-};
 
 const memberships = new WeakMap<pulumi.Resource, Relations>();
 

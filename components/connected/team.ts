@@ -100,7 +100,6 @@ export class Team extends MeshComponent {
       problems: () => [
         ...nameProblems({ name }),
         ...relations.needsIstio("mesh"),
-        ...(awsRole === undefined ? [] : relations.needsAws("awsRole")),
         ...(stack === undefined || stackName.pattern.test(stack) ? [] : [{ path: "stack", reason: stackName.reason }]),
         ...routes.flatMap(({ path }, index) => pathProblems(`routes[${index}].path`, path)),
         ...placed("quota", resourceProblems(quota)),

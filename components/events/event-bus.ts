@@ -288,10 +288,8 @@ export function connectionsPerReplica({ subscriptions }: EventClientPlan, broker
 
 /** All problems of the arguments. */
 export function eventBusProblems(args: EventBusArgs): ArgumentProblem[] {
-  const { engine, brokers = {}, quotas = {}, issuer, regions, remoteStorage, placement, recovery } = args;
-  const problems = placed("brokers", brokerProblems(brokers));
-  problems.push(...boundsProblems("quotas.", quotas, quotasBounds));
-  if (recovery !== undefined) problems.push(...recoveryProblems("recovery", recovery));
+  const { engine, issuer, regions, remoteStorage, placement } = args;
+  const problems = busSettingProblems(args);
   const isMissing = (path: string, value: object | undefined, reason: string) => {
     if (value === undefined) problems.push({ path, reason: `is missing: ${reason}` });
   };
@@ -307,5 +305,18 @@ export function eventBusProblems(args: EventBusArgs): ArgumentProblem[] {
   if (remoteStorage !== undefined) {
     problems.push({ path: "remoteStorage", reason: "is for Strimzi: MSK's Express brokers keep everything" });
   }
-  return [...problems, ...mskProblems(args)];
+  return problems;
+}
+
+/** What is wrong with the settings, wherever the brokers run and whoever uses them. */
+export function busSettingProblems(
+  args: Pick<EventBusArgs, "engine" | "brokers" | "quotas" | "recovery">,
+): ArgumentProblem[] {
+  const { engine, brokers = {}, quotas = {}, recovery } = args;
+  return [
+    ...placed("brokers", brokerProblems(brokers)),
+    ...boundsProblems("quotas.", quotas, quotasBounds),
+    ...(recovery === undefined ? [] : recoveryProblems("recovery", recovery)),
+    ...(engine === EventBusEngine.Msk ? mskProblems(args) : []),
+  ];
 }

@@ -4,10 +4,7 @@ import type { ConfigurationError } from "../configuration/configuration-error";
 import type { EventsSection, PlatformSections } from "../schema";
 
 /** Rules of the regions that replicate each other's topics. */
-export function regionErrors(
-  { engine, regions, topics }: EventsSection,
-  sections: PlatformSections,
-): ConfigurationError[] {
+export function regionErrors({ engine, regions }: EventsSection, sections: PlatformSections): ConfigurationError[] {
   const known = sections.regions.map(({ name }) => name);
   const openTo = (region: string) => engine === EventBusEngine.Strimzi && blockOf(sections, region) === undefined;
   return regions.flatMap(({ region, domain, msk }, index) => {
@@ -21,14 +18,6 @@ export function regionErrors(
             {
               path: `${path}.region`,
               reason: `"${region}" needs a cidrBlock in regions, because brokers accept connections only from there`,
-            },
-          ]
-        : []),
-      ...(topics.some(({ name }) => name === region)
-        ? [
-            {
-              path: `${path}.region`,
-              reason: `"${region}" is also the name of a topic, and replicated topics and retry topics would get the same names: rename the topic`,
             },
           ]
         : []),

@@ -11,7 +11,7 @@ import type { ConfigurationError } from "../configuration/configuration-error";
 import { dedicatedServices, isDedicated, placementErrors } from "../configuration/isolation";
 import type { RelatedStacks } from "../configuration/platform-config";
 import { backendErrors, placesOfRoutes, routesOf } from "../gateway";
-import { ClusterSource, type PlatformSections, Scope } from "../schema";
+import { type PlatformSections, Scope } from "../schema";
 import { partyOf } from "./party";
 
 export function teamErrors(sections: PlatformSections, related: RelatedStacks): ConfigurationError[] {
@@ -26,7 +26,7 @@ export function teamErrors(sections: PlatformSections, related: RelatedStacks): 
 }
 
 function grantErrors(sections: PlatformSections, party: Party): ConfigurationError[] {
-  const { teams, services, namespace, scope, platform, cluster } = sections;
+  const { teams, services, namespace, scope, platform } = sections;
   if (teams.length === 0) return [];
   if (platform !== undefined || scope === Scope.Global) {
     const reason = `are for the stack of a region${platform === undefined ? "" : `, which is "${platform}"`}`;
@@ -39,12 +39,7 @@ function grantErrors(sections: PlatformSections, party: Party): ConfigurationErr
       return own === undefined ? [] : [[own, `omega:${section}`] as const];
     }),
   ]);
-  const withoutAws = teams.flatMap(({ awsRole }, index) =>
-    awsRole === undefined || cluster.source === ClusterSource.Eks
-      ? []
-      : { path: `teams[${index}].awsRole`, reason: "needs a cluster on AWS: cluster.source eks makes one" },
-  );
-  return [...teamProblems(party, owners), ...withoutAws];
+  return teamProblems(party, owners);
 }
 
 /** What a service uses of the region's stores is said there, once. */

@@ -1,17 +1,13 @@
 /** Relations that are valid as they stand, and can't work. */
 
 import type * as pulumi from "@pulumi/pulumi";
-import { brokerSettings } from "../../events/brokers";
-import { EventBusEngine } from "../../events/event-bus";
-import { eventPlan } from "../../events/event-plan";
-import { ownPartitions, partitionWarning, replicatedPartitions } from "../../events/msk/partitions";
 import { isStream } from "../../gateway/routes";
 import { inboundLimits } from "../../mesh/bulkheads";
 import { reachingBulkheads } from "../../mesh/routing";
 import { calledServices } from "../../service/contract-graph";
 import { noPort } from "../../service/ports";
 import type { ArgumentProblem } from "../../shared/arguments";
-import { derived, isPending, unwrapped } from "../../shared/inputs";
+import { derived, isPending } from "../../shared/inputs";
 import type { Calls } from "../calls";
 import type { Callee, Workload } from "../model";
 import type { Subject } from "./rule";
@@ -37,19 +33,6 @@ export function callWarnings({ model, calls, source: { callsKey } }: Subject): p
       : Object.entries(configuration).map((entry) => derived(entry, ofVariable));
     return [clusterHostWarnings(at, workload, callsKey), lateScalingWarnings(at, workload, calls), ...ofVariables];
   });
-}
-
-/** MSK's brokers hold the region's own topics, and those that are replicated from other regions. */
-export function partitionWarnings({ model: { events } }: Subject): pulumi.Input<ArgumentProblem[]> {
-  if (events?.settings.engine !== EventBusEngine.Msk) return [];
-  const { settings, topics, contracts, mirror } = events;
-  const own = ownPartitions(eventPlan(topics, contracts));
-  const warningsWith = (replicated: number): ArgumentProblem[] => {
-    const reason = partitionWarning(brokerSettings(settings.brokers ?? {}), own, replicated);
-    return reason === undefined ? [] : [{ path: "events.brokers", reason }];
-  };
-  if (mirror === undefined) return warningsWith(0);
-  return unwrapped(mirror.plan, (plan) => warningsWith(replicatedPartitions(plan, mirror.sources.length)));
 }
 
 /** Streams count for the target and not for the limit, so a service with streams may have a higher target. */

@@ -11,10 +11,11 @@ import { type Reporter, riskyChange } from "../reporter";
 import { keptDefaultsHeadline, withStoreDefaults } from "../store-defaults";
 import { globalDatabaseWarnings } from "./aurora-warnings";
 import { cacheMistakes } from "./cache";
-import { callWarnings, partitionWarnings } from "./call-warnings";
+import { callWarnings } from "./call-warnings";
 import { callMistakes } from "./calls";
 import { databaseMistakes, databaseWarnings, weakKeys } from "./databases";
-import { eventWarnings, replicatedNameProblems, userMoves } from "./event-checks";
+import { eventWarnings, partitionWarnings, userMoves } from "./event-warnings";
+import { eventMistakes } from "./events";
 import { formWarnings } from "./forms";
 import { libraryWarnings } from "./library-warnings";
 import { namespaceMistakes, regionMistakes } from "./regions";
@@ -42,7 +43,7 @@ const mistakeRules = [
   nameMistakes,
   callMistakes,
   workloadMistakes,
-  replicatedNameProblems,
+  eventMistakes,
   cacheMistakes,
   databaseMistakes,
   namespaceMistakes,

@@ -9,7 +9,8 @@ import type { RegionModel } from "../model";
 import { needs } from "../operator-needs";
 import { duplicateNames, type Mistake, type Subject, toleratedIn } from "./rule";
 
-export function regionMistakes({ model: { deployment } }: Subject): Mistake[] {
+export function regionMistakes(subject: Subject): Mistake[] {
+  const { deployment } = subject.model;
   const { region, regions } = deployment;
   const names = regions.map(({ name }) => name);
   const unknown = { path: "region", reason: `must be one of the regions: ${names.join(", ")}` };
@@ -17,7 +18,16 @@ export function regionMistakes({ model: { deployment } }: Subject): Mistake[] {
     ...(names.includes(region) ? [] : [unknown]),
     ...toleratedIn("program", [...duplicateNames("regions", regions), ...blockProblems(regions)]),
     ...foundationProblems(deployment),
+    ...teamRoleProblems(subject),
   ];
+}
+
+function teamRoleProblems({ model: { teams = [], deployment }, source }: Subject): ArgumentProblem[] {
+  if (deployment.isOnAws) return [];
+  const reason = `needs a cluster on AWS: ${source.awsFix}`;
+  return teams.flatMap(({ awsRole }, index) =>
+    awsRole === undefined ? [] : { path: `teams[${index}].awsRole`, reason },
+  );
 }
 
 function blockProblems(regions: readonly AnyRegion[]): ArgumentProblem[] {

@@ -1,6 +1,5 @@
 /** Rules of services and jobs. */
 
-import { operatorName } from "../../events/operator-rights";
 import { defaultGatewayName } from "../../gateway/proxy";
 import { objectiveProblems } from "../../observability/objectives";
 import { argumentProblems } from "../../service/argument-problems";
@@ -33,10 +32,9 @@ export function nameMistakes({ model }: Subject): Mistake[] {
 }
 
 /** Each with what has it. */
-function reservedNames({ gateway, events }: RegionModel): Map<string, string> {
+function reservedNames({ gateway }: RegionModel): Map<string, string> {
   const names = new Map(["default", "default-deny"].map((name) => [name, "the namespace's own policies"]));
   if (gateway !== undefined) names.set(defaultGatewayName, "the gateway");
-  if (events !== undefined) names.set(operatorName, "the job that handles dead letters");
   return names;
 }
 

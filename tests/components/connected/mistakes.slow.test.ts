@@ -9,17 +9,17 @@ test("a plan names all mistakes between components once, without a stack trace",
   expect(stderr).toMatchInlineSnapshot(`
 "Service "late" comes too late: its mesh connected its components at the program's next await. Await values before new Mesh(…), or give the mesh connect: "manual", and create no component inside apply.
 The components can't be connected:
-  TieredCache "cache": Mesh "shop" already has the namespace shop: change or remove one of them
   Database "database": web.keyspace: is missing, and there are several: choose one by with({ keyspace })
-  TieredCache "cache": tiers.originSeconds: is 7200, must be at most regionalSeconds, which is 3600: a service would keep what the region has dropped
-  EventStream "events": worker.consumes[0]: "ordre.created" is carried by no topic
   Service "web": uses[2]: is a second entry for cache, after uses[1]: put all settings into one
   Service "web": uses[3]: belongs to another Mesh: give both the same one
-  Service "web": uses[4]: is a worker, which nobody can call: give it a port
   ApiGateway "gateway": routes[0].service: "worker" must have a port that speaks HTTP
   ApiGateway "gateway": routes[0].isPublic: is false: callers need a token, so set it to true, or \`authentication\` of the gateway
   ApiGateway "gateway": acme: is missing: the edge refuses a private CA's certificate. Set it, or certificateSecretName
   Edge "edge": gateway.hosts[0]: www.shop.example must be in the zone books.example
+  Service "web": uses[4]: "worker" has no port, so it can't be called: give it one, or remove the dependency
+  Service "worker": uses[0].consumes[0]: "ordre.created" is carried by no topic
+  TieredCache "cache": tiers.originSeconds: is 7200, must be at most regionalSeconds, which is 3600: a service would keep what the region has dropped
+  TieredCache "cache": namespace: must be a namespace of its own: shop belongs to the services
 "
 `);
 }, 120_000);

@@ -128,11 +128,11 @@ describe("a platform and an application, both programs", () => {
     expect(errors).toEqual(
       [
         `Mesh "orders": namespace: comes from the platform's stack`,
-        `"tax" is standard, so critical "other" can't wait for it`,
         `Service "other": uses[0]: ${team} gives "other" no database`,
         `Service "other": uses[2]: has retries, which the callee's stack decides`,
-        `Service "other": release: is only for services of the region's own stack`,
         `Database "database": mesh: joins "town"`,
+        `Service "other": uses[1]: "tax" is standard, so critical "other" can't wait for it`,
+        `Service "other": release: is only for services of the region's own stack`,
         `Service "other": bulkhead: is critical, and ${team} gives`,
         `Service "order": replicas.max: is 5, and ${team} gives its stores 4`,
         `ApiRoutes "routes": routes[0]: "/orders/tax/1" is that of the platform's stack`,

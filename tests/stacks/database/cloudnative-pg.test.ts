@@ -160,7 +160,7 @@ test.each([
     scope: Scope.Region,
     regions: ["eu", "us"].map((name) => ({ ...regions[0]!, name })),
   };
-  expect(postgresInStack.argsOf({ ...database!, postgres }, inRegion, "eu")).toMatchObject({
+  expect(postgresInStack.argsOf({ ...database!, postgres }, { ...inRegion, secrets: {} }, "eu")).toMatchObject({
     postgres: { backups: { folder: "new-eu" }, restore: { folder: whole } },
   });
 });

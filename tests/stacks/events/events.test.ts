@@ -124,7 +124,7 @@ test.each<[string, object, string[]]>([
     [
       "events.brokers.replicas: is 4, must be a multiple of 3: as many in each zone",
       "events.brokers.replicationFactor: is 4, must be 3 on MSK's Express brokers",
-      "events.engine: is msk, which needs cluster.source eks: its brokers are in the VPC of the cluster",
+      "events.engine: is msk, which runs only on AWS: set cluster.source to eks",
     ],
   ],
   [
@@ -164,7 +164,7 @@ test.each<[string, object, string[]]>([
       events: { topics: [orders], regions: [{ region: "orders", domain: "kafka.orders.example" }] },
     },
     [
-      'events.regions[0].region: "orders" is also the name of a topic, and replicated topics and retry topics would get the same names: rename the topic',
+      'events.topics[0].name: "orders" is also the name of a region, and replicated topics and retry topics would get the same names: rename the topic',
     ],
   ],
   [

@@ -146,6 +146,19 @@ export const refused: Row[] = [
     ["regions[0].name", 'TieredCache "cache": countersName'],
     "is too long",
   ],
+  ["MSK without AWS", events({ engine: "msk" }), inEvents("engine"), "runs only on AWS"],
+  [
+    "an event without a topic",
+    events({}, { consumes: ["ordre.paid"] }),
+    inWeb("consumes[0]", "uses[0].consumes[0]"),
+    "carried by no topic",
+  ],
+  [
+    "two topics with one name",
+    events({ topics: [orders, { ...orders, events: ["cart.*"] }] }),
+    inEvents("topics[1].name"),
+    "orders",
+  ],
   [
     "more copies than brokers",
     events({ brokers: { replicas: 3, replicationFactor: 4 } }),
@@ -214,6 +227,7 @@ export const toleratedInPrograms: Row[] = [
     inCache("countersName"),
     "belongs to the services' cache",
   ],
+  ["a Kafka that Strimzi can't run", events({ kafkaVersion: "3.9.0" }), inEvents("kafkaVersion"), "doesn't run"],
   ["no address for ACME", gateway({ acme: { email: "admin" } }), inGateway("acme.email"), "email address"],
 ];
 

@@ -1,16 +1,20 @@
-/** What Strimzi and the library can't do with valid settings. */
+/** What Strimzi, MSK and the library can't do with valid settings. */
 
+import type * as pulumi from "@pulumi/pulumi";
 import { brokerSettings } from "../../events/brokers";
 import { EventBusEngine } from "../../events/event-bus";
+import { eventPlan } from "../../events/event-plan";
+import { connectionWarning } from "../../events/msk/connections";
+import { ownPartitions, partitionWarning, replicatedPartitions } from "../../events/msk/partitions";
 import { clusterName } from "../../events/strimzi/cluster";
-import { replicatedNameProblem } from "../../events/topic-names";
 import { watchedNamespaceVariable } from "../../foundation/operators/strimzi";
 import { Protocol } from "../../mesh/bulkheads";
 import { probes } from "../../service/health";
 import type { ArgumentProblem } from "../../shared/arguments";
+import { unwrapped } from "../../shared/inputs";
 import { textAt, valueAt } from "../../shared/stored-state";
 import type { JudgedEdits } from "../guards/guards";
-import type { EventsModel, RegionModel } from "../model";
+import { type EventsModel, type RegionModel, storeClients } from "../model";
 import type { Subject } from "./rule";
 
 const zones = 3;
@@ -19,17 +23,7 @@ export function eventWarnings({ model }: Subject): ArgumentProblem[] {
   const { events } = model;
   if (events === undefined) return [];
   const isStrimzi = events.settings.engine === EventBusEngine.Strimzi;
-  return [...probeWarnings(events, model), ...(isStrimzi ? brokerWarnings(events) : [])];
-}
-
-export function replicatedNameProblems({ model }: Subject): ArgumentProblem[] {
-  const { topics = [], mirror } = model.events ?? {};
-  if (mirror === undefined) return [];
-  const regions = [mirror, ...mirror.sources].map(({ region }) => region);
-  return topics.flatMap(({ name }, index) => {
-    const reason = replicatedNameProblem(name, regions);
-    return reason === undefined ? [] : { path: `events.topics[${index}].name`, reason };
-  });
+  return [...probeWarnings(events, model), ...(isStrimzi ? brokerWarnings(events) : connectionWarnings(events, model))];
 }
 
 /** The library listens before it signs in, and says only in its answers that Kafka refuses it. */
@@ -89,4 +83,27 @@ export function userMoves({ model: { events }, history }: Subject): JudgedEdits 
     `installs loses ${watchedNamespaceVariable}, so other stacks that use it must set this key first. Strimzi may leave its right ` +
     `to the services' Secrets behind. After the update, run: kubectl -n ${watched} delete --ignore-not-found ${leftovers}`;
   return { ...none, risks: [{ path, reason }] };
+}
+
+/** MSK's brokers hold the region's own topics, and those that are replicated from other regions. */
+export function partitionWarnings({ model: { events } }: Subject): pulumi.Input<ArgumentProblem[]> {
+  if (events?.settings.engine !== EventBusEngine.Msk) return [];
+  const { settings, topics, contracts, mirror } = events;
+  const own = ownPartitions(eventPlan(topics, contracts));
+  const warningsWith = (replicated: number): ArgumentProblem[] => {
+    const reason = partitionWarning(brokerSettings(settings.brokers ?? {}), own, replicated);
+    return reason === undefined ? [] : [{ path: "events.brokers", reason }];
+  };
+  if (mirror === undefined) return warningsWith(0);
+  return unwrapped(mirror.plan, (plan) => warningsWith(replicatedPartitions(plan, mirror.sources.length)));
+}
+
+function connectionWarnings({ topics, contracts }: EventsModel, model: RegionModel): ArgumentProblem[] {
+  const replicas = new Map(storeClients(model).map((client) => [client.name, client.replicas.max]));
+  const uses = eventPlan(topics, contracts).clients.map((client) => ({
+    client,
+    replicas: replicas.get(client.service) ?? 0,
+  }));
+  const reason = connectionWarning(uses);
+  return reason === undefined ? [] : [{ path: "events", reason }];
 }
