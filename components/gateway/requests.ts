@@ -41,6 +41,12 @@ const withoutSession = `local path, query = headers:get(":path"):match("^([^?;]*
     request:respond({ [":status"] = "307", location = path .. query })
   end`;
 
+const hedgeRead = `local hedge = request:metadata():get("hedge_milliseconds")
+    if hedge then
+      headers:replace("x-envoy-upstream-rq-per-try-timeout-ms", hedge)
+      headers:replace("x-envoy-hedge-on-per-try-timeout", "true")
+    end`;
+
 /**
  * Reads are also repeated when the connection breaks before the answer, or the answer is 502 to 504. That may be a proxy's for a
  * replica that is gone, or the service's own, e.g. from a replica that is full. Writes may have been carried out then, so for them
@@ -51,11 +57,7 @@ const repeatReads = `local method = headers:get(":method")
     headers:replace("x-envoy-retry-on", "reset,gateway-error")
     local retries = request:metadata():get("read_retries")
     if retries then headers:replace("x-envoy-max-retries", retries) end
-    local hedge = request:metadata():get("hedge_milliseconds")
-    if hedge then
-      headers:replace("x-envoy-upstream-rq-per-try-timeout-ms", hedge)
-      headers:replace("x-envoy-hedge-on-per-try-timeout", "true")
-    end
+    ${hedgeRead}
   end`;
 
 const scriptFilter = "envoy.filters.http.lua";
