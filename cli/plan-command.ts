@@ -34,12 +34,12 @@ export async function plan(stack: string, folder: string | undefined): Promise<v
   const packConfig = await readPolicyConfig(projectRoot, rules);
   const resources = await rules.withCharts(planned.resources, packConfig, projectRoot);
   const judged = rules.judge(resources, packConfig);
-  const { verdicts } = judged;
+  const verdicts = rules.asReported(judged.verdicts, packConfig ?? {});
   const judgement = {
     verdicts,
     policies: rules.policies.length,
     workloads: rules.describeWorkloads(rules.workloadsOf(resources, judged, packConfig)),
-    summary: rules.sumUp(resources, judged, packConfig),
+    summary: rules.sumUp(resources, { ...judged, verdicts }, packConfig),
     unseen: rules.notChecked(resources),
     production: rules.describeStacks(resources, packConfig),
   };

@@ -1,5 +1,5 @@
 import type { PackConfig } from "./pack/config";
-import { type Exception, exceptionsIn } from "./pack/exceptions";
+import { type Exception, exceptionsIn, misplacedExceptionWarnings } from "./pack/exceptions";
 import { type Excused, type Exempt, shortFingerprintWarnings, staleBaselineWarnings } from "./pack/exemptions";
 import type { StackContent } from "./pack/input";
 import { packSettingsIn, uncheckedTypesName, unreadTypesLevel } from "./pack/levels";
@@ -92,6 +92,7 @@ export function check(stack: StackContent, config: PackConfig, options: CheckOpt
     warnings: [
       ...stacks.flatMap(({ stack: name }) => staleBaselineWarnings(config, name)),
       ...shortFingerprintWarnings(exempt),
+      ...misplacedExceptionWarnings(stack.inputs),
       ...(stack.hasFailed ? [failedPreview(isCurrent)] : []),
       ...(stopsForTypes ? [`The check fails because ${uncheckedTypesName} is mandatory.`] : []),
     ],

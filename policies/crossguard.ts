@@ -26,7 +26,7 @@ import {
 } from "./pack/production";
 import { withoutProxy } from "./pack/properties";
 import { announcePack, demandsOf } from "./pack/running-packs";
-import { joinedByCause } from "./pack/shared-causes";
+import { joinedByCause, repeatsReplicas } from "./pack/shared-causes";
 import { describeUnchecked, describeUnreadTypes, uncheckedIn } from "./pack/unchecked";
 import { describeWorkloads, workloadRows } from "./pack/workload-table";
 import { printable } from "./resources/values";
@@ -41,6 +41,8 @@ const environments = new Map<string, Environments>();
 let { onExempt, all: unreported } = exemptCollector(pack);
 /** For the summary. */
 const reported = new Map<string, Violation>();
+/** What the rules for single resources have refused. */
+const refused: Violation[] = [];
 /** Names of the policies whose rule for the stack has run. */
 const enabled = new Set<string>();
 const configuredEnvironment = readEnvironment();
@@ -84,7 +86,11 @@ export function crossGuard(policy: Policy): ResourceValidationPolicy | StackVali
         const subjects = charts.subjectsOf(subject);
         const found = run((given) => subjects.flatMap((each) => resource(each, given, new Date(), onExempt, pack)));
         for (const violation of found) ofResources.add(keyOf(violation));
-        reportAll(found, report);
+        const fresh = found.filter((violation) => !repeatsReplicas(violation, refused));
+        if (fresh.length > 0 && levelOf(config, metadata) === "mandatory") {
+          refused.push(...fresh.filter(({ since }) => isEnforced(since, pack)));
+        }
+        reportAll(fresh, report);
       },
     }),
     ...(stack && {

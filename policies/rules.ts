@@ -2,7 +2,7 @@ import { Charts } from "./helm";
 import { programDirectory } from "./helm/directories";
 import { withAssetContents } from "./helm/release";
 import type { Level, PackConfig } from "./pack/config";
-import { describeExceptions, exceptionsIn } from "./pack/exceptions";
+import { describeExceptions, exceptionsIn, misplacedExceptionWarnings } from "./pack/exceptions";
 import {
   describeExempt,
   type Excused,
@@ -19,7 +19,7 @@ import { isDropped, isEnforced, packName } from "./pack/pack-settings";
 import { type Policy, type ResourceUnderTest, type Violation, withoutDuplicates, withoutRepeats } from "./pack/policy";
 import { describePrinciples, type PrincipleSum, sumByPrinciple } from "./pack/principles";
 import { describeProduction, inProduction, type Production, productionsOf } from "./pack/production";
-import { joinedByCause } from "./pack/shared-causes";
+import { joinedByCause, repeatsReplicas } from "./pack/shared-causes";
 import { describeUnchecked, describeUnreadTypes, uncheckedIn } from "./pack/unchecked";
 import { workloadRows } from "./pack/workload-table";
 import * as all from "./policies";
@@ -201,7 +201,9 @@ export function addedByStrict(
 export function asReported(verdicts: readonly Verdict[], config: PackConfig): Verdict[] {
   // Violations that differ only in their evidence read the same.
   const distinct = new Map(verdicts.map((each) => [`${each.level} ${each.urn} ${each.message}`, each]));
-  return joinedByCause([...distinct.values()], packSettingsIn(config));
+  const mandatory = verdicts.filter(({ level }) => level === "mandatory");
+  const listed = [...distinct.values()].filter((each) => !repeatsReplicas(each, mandatory));
+  return joinedByCause(listed, packSettingsIn(config));
 }
 
 /** Sums up the violations by principle, or says what `strict` would add. It also counts exemptions and exceptions: one line for each. */
@@ -212,11 +214,12 @@ export function sumUp(
   options: EvaluateOptions = {},
 ): string[] {
   const strictAdds = addedByStrict(resources, config, new Date(), options);
+  const warnings = [...shortFingerprintWarnings(exempt), ...misplacedExceptionWarnings(resources)];
   return [
     ...(strictAdds ? describeNextSteps(verdicts, strictAdds) : describePrinciples(byPrinciple(verdicts))),
     ...describeExempt({ exempt, excused }),
     ...describeExceptions(exceptionsIn(resources), printable),
-    ...shortFingerprintWarnings(exempt).map((warning) => `Warning: ${warning}`),
+    ...warnings.map((warning) => `Warning: ${warning}`),
   ];
 }
 

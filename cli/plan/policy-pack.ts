@@ -12,6 +12,7 @@ export interface PureRules {
   evaluate(resources: object[], config?: object): { message: string; level: string }[];
   withCharts(resources: object[], config: object | undefined, project: string): Promise<object[]>;
   judge(resources: object[], config?: object): { verdicts: { message: string; level: string }[] };
+  asReported(verdicts: object[], config: object): { message: string; level: string }[];
   workloadsOf(resources: object[], judged: object, config?: object): object[];
   describeWorkloads(rows: object[]): string[];
   sumUp(resources: object[], judged: object, config?: object): string[];

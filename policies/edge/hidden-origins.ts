@@ -17,7 +17,9 @@ export const hiddenOrigins = definePolicy<object>({
   resource: (resource) => [
     ...checkRequirements(resource, { [cloudflare.loadBalancer]: [["proxied", isTrue, exposedReason]] }),
     ...ofKind([resource], cloudflare.dnsRecord)
-      .filter((record) => every([isAddress(record), not(isVerificationName(record))]) === true)
+      .filter(
+        (record) => every([isAddress(record), not(isVerificationName(record)), not(isCloudFront(record))]) === true,
+      )
       .filter((record) => hasReasonIn(at(record.props, "comment"), "unproxied") === false)
       .flatMap((record) =>
         checkRequirements(
@@ -50,6 +52,13 @@ function isAddress({ props }: Resource): Answer {
 function isVerificationName({ props }: Resource): Answer {
   const name = at(props, "name");
   return name === unknown ? unknown : /(^|\.)_/.test(textOf(name));
+}
+
+/** A CloudFront distribution is an edge itself, so its name shows no origin. */
+function isCloudFront({ props }: Resource): Answer {
+  if (at(props, "type") !== "CNAME") return false;
+  const content = at(props, "content");
+  return content === unknown ? unknown : /\.cloudfront\.net\.?$/i.test(textOf(content));
 }
 
 /** Whether a zone has origin servers, and not only Workers and tunnels. */

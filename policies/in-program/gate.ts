@@ -3,6 +3,7 @@ import { levelOf, packSettingsIn, settingsOf } from "../pack/levels";
 import { isDropped, isEnforced } from "../pack/pack-settings";
 import { type ResourceUnderTest, stackOf, type Violation, withoutDuplicates } from "../pack/policy";
 import { type Environments, inProduction, productionOf, withEnvironmentsOf } from "../pack/production";
+import { repeatsReplicas } from "../pack/shared-causes";
 import { policies } from "../rules";
 
 /** Gets the resources of one stack in their order, and returns what stops each of them. */
@@ -27,6 +28,7 @@ export function gateFor(config: PackConfig, environment: string | undefined): Ga
       const run = inProduction(policy, settings, [production], pack);
       return run((given) => policy.resource?.(resource, given, today, undefined, pack) ?? []);
     });
-    return withoutDuplicates(found).filter((each) => isEnforced(each.since, pack) && !isDropped(each, pack));
+    const stopping = withoutDuplicates(found).filter((each) => isEnforced(each.since, pack) && !isDropped(each, pack));
+    return stopping.filter((each) => !repeatsReplicas(each, stopping));
   };
 }

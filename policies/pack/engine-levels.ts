@@ -27,8 +27,8 @@ export function configIn(sent: SentConfig): PackConfig {
   const config: PackConfig = {};
   sent.forEach((entry, name) => {
     const level = levels.find((each) => engineLevels[each] === entry.getEnforcementlevel());
-    // Only a user sets `all`. The engine takes `remediate` for mandatory where a policy has no remediation.
-    const enforcementLevel = name === "all" ? (level ?? "mandatory") : level;
+    // `all` replaces each initial level, so a `remediate` beside it is the user's. Without a remediation it means mandatory.
+    const enforcementLevel = sent.has("all") ? (level ?? "mandatory") : level;
     config[name] = { ...entry.getProperties()?.toJavaScript(), enforcementLevel };
   });
   return config;

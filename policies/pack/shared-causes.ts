@@ -23,3 +23,9 @@ function joined<V extends Violation>(members: V[]): V[] {
   const message = `${first.message} The same goes for ${[...places].join(", ")}.`;
   return [{ ...first, message, parts: members.flatMap(partsOf) }];
 }
+
+/** Whether it is about a store with one pod, for which `minimum-replicas` stops the release already. */
+export function repeatsReplicas({ policy, urn, path }: Violation, mandatory: readonly Violation[]): boolean {
+  if (policy !== "redundant-stores") return false;
+  return mandatory.some((other) => other.policy === "minimum-replicas" && other.urn === urn && other.path === path);
+}

@@ -135,7 +135,21 @@ const certificateAnnotations = [
   "traefik.ingress.kubernetes.io/router.tls",
 ];
 
+/** An Ingress with only hosts serves nothing. It makes external-dns create their records, for routes of another kind. */
+function hasOnlyHosts({ props }: Resource): boolean {
+  const rules = list(at(props, "spec", "rules"));
+  const backends = [
+    at(props, "spec", "defaultBackend"),
+    at(props, "spec", "backend"),
+    ...rules.map((rule) => at(rule, "http")),
+    at(props, "metadata", "annotations", "nginx.ingress.kubernetes.io/default-backend"),
+    at(props, "metadata", "annotations", "nginx.ingress.kubernetes.io/server-snippet"),
+  ];
+  return rules.length > 0 && backends.every(isMissing);
+}
+
 function checkIngress(resource: Resource): Finding[] {
+  if (hasOnlyHosts(resource)) return [];
   const annotations = at(resource.props, "metadata", "annotations");
   const tls = at(resource.props, "spec", "tls");
   const hasOther = some(certificateAnnotations.map((name) => present(at(annotations, name))));

@@ -1,10 +1,10 @@
 // Settings outside a store's main fields that switch off its authentication, or a client's encryption.
 import { stores } from "./data-stores";
-import { variablesOf } from "./environment-variables";
+import { type PodVariable, variablesOf } from "./environment-variables";
 import { ofKind } from "./kubernetes";
 import { valuesAt } from "./requirements";
 import type { Finding, Resource } from "./resource";
-import { at, isRecord, textOf } from "./values";
+import { at, isRecord, textOf, unknown } from "./values";
 
 export const openReason = "so everybody who reaches it can connect";
 
@@ -56,9 +56,21 @@ const plainUrl =
 /** Within the cluster a mesh may encrypt the connection, and `name.namespace` has one dot. */
 const isOutside = (host: string): boolean => host.split(".").length > 2 && !/\.svc(\.|$)|^[\d.]+$/.test(host);
 
+const containerOf = (path: string): string => path.replace(/\.env(From)?\[\d+\]$/, "");
+
+/** Bitnami's etcd needs ALLOW_NONE_AUTHENTICATION to start without a password, also if its clients must show certificates. */
+function mayRequireCertificates(container: string, variables: readonly PodVariable[]): boolean {
+  const setting = variables.find(
+    ({ name, path }) => name === "ETCD_CLIENT_CERT_AUTH" && containerOf(path) === container,
+  );
+  return setting !== undefined && (setting.value === unknown || on.test(textOf(setting.value)));
+}
+
 export function checkOpenVariables(resource: Resource, resources: readonly Resource[]): Finding[] {
-  return variablesOf(resource, resources).flatMap(({ name, value, path }): Finding[] => {
+  const variables = variablesOf(resource, resources);
+  return variables.flatMap(({ name, value, path }): Finding[] => {
     if (typeof value !== "string") return [];
+    if (name === "ALLOW_NONE_AUTHENTICATION" && mayRequireCertificates(containerOf(path), variables)) return [];
     const why = switches.find(([names, values]) => names.test(name) && values.test(value))?.[2];
     if (why !== undefined)
       return [{ resource, path, reason: `sets ${name} to ${value}, ${why}`, fix: `leave ${name} out of ${path}` }];

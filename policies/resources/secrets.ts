@@ -70,6 +70,7 @@ export function isSecretName(name: string, names: readonly string[]): boolean {
  */
 export function isNamedSecret(name: string, value: Value, names: readonly string[]): boolean {
   if (!isSecretName(name, names)) return false;
+  if (etcdSettings.includes(name) && !isUsersChoice(name, names)) return false;
   const words = wordsOf(name);
   const setting = settings.find(([ending]) => ending.test(words))?.[1];
   if (value === unknown) return setting === undefined;
@@ -81,6 +82,9 @@ export function isNamedSecret(name: string, value: Value, names: readonly string
   if (findSecret(value, []) !== undefined) return false;
   return looksGenerated(text) || !(setting?.test(text) === true || plainSetting.test(text));
 }
+
+/** The name of an etcd cluster, and the type of the tokens that it issues. */
+const etcdSettings = ["ETCD_INITIAL_CLUSTER_TOKEN", "ETCD_AUTH_TOKEN"];
 
 /** The version of a finding: 0.3.0, unless the rule of the pack before finds that secret too. */
 export const sinceOf = (isFoundBy: (rule: NameRule) => boolean): "0.3.0" | undefined =>

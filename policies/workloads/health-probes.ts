@@ -118,9 +118,21 @@ function withoutHealthCheck(containers: readonly Container[]): Container[] {
   return own.some(isProbed) ? [] : own.slice(0, 1);
 }
 
+/** A pod is ready only if all of its containers are, so a container without a port can probe another one. */
+function consequencesFor(resource: Resource, container: Value): Record<string, string> {
+  if (portsOf(container).length === 0) return consequencesWithoutPort;
+  const monitor = longRunningContainers(resource).find(
+    (other) =>
+      !other.isInjected && portsOf(other.container).length === 0 && isRecord(at(other.container, "readinessProbe")),
+  );
+  if (monitor === undefined) return consequences;
+  const unless = `unless the probe of ${textOf(at(monitor.container, "name"))} checks it`;
+  return { ...consequences, readinessProbe: `${consequences.readinessProbe} (${unless})` };
+}
+
 function missingProbes(resource: Resource, { container, path }: Container, probes: readonly string[]): Finding[] {
   const hasLiveness = !isMissing(at(container, "livenessProbe"));
-  const results = portsOf(container).length > 0 ? consequences : consequencesWithoutPort;
+  const results = consequencesFor(resource, container);
   const group = { path, sumUp: (findings: readonly Finding[]) => sumUpProbes(findings, results) };
   return probes.flatMap((probe): Finding[] => {
     const problem = problemOfProbe(at(container, probe));

@@ -506,7 +506,7 @@ const doors: readonly Subject[] = [
       spec: {
         ingressClassName: "nginx",
         tls: [{ hosts: ["shop.example.com"], secretName: "shop-tls" }],
-        rules: [{ host: "shop.example.com" }],
+        rules: [{ host: "shop.example.com", http: { paths: [{ path: "/" }] } }],
       },
     },
     defects: [

@@ -53,6 +53,28 @@ describe("recommended", () => {
     expect(evaluate([web({ ...changes, annotations: { [exception]: "it is meant" } })], recommended)).toEqual([]);
   });
 
+  test("takes etcd's settings for no secrets, but its password", () => {
+    const env = [
+      { name: "ETCD_INITIAL_CLUSTER_TOKEN", value: "etcd-cluster-k8s" },
+      { name: "ETCD_AUTH_TOKEN", value: "simple" },
+      { name: "ETCD_ROOT_PASSWORD", value: "simple" },
+    ];
+    const found = evaluate([web({ container: { env } })], recommended);
+    expect(found).toMatchObject([{ path: "spec.template.spec.containers[0].env[2].value" }]);
+  });
+
+  test("says that a sidecar's probe may check a container without one", () => {
+    const container = { readinessProbe: undefined };
+    const sidecars = [{ name: "monitor", readinessProbe: { exec: { command: ["/ready"] } } }];
+    const found = evaluate([web({ container, sidecars })], recommended).find(
+      ({ policy }) => policy === "health-probes",
+    );
+    expect(found?.message).toContain("unless the probe of monitor checks it");
+    expect(found?.parts?.[0]?.fingerprint).toBe(
+      evaluate([web({ container })], recommended)[0]?.parts?.[0]?.fingerprint,
+    );
+  });
+
   test("stops for a secret in plain text, until the exemption that the report shows", () => {
     const stack = [web({ container: { env: [{ name: "DB_PASSWORD", value: "x7Kq2mVw9" }] } })];
     expect(stopping(stack, recommended)).toEqual(["sealed-bindings"]);
@@ -112,6 +134,33 @@ describe("a policy's own level", () => {
     sent.set(name, new PolicyConfig().setEnforcementlevel(given));
     setLevels(sent, { ...configIn(sent), ...pack }, policies);
     expect(sent.get(name)?.getEnforcementlevel()).toBe(expected);
+  });
+
+  test("is mandatory if it is remediate beside a level for all", () => {
+    const sent = new ConfigureAnalyzerRequest().getPolicyconfigMap();
+    sent.set("all", new PolicyConfig().setEnforcementlevel(ADVISORY));
+    sent.set("private-buckets", new PolicyConfig().setEnforcementlevel(REMEDIATE));
+    setLevels(sent, configIn(sent), policies);
+    expect(sent.get("private-buckets")?.getEnforcementlevel()).toBe(MANDATORY);
+  });
+});
+
+describe.each([
+  ["kubernetes:postgresql.cnpg.io/v1:Cluster", "instances"],
+  ["kubernetes:dragonflydb.io/v1alpha1:Dragonfly", "replicas"],
+])("a %s with one pod", (type, field) => {
+  const store = one(type, "notes", { metadata: { name: "notes" }, spec: { [field]: 1 } });
+  const policiesOf = (found: { policy: string; path: string }[]): string[] =>
+    found.filter(({ path }) => path === `spec.${field}`).map(({ policy }) => policy);
+
+  test.each<[string, PackConfig]>([
+    ["minimum-replicas", strict],
+    ["redundant-stores", { ...strict, "minimum-replicas": "advisory" }],
+    ["redundant-stores", released],
+  ])("is stopped only by %s with %j", (policy, config) => {
+    const mandatory = reportOf([store], config).violations.filter(({ level }) => level === "mandatory");
+    expect(policiesOf(mandatory)).toEqual([policy]);
+    expect(policiesOf(gateFor(config, undefined)(store))).toEqual([policy]);
   });
 });
 

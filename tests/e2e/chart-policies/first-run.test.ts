@@ -89,3 +89,9 @@ test("a policy's own level wins, and a missing Helm stops its release", async ()
   expect(stopping(outcome)).toEqual(["checked-workloads shop", "hardened-containers web"]);
   expect(outcome.output).toMatch(/\[advisory\].* minimum-replicas/);
 });
+
+test("a single PostgreSQL is reported once, and remediate beside a level for all stops a release", async () => {
+  const levels = { all: "advisory", "minimum-replicas": "remediate", "redundant-stores": "mandatory" };
+  const outcome = await preview([], { INSTANCES: "1" }, levels);
+  expect(stopping(outcome)).toEqual(["minimum-replicas notes"]);
+});

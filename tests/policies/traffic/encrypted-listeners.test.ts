@@ -54,6 +54,22 @@ listeners.finds(
   "Gateway/shop spec.servers[0].tls.httpsRedirect",
 );
 
+const ingress = (spec: object): Stack => [object("networking.k8s.io/v1:Ingress", "shop", { spec })];
+const backend = { service: { name: "web", port: { number: 80 } } };
+const http = { paths: [{ backend }] };
+const onlyHost = { host: "shop.example" };
+listeners.accepts("an Ingress with only hosts", ingress({ rules: [onlyHost] }));
+listeners.finds(
+  "an Ingress with a path in one rule",
+  ingress({ rules: [onlyHost, { http }] }),
+  "Ingress/shop spec.tls",
+);
+listeners.finds(
+  "an Ingress with a default backend",
+  ingress({ rules: [onlyHost], defaultBackend: backend }),
+  "Ingress/shop spec.tls",
+);
+
 testReworded("encrypted-listeners", {
   type: "kubernetes:gateway.networking.k8s.io/v1:Gateway",
   props: { metadata: { name: "app", namespace: "shop" }, spec: { listeners: [{ name: "raw", protocol: "TCP" }] } },
@@ -63,7 +79,7 @@ testReworded("encrypted-listeners", {
 
 testReworded("encrypted-listeners", {
   type: "kubernetes:networking.k8s.io/v1:Ingress",
-  props: { metadata: { name: "app", namespace: "shop" }, spec: { rules: [{ host: "example.com" }] } },
+  props: { metadata: { name: "app", namespace: "shop" }, spec: { rules: [{ host: "example.com", http }] } },
   words: "unless its controller or a proxy adds TLS",
   fingerprint: "14a0df4e147510e1",
 });
