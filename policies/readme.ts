@@ -24,29 +24,22 @@ function describeLevel({ metadata: { name, level = "mandatory", since } }: Polic
   return since === undefined ? level : `${level} from ${since}`;
 }
 
-const policyColumns: Columns = {
+const referenceColumns = (counts: Counts): Columns => ({
   Policy: ({ metadata }) => `[\`${metadata.name}\`](${metadata.url})`,
-  Family: ({ metadata }) => metadata.family,
-  Severity: ({ metadata }) => String(metadata.severity),
-  Level: describeLevel,
+  "Level, severity": (policy) => `${describeLevel(policy)}, ${policy.metadata.severity}`,
   Requires: ({ metadata }) => metadata.description,
   "Protects from": ({ metadata }) => metadata.protects,
-};
-
-const referenceColumns = (counts: Counts): Columns => ({
-  Policy: ({ metadata }) => `\`${metadata.name}\``,
   Fix: ({ metadata }) => metadata.fix,
   Settings: ({ settings }) => describeSettings(settings),
   Checks: ({ resource, stack, table }) =>
     [resource && "each resource", (stack ?? table) && "the stack"].filter(Boolean).join(", "),
-  Principle: ({ metadata }) => metadata.principle,
   "Defects caught": ({ metadata }) => {
     const { caught, all } = counts.get(metadata.name) ?? { caught: 0, all: 0 };
     return `${caught} of ${all}`;
   },
 });
 
-/** A page with its generated tables as the code has them now. README.md has the policies by principle, reference.md their fixes and settings by family. */
+/** A page with its generated tables as the code has them now. README.md names the policies by principle, reference.md describes them by family. */
 export function render(page: string, counts: Counts): string {
   const marks = /(<!-- (policies|reference):start[^>]*-->\n).*?(<!-- \2:end -->)/s;
   if (!marks.test(page))
@@ -54,13 +47,7 @@ export function render(page: string, counts: Counts): string {
   return page.replace(marks, (_, start: string, name: string, end: string) => {
     const tables =
       name === "policies"
-        ? allPrinciples.map((principle) =>
-            table(
-              `${titleOf(principle)}\n\n${principles[principle].means}`,
-              policies.filter(({ metadata }) => metadata.principle === principle),
-              policyColumns,
-            ),
-          )
+        ? allPrinciples.map(describePrinciple)
         : families.map((family) =>
             table(
               titles[family],
@@ -70,6 +57,13 @@ export function render(page: string, counts: Counts): string {
           );
     return `${start}<!-- prettier-ignore-start -->\n${tables.join("")}<!-- prettier-ignore-end -->\n${end}`;
   });
+}
+
+function describePrinciple(principle: Policy["metadata"]["principle"]): string {
+  const names = policies
+    .filter(({ metadata }) => metadata.principle === principle)
+    .map(({ metadata }) => `\`${metadata.name}\``);
+  return `### ${titleOf(principle)}\n\n${principles[principle].means}\n\n${names.join(", ")}\n\n`;
 }
 
 function table(title: string, listed: readonly Policy[], columns: Columns): string {

@@ -16,7 +16,7 @@ test.each(["README.md", "reference.md"])(
   (name) => {
     const page = read(name);
     expect(render(page, counts)).toBe(page);
-    const withWrongRow = page.replace(/^(\| \[?)`minimum-replicas`/m, "$1`maximum-replicas`");
+    const withWrongRow = page.replace(/(:start.*?)`minimum-replicas`/s, "$1`maximum-replicas`");
     expect(withWrongRow).not.toBe(page);
     expect(render(withWrongRow, counts)).toBe(page);
   },
