@@ -13,6 +13,9 @@ import { EditedProject, frontEnds } from "./edited-project";
 
 jest.setTimeout(900_000);
 
+// tests/components/builder/rules/table.test.ts has all edits. This guard also reads the status that the cluster has written.
+const onEngine = unsafeEdits.filter(([edit]) => edit === "smaller volumes for the brokers");
+
 describe.each(frontEnds)("a %s that 0.4.0 deployed", (frontEnd) => {
   const project = new EditedProject(frontEnd);
   beforeAll(() => succeeded(project.apply(shop, "0.4.0")));
@@ -27,7 +30,7 @@ describe.each(frontEnds)("a %s that 0.4.0 deployed", (frontEnd) => {
     expect(project.state()).toEqual(before);
   }
 
-  test.each(unsafeEdits)("refuses %s, and changes nothing", (_, sketch, paths, reason) =>
+  test.each(onEngine)("refuses %s, and changes nothing", (_, sketch, paths, reason) =>
     expectRefusal(sketch, `${paths[frontEnds.indexOf(frontEnd)]}: ${reason}`),
   );
 
