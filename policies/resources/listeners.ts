@@ -138,10 +138,10 @@ const certificateAnnotations = [
 /** An Ingress with only hosts serves nothing. It makes external-dns create their records, for routes of another kind. */
 function hasOnlyHosts({ props }: Resource): boolean {
   const rules = list(at(props, "spec", "rules"));
-  const backends = [
+  const backends: Value[] = [
     at(props, "spec", "defaultBackend"),
     at(props, "spec", "backend"),
-    ...rules.map((rule) => at(rule, "http")),
+    ...rules.map((rule): Value => at(rule, "http")),
     at(props, "metadata", "annotations", "nginx.ingress.kubernetes.io/default-backend"),
     at(props, "metadata", "annotations", "nginx.ingress.kubernetes.io/server-snippet"),
   ];
