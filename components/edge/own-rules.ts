@@ -1,6 +1,7 @@
 /** Users' rules for the zone, in the form of Pulumi's `cloudflare.Ruleset`. */
 
 import type * as cloudflare from "@pulumi/cloudflare";
+import type * as pulumi from "@pulumi/pulumi";
 import type { ArgumentProblem } from "../shared/arguments";
 import { type CloudflarePlan, planLimits } from "./plan";
 import { isAt } from "./zone-rules";
@@ -13,7 +14,7 @@ export interface ZoneRule {
   /** What happens to them, e.g. block, managed_challenge, skip, redirect or rewrite. */
   action: string;
   /** Settings of the action, as in Pulumi's `cloudflare.Ruleset`. @default none */
-  actionParameters?: Record<string, unknown>;
+  actionParameters?: pulumi.Inputs;
   /** The limit. Required in the phase http_ratelimit. */
   ratelimit?: ZoneRateLimit;
   /** Its name in the dashboard. @default none */

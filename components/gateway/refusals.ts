@@ -35,7 +35,7 @@ export function missingTokenPatch(): EnvoyPatch {
   const mapper = {
     filter: { extension_filter },
     status_code: 401,
-    body: { inline_string: "This route needs a token. Send it as Authorization: Bearer." },
+    body: { inline_string: "This route needs a token with the claim sub. Send it as Authorization: Bearer." },
     headers_to_add: [...refusalHeaders, ...addHeaders({ "www-authenticate": "Bearer" }, "ADD_IF_ABSENT")],
   };
   return connectionManagerPatch("GATEWAY", { local_reply_config: { mappers: [mapper] } });

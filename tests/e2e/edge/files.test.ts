@@ -59,6 +59,8 @@ beforeAll(async () => {
   site.build(Object.fromEntries(names.map((name) => [name, name])));
   const config = {
     ...townWith(site.section(), [serviceAt("/api", "1")]),
+    // Without authentication, each request to a tenant's host counts as the tenant's.
+    "omega:gateway": { hosts: ["api.example.com"], sources: ["cloudflare"] },
     "omega:tenancy": { domain: "example.com" },
     "omega:tenants": [{ id: "acme", tier: "free", dataRegion: "east" }],
   };
