@@ -10,6 +10,7 @@ import { importImages, realCluster } from "../../../cli/rehearsal/cluster/nodes/
 import { provideNodeTools } from "../../../cli/rehearsal/cluster/nodes/tools";
 import { controlPlaneOptions } from "../../../cli/rehearsal/environment";
 import { rehearsalPaths } from "../../../cli/rehearsal/shared/paths";
+import { messageOf } from "../../../cli/shared/errors";
 import { alertGroups } from "../../../components/observability/alerts";
 import { proxyMonitorSpec } from "../../../components/observability/scraping";
 import { prometheusService } from "../../../components/shared/prometheus-address";
@@ -46,6 +47,25 @@ const config = {
 /** Running requests, and a full queue. */
 const heldByReplica = web.containerConcurrency + 50;
 
+/** An error counts as "not yet". A timeout names the last error as its cause. */
+async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
+  let cause: unknown;
+  const check = async (): Promise<boolean> => {
+    await sleep(3000);
+    try {
+      return await holds();
+    } catch (error) {
+      cause = error;
+      return false;
+    }
+  };
+  try {
+    await waitFor(what, check, 400);
+  } catch (error) {
+    throw new Error(messageOf(error), { cause });
+  }
+}
+
 const obstacle = obstacleOfMachine();
 if (obstacle === undefined) describe("a service whose requests take minutes", onNodes);
 else test.skip(`a service whose requests take minutes: ${obstacle}`, () => undefined);
@@ -57,24 +77,20 @@ function onNodes(): void {
   const kubectl = (...argv: string[]) => project.kubectl("-n", stack, ...argv);
   let gateway: Gateway;
 
-  const until = (what: string, holds: () => Promise<boolean>) =>
-    waitFor(
-      what,
-      () =>
-        sleep(3000)
-          .then(holds)
-          .catch(() => false),
-      400,
-    );
-
   /** It is a POST, because the gateway would hide a failed GET by trying again. */
   async function post(path: string): Promise<string> {
     const response = await gateway.send({ host, path, method: "POST", headers: {}, body: undefined });
     return `${response.statusCode} ${await text(response)}`;
   }
 
-  function overload(): void {
-    for (let sent = 0; sent < heldByReplica + 10; sent++) void post("/slow").catch(String);
+  /** Sends more requests than fit. They come one by one, because a request also fills the queue while its connection opens. */
+  async function overload(): Promise<void> {
+    const answers: Promise<string>[] = [];
+    for (let sent = 0; sent < heldByReplica + 10; sent++) {
+      answers.push(post("/slow").catch(String));
+      await sleep(100);
+    }
+    expect(await Promise.race(answers)).toMatch(/^503/);
   }
 
   async function apply(items: object[]): Promise<void> {
@@ -104,7 +120,8 @@ function onNodes(): void {
   }
 
   beforeAll(async () => {
-    const nodes = { count: 1, tools: await provideNodeTools() };
+    // Old gateways keep their CPU while they drain, so one node of two cores has no room for the new ones.
+    const nodes = { count: 2, tools: await provideNodeTools() };
     const { prometheus } = await provideTools(["prometheus"]);
     await startControlPlanes([realCluster], { ...(await controlPlaneOptions(paths)), nodes });
     const files = { "/bin/node": process.execPath, "/server.js": join(__dirname, "scaling/server.js") };
@@ -154,7 +171,7 @@ function onNodes(): void {
     await until("the counter of refusals", async () => (await query(counter)).length > 0);
     expect(await query(alert)).toEqual([]);
 
-    overload();
+    await overload();
     await until("all requests to be counted", async () => (await requestsInFlight()) === heldByReplica);
     expect(await query(alert)).toMatchObject([{ metric: { namespace: stack, service: "web" } }]);
   });
