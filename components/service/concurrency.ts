@@ -3,7 +3,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { text } from "../shared/inputs";
 import { prometheusUrl } from "../shared/prometheus-address";
-import { mergedMetricsPort } from "./network-policy";
 
 const job = "requests-in-flight";
 const interval = "15s";
@@ -11,9 +10,11 @@ const interval = "15s";
 /** Requests that the container works on, and those that wait for it in the sidecar. */
 const gauges = "envoy_cluster_upstream_rq_(active|pending_active)";
 
-/** Spec of a PodMonitor. The pod doesn't declare the port that Prometheus may reach, so the address is made from a declared one. */
+/**
+ * Spec of a PodMonitor for Envoy's own port. The port with the merged metrics also asks the container, and so fails if the container
+ * is too busy to answer, or answers every path with a page.
+ */
 export function concurrencyMonitorSpec(service: string, matchLabels: Record<string, string>): object {
-  const address = { sourceLabels: ["__address__"], regex: "(.+):\\d+", targetLabel: "__address__" };
   const endpoint = {
     port: "http-envoy-prom",
     path: "/stats/prometheus",
@@ -21,7 +22,6 @@ export function concurrencyMonitorSpec(service: string, matchLabels: Record<stri
     relabelings: [
       { targetLabel: "job", replacement: job },
       { targetLabel: "service", replacement: service },
-      { ...address, replacement: `$1:${mergedMetricsPort}` },
     ],
     metricRelabelings: [
       { action: "keep", sourceLabels: ["__name__", "cluster_name"], regex: `${gauges};inbound\\|.*` },

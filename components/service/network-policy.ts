@@ -19,6 +19,8 @@ export interface NetworkPolicyArgs {
   reachesOutside: boolean;
   /** Rules for its databases, caches and brokers. */
   toStores: types.input.networking.v1.NetworkPolicyEgressRule[];
+  /** Whether Prometheus reads the requests in flight from its proxies. @default false */
+  reportsRequests?: boolean;
 }
 
 type Peer = types.input.networking.v1.NetworkPolicyPeer;
@@ -39,6 +41,7 @@ export function networkPolicySpec(args: NetworkPolicyArgs): types.input.networki
       // An empty `from` would admit everybody, so without callers there is no rule.
       ...(callers.length > 0 ? [{ from: callers, ports: [args.port, ...(args.furtherPorts ?? [])].map(tcp) }] : []),
       fromMonitoring,
+      ...(args.reportsRequests === true ? [{ ...fromMonitoring, ports: [tcp(proxyMetricsPort)] }] : []),
     ],
     egress: [
       ...toPlatform,
@@ -50,7 +53,9 @@ export function networkPolicySpec(args: NetworkPolicyArgs): types.input.networki
 }
 
 /** Port on which a proxy serves its own metrics and the service's, without mutual TLS. */
-export const mergedMetricsPort = 15020;
+const mergedMetricsPort = 15020;
+/** Port on which a proxy serves only its own metrics. */
+const proxyMetricsPort = 15090;
 /** Port on which the collector accepts traces and logs by OTLP. */
 const telemetryPort = 4317;
 

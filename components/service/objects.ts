@@ -346,6 +346,7 @@ export function createNetworkPolicy(service: ServiceObjects): kubernetes.network
       callers: service.callers ?? [],
       reachesOutside: service.externalHosts.length > 0,
       toStores: [...storeEgress(service.stores, known.hasAwsRole), ...roleEgress(service.awsRole)],
+      reportsRequests: service.targetConcurrency !== undefined,
     });
   });
   return new kubernetes.networking.v1.NetworkPolicy(

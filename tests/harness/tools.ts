@@ -286,7 +286,7 @@ export const catalog = {
         changes: { "cmd/adapter/main.go": { '":%v"': '"127.0.0.1:%v"' } },
       }),
     ],
-    diskMegabytes: 190,
+    diskMegabytes: 125,
   },
   "rollouts-controller": {
     version: "1.10.1",

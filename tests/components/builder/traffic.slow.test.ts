@@ -78,6 +78,9 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
       triggers: [{ type: "cpu" }, { type: "prometheus", metadata: { threshold: "56" } }],
     });
     expect(specOf(update, "PodMonitor", "web.requests")).toBeDefined();
+    expect(listAt(specOf(update, "NetworkPolicy", "web"), "ingress").at(-1)).toMatchObject({
+      ports: [{ port: 15090 }],
+    });
     expect(podOf(update, "web").proxy).toHaveProperty("proxyStatsMatcher");
     expect(update.warnings).not.toContain("targetConcurrency");
     expect(evaluate(update.resources)).toEqual([]);

@@ -120,8 +120,8 @@ function onNodes(): void {
   }
 
   beforeAll(async () => {
-    // Old gateways keep their CPU while they drain, so one node of two cores has no room for the new ones.
-    const nodes = { count: 2, tools: await provideNodeTools() };
+    // The update would add nodes up to three, and those would lack Prometheus' image.
+    const nodes = { count: 3, tools: await provideNodeTools() };
     const { prometheus } = await provideTools(["prometheus"]);
     await startControlPlanes([realCluster], { ...(await controlPlaneOptions(paths)), nodes });
     const files = { "/bin/node": process.execPath, "/server.js": join(__dirname, "scaling/server.js") };
@@ -167,7 +167,8 @@ function onNodes(): void {
     const rules = alertGroups("").flatMap((group) => group.rules);
     const alert = rules.find((rule) => "alert" in rule && rule.alert === "RequestsRefused")?.expr ?? "";
     const counter = 'envoy_cluster_upstream_rq_pending_overflow{cluster_name=~"inbound.*"}';
-    await post("/");
+    // Unlike the trigger, alerts read the port that merges the container's metrics with the proxy's.
+    await post("/remove-metrics-page");
     await until("the counter of refusals", async () => (await query(counter)).length > 0);
     expect(await query(alert)).toEqual([]);
 

@@ -3,11 +3,18 @@ const { createServer } = require("node:http");
 const { hostname } = require("node:os");
 
 const slow = [];
+// At first it answers every path, /metrics too, as a single-page application does.
+let hasMetricsPage = true;
 
 const server = createServer((request, response) => {
   if (request.url === "/slow") {
     console.log("holding a request");
     slow.push(response);
+  } else if (request.url === "/remove-metrics-page") {
+    hasMetricsPage = false;
+    response.end();
+  } else if (request.url === "/metrics" && !hasMetricsPage) {
+    response.writeHead(404).end();
   } else {
     response.end(hostname());
   }
