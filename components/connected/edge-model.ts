@@ -180,7 +180,7 @@ export function edgeModel(
   } = args;
   const behaviour = behaviourOf(args, served);
   const { authentication, requestsPerMinute, ownTiersOnly } = served;
-  const tiers = derived(requestsPerMinute, (rates) => tierLimits(rates, ownTiersOnly).map(({ tier }) => tier));
+  const tiers = derived([requestsPerMinute, ownTiersOnly], (known) => tierLimits(...known).map(({ tier }) => tier));
   const regions = behaviour.regions.map(({ name }) => name);
   const bypassedHosts = [assetsHost ?? [], otherHosts].flat();
   const [dataRegion = ""] = regions;

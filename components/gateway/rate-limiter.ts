@@ -51,7 +51,7 @@ export interface RateLimiterArgs {
    */
   requestsPerMinute?: DeepInput<Record<string, number>>;
   /** true: if `requestsPerMinute` names a tier other than the defaults, only the tiers that it names exist. @default false */
-  ownTiersOnly?: boolean;
+  ownTiersOnly?: pulumi.Input<boolean>;
   /**
    * Requests per second that one replica of the gateway accepts from everybody together. From 1 to 10,000,000.
    * @default 10,000
@@ -96,7 +96,7 @@ export class RateLimiter extends pulumi.ComponentResource {
     super("omega:index:RateLimiter", name, {}, checked(`RateLimiter "${name}"`, args, argumentProblems, options));
 
     const { namespace, gateway, redis } = args;
-    const limits = derived(args.requestsPerMinute, (rates) => tierLimits(rates, args.ownTiersOnly));
+    const limits = derived([args.requestsPerMinute, args.ownTiersOnly], (known) => tierLimits(...known));
     const replicas = args.replicas ?? { min: 2, max: 10 };
     const child = { parent: this };
     const selector = { "app.kubernetes.io/name": limiterName };

@@ -37,7 +37,7 @@ export interface TenantDirectoryArgs extends ProtectionArgs {
   /** Requests a minute by tier. They replace or extend the defaults: free 60, pro 600, enterprise 6000. */
   requestsPerMinute?: DeepInput<Record<string, number>>;
   /** true: if `requestsPerMinute` names a tier other than the defaults, only the tiers that it names exist. @default false */
-  ownTiersOnly?: boolean;
+  ownTiersOnly?: pulumi.Input<boolean>;
   /**
    * Whether Workers of release 0.1 read the store too, such as the stable version of a canary. They need an entry for each tenant and host.
    * @default false

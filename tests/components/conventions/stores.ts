@@ -233,6 +233,7 @@ export const storeSamples = [
   sample(omega.EventClient, () => ({ bus: bus(), client }), { client: consumer, isMeasured: true }),
   sample(omega.EventSubscription, () => ({ bus: bus(), subscription, maxMessageBytes: 4096 }), {
     subscription: { ...subscription, retryTopics: [] },
+    topicPartitions: new Because("it follows from its topic's declaration, which is plain"),
   }),
   sample(omega.EventAlerts, () => ({ bus: bus(), groups: ["mailer"], mirroredRegions: ["eu-west"], runbooksUrl }), {}),
   sample(omega.EventOperator, () => ({ bus: bus(), namespace: "kafka", subscriptions, image }), {
