@@ -98,6 +98,9 @@ test("during a resharding the Job runs, but refuses an edit", async () => {
   const flags = ["--source-shards=-80,80-", "--target-shards=-", "--skip-schema-copy", "--auto-start=false"];
   await vitess.setShards("shop", ["-80", "80-", "-"]);
   try {
+    // A new primary opens its replication engine a moment later.
+    const listWorkflows = () => vitess.vtctld("GetWorkflows", "--show-all", "shop");
+    await waitFor("the new shard", () => listWorkflows().then(Boolean, () => false), 120);
     await vitess.vtctld(...reshard, "create", ...flags);
     expect(await edit({}, "migration-during-resharding")).toBe("shop: the tables are as declared\n");
     await expect(edit({ indexes: unique("email") }, "migration-refused")).rejects.toThrow("during a resharding: users");

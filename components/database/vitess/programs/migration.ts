@@ -72,8 +72,8 @@ async function prepare(control: Control, name: string): Promise<Migration> {
 }
 
 async function refuseDuringResharding(keyspace: LiveKeyspace, tables: string[]): Promise<void> {
-  const workflows = await keyspace.workflows();
-  if (!workflows.some((workflow) => workflow.workflow_type === "Reshard")) return;
+  const reshardings = await keyspace.workflowNames("Reshard");
+  if (reshardings.length === 0) return;
   throw keyspace.refusal(`tables can't change during a resharding: ${tables.join(", ")}. Complete or cancel it first`);
 }
 

@@ -49,7 +49,7 @@ const otherAnswers: [string, string, string, [RegExp, string], string][] = [
   ["a shard is left out of a change", "migration-first", "OnlineDDL", [/"80-"/, '"-80"'], "deadline"],
   ["a change has failed", "migration-first", "OnlineDDL", [/"COMPLETE"/, '"FAILED"'], "failed on shard"],
   ["a change was cancelled", "migration-first", "OnlineDDL", [/"COMPLETE"/, '"CANCELLED"'], "failed on shard"],
-  ["a column has another type", "migration-during-resharding", "GetSchema", [/bigint/, "int"], "GetWorkflows"],
+  ["a column has another type", "migration-during-resharding", "GetSchema", [/bigint/, "int"], "GetShard"],
   ["a keyspace has no tablet", "rollout-again", "GetTablets", [/"shop"/g, '"other"'], "have no tablet: shop"],
   ["a stream still copies", "resharding-copy-again", "status", [/"Running"/, '"Copying"'], "deadline"],
   ["a shard is left out of a comparison", "resharding-copy-again", "show", [/,c0-/, ""], "deadline"],

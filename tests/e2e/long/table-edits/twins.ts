@@ -18,6 +18,7 @@ const insert = "INSERT INTO users (id, team, email, badge, phone) VALUES (?)";
 export class Twins {
   private differences: object[] = [];
   private serial = 0;
+  private isEditing = false;
 
   constructor(
     readonly sharded: Connection,
@@ -26,10 +27,17 @@ export class Twins {
 
   async run(template: string, ...values: unknown[]): Promise<unknown> {
     const statement = this.plain.format(template, values);
-    const found = await outcomeOf(this.sharded, statement);
+    const found = await this.outcomeOnVitess(statement);
     const expected = await outcomeOf(this.plain, statement);
     if (JSON.stringify(found) !== JSON.stringify(expected)) this.differences.push({ statement, found, expected });
     return found;
+  }
+
+  /** Vitess deadlocks on a unique value that a fill hasn't reached yet, and rolls the statement back. The manual says to retry it. */
+  private async outcomeOnVitess(statement: string): Promise<unknown> {
+    const outcome = await outcomeOf(this.sharded, statement);
+    const isDeadlocked = statement.startsWith("UPDATE") && /^lookup.Create: .*Lock wait timeout/.test(String(outcome));
+    return isDeadlocked && this.isEditing ? outcomeOf(this.sharded, statement) : outcome;
   }
 
   /** A row with values of its own, except the given ones. */
@@ -53,6 +61,7 @@ export class Twins {
   /** Inserts, changes, deletes and reads until the work has ended. */
   async writeDuring<Result>(work: Promise<Result>): Promise<Result> {
     const ended = Promise.allSettled([work]).then(() => true);
+    this.isEditing = true;
     do {
       const rows = await this.rows();
       const { id, email, badge } = rows[(this.serial * 31) % rows.length]!;
@@ -62,11 +71,13 @@ export class Twins {
       await this.insert(this.newRow({ email }));
       await this.run("DELETE FROM users WHERE badge = ?", badge);
     } while (!(await Promise.race([ended, sleep(700, false)])));
+    this.isEditing = false;
     return work;
   }
 
   /** Searches each row by each column, and tries duplicates in the unique ones. No statement so far may have had two results. */
   async expectSame(unique: string[]): Promise<void> {
+    this.expectNoDifferences();
     const rows = await this.rows();
     expect(rows.length).toBeGreaterThan(50);
     await this.run("SELECT * FROM users");
@@ -76,6 +87,10 @@ export class Twins {
       if (!unique.includes(column)) continue;
       for (const value of values) expect(await this.insert(this.newRow({ [column]: value }))).toBe("ER_DUP_ENTRY");
     }
+    this.expectNoDifferences();
+  }
+
+  private expectNoDifferences(): void {
     expect(this.differences.splice(0).slice(0, 5)).toEqual([]);
   }
 

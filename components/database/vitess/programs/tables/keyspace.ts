@@ -10,10 +10,11 @@ interface Shard {
 }
 
 export interface LiveWorkflow {
-  name: string;
-  workflow_type: string;
   shard_streams: Record<string, { streams: { state: string; position: string; copy_states: unknown[] }[] }>;
 }
+
+/** Numbers of Vitess' `binlogdata.VReplicationWorkflowType`. */
+const workflowTypes = { CreateLookupIndex: 2, Reshard: 4 };
 
 /** Far more than a page has. A longer result is an error, and is never cut off. */
 const mostRows = 1_000_000;
@@ -92,12 +93,23 @@ export class LiveKeyspace {
     await this.control.change(["ApplyVSchema", "--vschema-file", file, this.name]);
   }
 
-  async workflows(): Promise<LiveWorkflow[]> {
+  /** `GetWorkflows` would fail for a week after a failed change of a table, if that change's error quotes binary values. */
+  async workflowNames(type: keyof typeof workflowTypes): Promise<string[]> {
+    const query = `SELECT workflow FROM _vt.vreplication WHERE workflow_type = ${workflowTypes[type]}`;
+    const names = new Set<string>();
+    for (const shard of this.shards) {
+      const primary = await this.control.primaryOf(this.name, shard);
+      for (const name of await this.control.select(primary, query)) names.add(String(name));
+    }
+    return [...names];
+  }
+
+  async workflow(name: string): Promise<LiveWorkflow | undefined> {
     const { workflows } = await this.control.read<{ workflows: LiveWorkflow[] }>(
-      ["GetWorkflows", "--show-all", "--include-logs=false", this.name],
+      ["Workflow", `--keyspace=${this.name}`, "show", `--workflow=${name}`, "--include-logs=false"],
       (answer) => Array.isArray(answer.workflows),
     );
-    return workflows;
+    return workflows[0];
   }
 
   /** Runs a query whose columns are texts, on the shard's primary. */

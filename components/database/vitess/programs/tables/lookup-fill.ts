@@ -54,8 +54,8 @@ export async function fillLookup(keyspace: LiveKeyspace, declared: VSchema, look
 
 /** An interrupted fill starts again, because its index may have changed since. */
 export async function deleteUnfinishedFills(keyspace: LiveKeyspace): Promise<void> {
-  for (const { name, workflow_type: type } of await keyspace.workflows()) {
-    if (type !== "CreateLookupIndex" || !name.endsWith(lookupSuffix)) continue;
+  for (const name of await keyspace.workflowNames("CreateLookupIndex")) {
+    if (!name.endsWith(lookupSuffix)) continue;
     const flags = [`--workflow=${name}`, "--keep-data", "--keep-routing-rules"];
     await keyspace.control.change(["Workflow", `--keyspace=${keyspace.name}`, "delete", ...flags]);
   }
@@ -70,12 +70,12 @@ async function emptyLookup({ control, name, serving }: LiveKeyspace, lookup: Loo
 }
 
 async function copyObstacle(keyspace: LiveKeyspace, { name }: Lookup): Promise<Obstacle | undefined> {
-  const workflow = (await keyspace.workflows()).find((each) => each.name === name);
+  const workflow = await keyspace.workflow(name);
   const streams = Object.values(workflow?.shard_streams ?? {}).flatMap((shard) => shard.streams);
   // Each shard reads from each shard.
   const areAllThere = streams.length === keyspace.serving.length ** 2;
   if (!areAllThere || streams.some(({ state }) => state === "Error" || state === "Stopped")) {
-    const fix = `See vtctldclient GetWorkflows --show-all ${keyspace.name}`;
+    const fix = `See vtctldclient Workflow --keyspace ${keyspace.name} show --workflow ${name}`;
     return new Obstacle(`${keyspace.name}: the workflow ${name} doesn't run`, recoverySeconds, { fix });
   }
   const isCopied = streams.every(
