@@ -119,6 +119,7 @@ function throughMesh(): void {
     beforeAll(() => sidecar.follow(released));
 
     test("no bootstrap server answers, so the service isn't ready", async () => {
+      expect(await greet("--sni", ...bootstrapOf(today).split(","))).toEqual([true, true, true]);
       expect(await greet("--sni", ...bootstrapOf(released).split(","))).toEqual([false, false, false]);
       catalog.start(release, { KAFKA_BOOTSTRAP_SERVERS: bootstrapOf(released) });
       await catalog.until(() => /"level":"(warning|error)".*brokers/.test(catalog.log));
@@ -126,8 +127,7 @@ function throughMesh(): void {
       expect(await catalog.read("/health/ready")).toBeUndefined();
     });
 
-    test("the cache answers only with SNI, so it stays empty", async () => {
-      expect(await greet("--sni", `${hosts.cache}:6379`)).toEqual([true]);
+    test("the cache doesn't answer without SNI, so it stays empty", async () => {
       expect(await greet(...cacheServers())).toEqual([false, false]);
       catalog.start(release);
       await catalog.untilReady({ database: "healthy", cache: "degraded" });

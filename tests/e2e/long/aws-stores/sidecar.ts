@@ -79,6 +79,8 @@ export class Sidecar {
       ISTIO_META_CLUSTER_ID: "Kubernetes",
       ISTIO_META_INTERCEPTION_MODE: "REDIRECT",
       ISTIO_META_ISTIO_VERSION: publishedDefinitions.istio.version,
+      // Otherwise the agent asks the clouds' metadata servers where it runs.
+      CLOUD_PLATFORM: "none",
     };
     this.site.place.file("sidecar/etc/istio/pod/labels", 'app.kubernetes.io/name="catalog"\n');
     this.site.place.folder("sidecar/etc/istio/proxy");

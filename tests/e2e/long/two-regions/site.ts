@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, readFileSync } from "node:fs";
+import { chmodSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brokerName } from "../../../../cli/rehearsal/operators/kafka/properties";
 import { Workplace } from "../../../harness/workplace";
@@ -80,7 +80,9 @@ export async function kill(program: RunningProgram | undefined): Promise<void> {
   await program.stop();
 }
 
+/** Each thread has its own list. Istio's agent starts Envoy from any of its threads. */
 function childrenOf(parent: number): number[] {
-  const file = `/proc/${parent}/task/${parent}/children`;
-  return existsSync(file) ? readFileSync(file, "utf8").split(" ").filter(Boolean).map(Number) : [];
+  const files = readdirSync(`/proc/${parent}/task`).map((thread) => `/proc/${parent}/task/${thread}/children`);
+  const lists = files.filter((file) => existsSync(file)).map((file) => readFileSync(file, "utf8"));
+  return lists.flatMap((list) => list.split(" ").filter(Boolean).map(Number));
 }
