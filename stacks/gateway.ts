@@ -1,14 +1,10 @@
-import type * as pulumi from "@pulumi/pulumi";
-import { type GatewayArgs, type GatewayRoute, type RouteBackend, IssuerKind, Protocol } from "../components";
-import { checkedFrom, bypassProblems, defaultRouteName, httpChallengeProblems } from "../components/builder/gateway";
+import type { GatewayArgs, GatewayRoute, RouteBackend } from "../components";
+import { checkedFrom, defaultRouteName } from "../components/builder/gateway";
 import type { GatewayModel } from "../components/builder/model";
 import { originHost } from "../components/edge/region";
-import { gatewayProblems } from "../components/gateway/gateway-problems";
-import { previewHosts } from "../components/gateway/previews";
 import { defaultGatewayName } from "../components/gateway/proxy";
-import { rateLimitProblems } from "../components/gateway/rate-limits";
 import { allBackends } from "../components/gateway/routes";
-import { listPlaces, placed } from "../components/shared/arguments";
+import { listPlaces, type Places } from "../components/shared/arguments";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { isServing } from "./configuration/job-sections";
 import type { StackSettings } from "./configuration/platform-config";
@@ -105,68 +101,33 @@ function gatewayArgs(
   };
 }
 
-/** Rules of the gateway, also together with the services. */
-export function gatewayErrors(sections: PlatformSections): ConfigurationError[] {
-  const { gateway, ingress, services, edge, platform, preview } = sections;
-  // The routes of a team's stack or a preview are checked against the gateway that it joins, by another rule.
-  if (platform !== undefined || preview === true || ingress !== undefined) return [];
-  const places = placesOfRoutes(services);
-  if (gateway === undefined) {
-    return places.map((path) => ({ path, reason: "needs the section gateway, which is missing, or ingress" }));
-  }
-  const args = { namespace: "", routesNamespace: "", ...issuedBy(gateway, "") };
-  const errors = placed(
-    {
-      "": "gateway",
-      "previews.certificateSecretName": "gateway.previews.certificateSecret",
-      ...listPlaces("routes", places),
-    },
-    gatewayProblems({ ...args, ...gatewayArgs(gateway), routes: routesOf(services) }),
-  );
-  errors.push(...certificateErrors(gateway));
-  if (edge !== undefined) errors.push(...placed("gateway", bypassProblems(gateway.sources)));
-  const { requestsPerMinute, backstopRequestsPerSecond } = gateway.rateLimits;
-  errors.push(...placed("gateway.rateLimits", rateLimitProblems(requestsPerMinute, backstopRequestsPerSecond)));
-  errors.push(...backendErrors(services));
-  return errors;
+export function gatewayErrors({
+  gateway,
+  ingress,
+  services,
+  platform,
+  preview,
+}: PlatformSections): ConfigurationError[] {
+  // A team's stack and a preview use the gateway of another stack.
+  if ((gateway ?? ingress ?? platform) !== undefined || preview === true) return [];
+  return placesOfRoutes(services).map((path) => ({
+    path,
+    reason: "needs the section gateway, which is missing, or ingress",
+  }));
 }
 
 /** Path of each route in the stack file, in the order of `routesOf`. */
 export const placesOfRoutes = (services: readonly RoutedService[]): string[] =>
   services.flatMap(({ routes }, index) => routes.map((_, position) => `services[${index}].routes[${position}]`));
 
-/** Backends of routes must exist and speak HTTP. */
-export function backendErrors(services: PlatformSections["services"]): ConfigurationError[] {
+/** The same for `placed`. A route without `backends` stands for its one backend. */
+export function routePlaces(services: readonly RoutedService[]): Places {
   const places = placesOfRoutes(services);
-  return routesOf(services).flatMap(({ backends }, index) =>
-    backends.flatMap((backend, position) => {
-      const service = services.find(({ name }) => name === backend.service);
-      const path = `${places[index]}.backends[${position}].service`;
-      if (service === undefined) return [{ path, reason: `"${backend.service}" must be one of the services` }];
-      return service.protocol === Protocol.Tcp
-        ? [{ path, reason: `"${backend.service}" has protocol tcp, which can't have routes` }]
-        : [];
-    }),
+  const routes = services.flatMap((service) => service.routes);
+  const ofBackends = places.flatMap((place, index) =>
+    routes[index]?.backends === undefined ? [[`routes[${index}].backends[0].service`, place]] : [],
   );
-}
-
-/** Issuer of its certificate. Undefined if the configuration names a certificate. */
-const issuedBy = ({ certificateSecret }: GatewaySection, name: pulumi.Input<string>): Pick<GatewayArgs, "issuer"> =>
-  certificateSecret === undefined ? { issuer: { kind: IssuerKind.Issuer, name } } : {};
-
-function certificateErrors({
-  acme,
-  certificateSecret,
-  sources,
-  hosts,
-  previews,
-}: GatewaySection): ConfigurationError[] {
-  if (acme === undefined) return [];
-  if (certificateSecret !== undefined) {
-    return [{ path: "gateway.acme", reason: "must be left out: certificateSecret already provides the certificate" }];
-  }
-  const issued = [...hosts, ...(previews?.certificateSecret === undefined ? previewHosts(previews) : [])];
-  return acme.cloudflareToken === undefined ? placed("gateway", httpChallengeProblems(sources, issued)) : [];
+  return { ...listPlaces("routes", places), ...Object.fromEntries(ofBackends) };
 }
 
 export function gatewayModel(section: GatewaySection, config: StackSettings, region: RegionSection): GatewayModel {

@@ -8,7 +8,7 @@ import { lineOf } from "../stack-file/errors";
 import { loadBalancerProblems } from "../stack-file/ingress-controllers";
 import type { ConfigurationError } from "./configuration/configuration-error";
 import { hasMesh, neededOperators } from "./configuration/operator-needs";
-import { backendErrors, placesOfRoutes, routesOf } from "./gateway";
+import { placesOfRoutes, routesOf } from "./gateway";
 import { type PlatformSections, Scope } from "./schema";
 
 /** Another proxy would ignore these keys of a route. */
@@ -29,7 +29,6 @@ export function ingressErrors(sections: PlatformSections): ConfigurationError[] 
   const places = placesOfRoutes(services);
   const errors = [
     ...placed(listPlaces("routes", places), routeProblems(routes, hosts)),
-    ...backendErrors(services),
     ...(ingress.controller === undefined ? [] : loadBalancerProblems(sections)),
     ...placed("ingress", [
       ...previewProblems(previews, hosts, true),

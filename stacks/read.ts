@@ -22,13 +22,12 @@ import { dialectWarnings } from "./database/dialects";
 import { withoutDisabledEdge } from "./edge/disabled";
 import { readStaticFiles } from "./edge/file-folder";
 import { moduleFileErrors } from "./edge/modules";
-import { edgeWarnings } from "./edge/plan";
 import { teamPathWarnings, writerWarnings } from "./edge/regions";
 import { eventArchiveWarnings } from "./events/archive";
 import { schemaWarnings } from "./events/schemas";
 import { ingressWarnings } from "./ingress-rules";
 import type { PlatformConfig, RelatedStacks } from "./configuration/platform-config";
-import { bucketWarnings, originWarnings } from "./configuration/reach-warnings";
+import { bucketWarnings } from "./configuration/reach-warnings";
 import { sampleWarnings } from "./configuration/sample-values";
 import { sharedNames } from "./configuration/shared-names";
 import { sharedOperatorWarnings } from "./configuration/shared-operators";
@@ -133,10 +132,8 @@ export function readConfiguration(
     ...(scope === Scope.Global ? [] : [...ofServices.warnings, ...clusterSecretWarnings(sections, stack)]),
     ...(parent?.warnings ?? shared.warnings),
     ...sharedOperatorWarnings(sections, stack, previous),
-    ...edgeWarnings(sections),
     ...writerWarnings(sections),
     ...teamPathWarnings(sections),
-    ...originWarnings(sections),
     ...folder.warnings,
     // The shared stack has no engines.
     ...(scope === Scope.Global ? [] : engineWarnings()),

@@ -10,6 +10,7 @@ import { stackFileError } from "./configuration/configuration-error";
 import { clientPlaces, withClients } from "./configuration/team-clients";
 import { databasePlaces } from "./database/places";
 import { eventDeclarations } from "./entities";
+import { routePlaces } from "./gateway";
 import { ownRegion } from "./model";
 import type { PlatformSections } from "./schema";
 import { placedOnce } from "./tenancy/tier-pools";
@@ -20,6 +21,7 @@ export const stackTerms: Terms = {
   frontEnd: "stack file",
   callsKey: "dependencies",
   secretsKey: "omega:secrets",
+  certificateKey: "certificateSecret",
   awsFix: "set cluster.source to eks",
   observability: "the section observability",
 };
@@ -60,7 +62,10 @@ export function sectionLocator(
     ...listPlaces("workloads", services),
     ...listPlaces("events.topics", topics),
     ...databasePlaces(used, region),
+    ...routePlaces(sections.services),
     workloads: "services",
+    "gateway.previews.certificateSecretName": "gateway.previews.certificateSecret",
+    "edge.client": "edge.clientCertificate",
     "cache.identifier": `regions[${sections.regions.findIndex(({ name }) => name === region)}].name`,
     "edge.environment": "environment",
   };

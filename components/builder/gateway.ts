@@ -5,14 +5,12 @@ import { CounterStore } from "../gateway/counter-store";
 import { Gateway } from "../gateway/gateway";
 import type { GatewayArgs, GatewayGuest, LoadBalancer } from "../gateway/gateway-args";
 import { GuestRoutes } from "../gateway/guest-routes";
-import { isOpen } from "../gateway/internet";
 import { defaultGatewayName, gatewayWorkload } from "../gateway/proxy";
 import { RateLimiter } from "../gateway/rate-limiter";
 import { isLabel } from "../gateway/route-problems";
 import { allBackends, type GatewayRoute, routeHosts } from "../gateway/routes";
 import { MeshNamespace } from "../mesh/mesh-namespace";
 import { textDigest } from "../service/configuration-digest";
-import type { ArgumentProblem } from "../shared/arguments";
 import { ClusterSecret } from "../shared/cluster-secret";
 import type { LimiterPlace, RegionCache } from "./cache";
 import { gatewayDrainSeconds } from "./draining";
@@ -152,27 +150,6 @@ export const checkedFrom = (cidrBlock: string | undefined, loadBalancer: LoadBal
   healthCheckSources: cidrBlock === undefined ? undefined : [cidrBlock],
   ...loadBalancer,
 });
-
-/** Problems of a gateway that has an edge before it. */
-export function bypassProblems(sources: GatewayArgs["sources"]): ArgumentProblem[] {
-  const reason =
-    "must be the edge's networks, as https://www.cloudflare.com/ips lists them. With [internet] everybody could bypass the edge, its firewall and its limits";
-  return isOpen(sources) ? [{ path: "sources", reason }] : [];
-}
-
-/** Why a public CA couldn't check these hosts without a token for their DNS. */
-export function httpChallengeProblems(sources: GatewayArgs["sources"], hosts: readonly string[]): ArgumentProblem[] {
-  const path = "acme.cloudflareToken";
-  if (!isOpen(sources)) {
-    const reason =
-      "is missing: without it the CA checks the hosts at port 80, which is open only with sources [internet]";
-    return [{ path, reason }];
-  }
-  const wildcard = hosts.find((host) => host.startsWith("*"));
-  return wildcard === undefined
-    ? []
-    : [{ path, reason: `is missing: a certificate for a wildcard such as ${wildcard} needs it` }];
-}
 
 /**
  * The service and the words of the path. A name that is too long, or that an earlier route has, ends with a digest. Otherwise it doesn't

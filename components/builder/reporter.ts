@@ -7,6 +7,8 @@ export interface Terms {
   callsKey: string;
   /** The setting with a service's secret variables. */
   secretsKey: string;
+  /** The setting that names the Secret with the gateway's certificate. */
+  certificateKey: string;
   /** How to get a cluster on AWS. */
   awsFix: string;
   /** The setting that switches monitoring on. */

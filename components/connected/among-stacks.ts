@@ -146,7 +146,7 @@ export class AmongStacks {
     const places = services.flatMap(({ workload }, index) =>
       routesTo(workload.name, routes).map((route, position) => [
         `services[${index}].routes[${position}]`,
-        `${gateway === undefined ? "routes" : "gateway"}.routes[${routes.indexOf(route)}]`,
+        `routes[${routes.indexOf(route)}]`,
       ]),
     );
     return placed(Object.fromEntries(places), problems).map(({ path, reason }) => ({

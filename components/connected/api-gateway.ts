@@ -1,26 +1,24 @@
 import * as pulumi from "@pulumi/pulumi";
-import { bypassProblems, checkedFrom, defaultRouteName, httpChallengeProblems } from "../builder/gateway";
+import { checkedFrom, defaultRouteName } from "../builder/gateway";
 import type { GatewayModel } from "../builder/model";
 import type { AcmeAuthority } from "../certificates/certificate-issuer";
 import { cloudflareNetworks } from "../edge/networks";
 import type { TokenAuthentication } from "../gateway/authentication";
 import type { Gateway } from "../gateway/gateway";
 import type { GatewayArgs } from "../gateway/gateway-args";
-import { gatewayProblems } from "../gateway/gateway-problems";
 import { internet } from "../gateway/internet";
 import type { RateLimiter, RateLimiterArgs } from "../gateway/rate-limiter";
 import type { GatewayRoute, RouteBackend } from "../gateway/routes";
-import { Protocol } from "../mesh/bulkheads";
 import type { MeshNamespace } from "../mesh/mesh-namespace";
 import { noPort } from "../service/ports";
 import type { ArgumentProblem } from "../shared/arguments";
-import { type DeepInput, isPending, unwrapped } from "../shared/inputs";
+import { type DeepInput, unwrapped } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
-import { futureIssuer, inMesh, nameProblems, relationsOf } from "./relations";
+import { inMesh, nameProblems, relationsOf } from "./relations";
 import type { Service } from "./service";
 import { type EdgeRegionSettings, originHost } from "../edge/region";
 import { type EdgeOrigins, servedBy } from "./origins";
@@ -139,7 +137,6 @@ export class ApiGateway extends MeshComponent {
         ...relations.needsIstio("mesh"),
         ...locationProblems(args),
         ...backendProblems(args),
-        ...ownProblems(model(), routes),
       ],
     });
     relations.gateway = { resource: this, resourceName: name, model, namespace, routes };
@@ -218,34 +215,5 @@ export function backendProblems({ mesh, routes }: Pick<ApiGatewayArgs, "mesh" | 
       ? [{ service, path: `routes[${index}].service` }]
       : backends.map((backend, at) => ({ service: backend.service, path: `routes[${index}].backends[${at}].service` })),
   );
-  return named.flatMap(({ service, path }) => {
-    const backend = relations.services.find(({ resource }) => resource === service)?.workload;
-    if (service.port !== noPort && backend?.protocol !== Protocol.Tcp)
-      return relations.otherMeshProblems(path, [service]);
-    return { path, reason: `"${service.serviceName}" must have a port that speaks HTTP` };
-  });
-}
-
-function ownProblems({ settings, acme }: GatewayModel, routes: GatewayRoute[]): ArgumentProblem[] {
-  const { edgeHost, ...own } = settings;
-  const { certificateSecretName, hosts } = own;
-  const isIssued = certificateSecretName === undefined;
-  const problems = gatewayProblems({
-    ...own,
-    routes,
-    routesNamespace: "",
-    issuer: isIssued ? futureIssuer : undefined,
-  });
-  if (edgeHost !== undefined) problems.push(...bypassProblems(own.sources));
-  if (acme === undefined) {
-    const reason = "is missing: the edge refuses a private CA's certificate. Set it, or certificateSecretName";
-    if (isIssued && edgeHost !== undefined) problems.push({ path: "acme", reason });
-  } else if (!isIssued) {
-    problems.push({ path: "acme", reason: "must be left out: certificateSecretName already provides the certificate" });
-  } else if (acme.cloudflareToken === undefined) {
-    problems.push(
-      ...httpChallengeProblems(own.sources, isPending(hosts) ? [] : hosts.filter((host) => typeof host === "string")),
-    );
-  }
-  return problems;
+  return named.flatMap(({ service, path }) => relations.otherMeshProblems(path, [service]));
 }

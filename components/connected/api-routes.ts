@@ -1,6 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { routeProblems } from "../gateway/route-problems";
-import { type ArgumentProblem, ifKnown } from "../shared/arguments";
+import type { ArgumentProblem } from "../shared/arguments";
 import type { DeepInput } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import { backendProblems, routesOf, type ServiceRoute } from "./api-gateway";
@@ -47,11 +46,6 @@ export class ApiRoutes extends MeshComponent {
 }
 
 function ownProblems(args: ApiRoutesArgs): ArgumentProblem[] {
-  const platform = relationsOf(args.mesh).mesh.platform?.joined.platform;
-  if (platform === undefined) {
-    return [{ path: "mesh", reason: "joins no platform: give it platform, or put the routes into an ApiGateway" }];
-  }
-  const hosts = args.hosts ?? platform.gateway?.hosts;
-  const ofRoutes = hosts === undefined ? [] : ifKnown(hosts, (known) => routeProblems(routesOf(args), known));
-  return [...backendProblems(args), ...ofRoutes];
+  if (relationsOf(args.mesh).mesh.platform !== undefined) return backendProblems(args);
+  return [{ path: "mesh", reason: "joins no platform: give it platform, or put the routes into an ApiGateway" }];
 }

@@ -132,6 +132,7 @@ function beforeGateway(resource: Edge, name: string, args: EdgeArgs): EdgeOutput
   });
   const output = relations.join(resource, {
     title: titleOf(name),
+    args,
     role: "the gateway's only edge",
     problems: () =>
       plainHosts() === undefined

@@ -44,8 +44,13 @@ function memberAt(part: string, index: number, declared: Declarations): [Declare
       return [declared.edge, { environment: "namePrefix" }];
     case "events":
     case "gateway":
-    case "routes":
       return [declared[part]];
+    case "routes": {
+      const router = declared.gateway ?? declared.routes;
+      const route = `routes[${index}]`;
+      const isShared = (router?.routes[index]?.backends.length ?? 1) > 1;
+      return [router, isShared ? { "": route } : { "": route, "backends[0]": route }];
+    }
     default:
       return [];
   }

@@ -3,7 +3,6 @@ import { type History, lastState } from "../builder/history/history";
 import type { RegionModel } from "../builder/model";
 import { buildRegion, type Region } from "../builder/region";
 import { check, checkMistakes, type Findings, reportWarnings } from "../builder/rules/check";
-import { IssuerKind, type IssuerReference } from "../certificates/certificates";
 import { dnsLabel } from "../kubernetes/names";
 import type { ArgumentProblem } from "../shared/arguments";
 import { isPending } from "../shared/inputs";
@@ -190,9 +189,6 @@ export class Relations extends Declarations {
     );
   }
 }
-
-/** Stands for a certificate's issuer in checks, which run before anything is created. */
-export const futureIssuer: IssuerReference = { kind: IssuerKind.ClusterIssuer, name: "future" };
 
 const memberships = new WeakMap<pulumi.Resource, Relations>();
 

@@ -20,6 +20,7 @@ export const programTerms: Terms = {
   frontEnd: "program",
   callsKey: "uses",
   secretsKey: "secretConfiguration",
+  certificateKey: "certificateSecretName",
   awsFix: "give the Mesh aws",
   observability: "the Mesh's observability",
 };

@@ -16,8 +16,13 @@ export const proxyBounds = [0, 10] as const;
  * All problems of the arguments, in their order.
  *
  * @param wasOpen whether the sources were open before their Outputs had values
+ * @param isIssued whether it has an issuer, or will get one
  */
-export function gatewayProblems(args: GatewayArgs, wasOpen = isOpen(args.sources)): ArgumentProblem[] {
+export function gatewayProblems(
+  args: Omit<GatewayArgs, "routesNamespace">,
+  wasOpen = isOpen(args.sources),
+  isIssued = args.issuer !== undefined,
+): ArgumentProblem[] {
   const { hosts, routes, sources, limits, replicas, autoscaling } = args;
   const problems = new Problems();
   if (args.gatewayName !== undefined && !isLabel(args.gatewayName)) {
@@ -37,7 +42,7 @@ export function gatewayProblems(args: GatewayArgs, wasOpen = isOpen(args.sources
     else if (all.length > 1) problems.add("sources", `must be "${internet}" only, or networks without it`);
     else if (!wasOpen) problems.add("sources", `must have "${internet}" as a plain value, not in an Output`);
   });
-  if ((args.issuer === undefined) === (args.certificateSecretName === undefined)) {
+  if (isIssued === (args.certificateSecretName !== undefined)) {
     problems.add("issuer", "must be set, or `certificateSecretName` in its place");
   }
   problems.found.push(
@@ -47,10 +52,7 @@ export function gatewayProblems(args: GatewayArgs, wasOpen = isOpen(args.sources
   );
   problems.known(args.authentication, (known) => known && checkAuthentication(problems, known));
   problems.found.push(
-    ...ifKnown(hosts, (all) => [
-      ...previewProblems(args.previews, all, args.issuer !== undefined),
-      ...routeProblems(routes, all),
-    ]),
+    ...ifKnown(hosts, (all) => [...previewProblems(args.previews, all, isIssued), ...routeProblems(routes, all)]),
   );
   routes.forEach(({ isPublic = false }, index) => {
     if (isPublic || args.authentication !== undefined) return;

@@ -83,23 +83,6 @@ const teamRouteErrors = (teams: PlatformSections["teams"]): ConfigurationError[]
     }),
   );
 
-/** Cloudflare answers 524 after this time: https://developers.cloudflare.com/fundamentals/reference/connection-limits/ */
-const proxyReadMilliseconds = 125_000;
-
-/** Warns about routes that wait longer than Cloudflare does. */
-export function edgeWarnings({ edge, services }: Pick<PlatformSections, "edge" | "services">): string[] {
-  if (edge === undefined) return [];
-  return services.flatMap(({ routes }, index) =>
-    routes.flatMap(({ timeoutMilliseconds = 0 }, position) =>
-      timeoutMilliseconds > proxyReadMilliseconds
-        ? [
-            `services[${index}].routes[${position}].timeoutMilliseconds: Cloudflare waits only ${proxyReadMilliseconds} for an answer, unless the zone has Enterprise and a higher proxy_read_timeout`,
-          ]
-        : [],
-    ),
-  );
-}
-
 /** Settings of the Worker, from all sections. */
 export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBehaviour {
   const { flagsHost, flagTokens, breaker, drained } = edge;
@@ -241,33 +224,15 @@ export function edgeErrors(sections: EdgeSections, secrets: readonly SecretKey[]
     ...placed(places, balancerProblems({ hosts: gateway?.hosts ?? [zone.name], regions: balanced, healthPath, zone })),
     ...placed("edge.database", databaseEdgeProblems(edge.database ?? {})),
     ...hostProblems(edge, gateway?.hosts ?? [], regions),
-    ...trustErrors(edge, gateway, scope),
+    ...trustErrors(edge, sections),
   ];
 }
 
-/**
- * The gateway must trust the edge's own CA, or it would refuse the edge. Without one it accepts all customers of
- * Cloudflare.
- */
-function trustErrors(
-  edge: EdgeSection,
-  gateway: PlatformSections["gateway"],
-  scope: PlatformSections["scope"],
-): ConfigurationError[] {
-  if (gateway === undefined) return [];
-  const isShown = edge.clientCertificate !== undefined;
-  const isAsked = gateway.clientAuthority !== undefined;
-  if (isAsked && !isShown) {
-    return [
-      {
-        path: "edge.clientCertificate",
-        reason: "is missing: gateway.clientAuthority makes the gateways refuse callers without a certificate",
-      },
-    ];
-  }
-  if (isAsked || (!isShown && scope === Scope.Single)) return [];
-  const reason = isShown
-    ? "is missing: without it the gateways don't check edge.clientCertificate"
-    : "is missing: every customer of Cloudflare could bypass the edge; docs/guides/production.md makes it and edge.clientCertificate";
+/** Without the edge's own CA a gateway accepts all customers of Cloudflare, which only the scope `single` may. */
+function trustErrors({ clientCertificate }: EdgeSection, { gateway, scope }: EdgeSections): ConfigurationError[] {
+  if (gateway === undefined || scope === Scope.Single) return [];
+  if (gateway.clientAuthority !== undefined || clientCertificate !== undefined) return [];
+  const reason =
+    "is missing: every customer of Cloudflare could bypass the edge; docs/guides/production.md makes it and edge.clientCertificate";
   return [{ path: "gateway.clientAuthority", reason }];
 }

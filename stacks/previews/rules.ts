@@ -4,7 +4,7 @@ import { listPlaces, placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { neededOperators } from "../configuration/operator-needs";
 import type { PreviewParent, RelatedStacks } from "../configuration/platform-config";
-import { backendErrors, placesOfRoutes, routesOf } from "../gateway";
+import { placesOfRoutes, routesOf } from "../gateway";
 import type { PlatformSections } from "../schema";
 import { hostsOfPreview } from "./names";
 
@@ -47,7 +47,6 @@ function routeErrors({ services, ingress }: PlatformSections, parent: PreviewPar
   const reason = `is false: callers need a token, and the gateway of ${gatewayStack} has no authentication`;
   return [
     ...placed(listPlaces("routes", places), routeProblems(routes, hostsOfPreview(parent, pulumi.getStack()))),
-    ...backendErrors(services),
     ...routes.flatMap(({ isPublic }, index) =>
       isPublic === true || previews.gateway.hasAuthentication
         ? []

@@ -1,7 +1,6 @@
 import { isSingle } from "../../components/service/autoscaling";
 import { placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
-import { isServing } from "../configuration/job-sections";
 import type { PlatformSections, Workload } from "../schema";
 import { secretStoreErrors } from "../secrets/external-secrets";
 import { sharedVolumeErrors } from "./shared-volumes";
@@ -9,9 +8,8 @@ import { sharedVolumeErrors } from "./shared-volumes";
 /** Rules of the services' keys that only a stack file has, and of production. */
 export function workloadErrors(sections: PlatformSections, isProduction: boolean): ConfigurationError[] {
   const { services } = sections;
-  const workers = services.filter((service) => !isServing(service)).map(({ name }) => name);
   return services.flatMap((service, index) => {
-    const { name, replicas, routes } = service;
+    const { name, replicas } = service;
     const errors = [
       ...secretStoreErrors(service, sections),
       ...tierPoolProblems(service),
@@ -24,24 +22,6 @@ export function workloadErrors(sections: PlatformSections, isProduction: boolean
       const reason = "must be at least 2 in production. For exactly one replica, set replicas: 1";
       errors.push({ path: "replicas.min", reason });
     }
-    const isCalled = (path: string, name: string) => {
-      if (workers.includes(name))
-        errors.push({
-          path,
-          reason: `"${name}" has no port, so it can't be called: give it one, or remove the dependency`,
-        });
-    };
-    routes.forEach(({ backends }, position) => {
-      if (backends === undefined && !isServing(service)) {
-        errors.push({
-          path: `routes[${position}]`,
-          reason: "needs a port, and the service has none: set port, or routes: []",
-        });
-      }
-      backends?.forEach((backend, place) => {
-        isCalled(`routes[${position}].backends[${place}].service`, backend.service);
-      });
-    });
     return placed(`services[${index}]`, errors);
   });
 }

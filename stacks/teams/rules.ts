@@ -5,12 +5,9 @@ import { callProblems } from "../../components/builder/teams/calls";
 import { membershipProblems } from "../../components/builder/teams/membership";
 import { type Party, teamNamespace } from "../../components/builder/teams/parties";
 import { grantTitle, type JoinedRegion } from "../../components/builder/teams/related-stacks";
-import { routeProblems } from "../../components/gateway/route-problems";
-import { listPlaces, placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { dedicatedServices, isDedicated, placementErrors } from "../configuration/isolation";
 import type { RelatedStacks } from "../configuration/platform-config";
-import { backendErrors, placesOfRoutes, routesOf } from "../gateway";
 import { type PlatformSections, Scope } from "../schema";
 import { partyOf } from "./party";
 
@@ -46,7 +43,7 @@ function grantErrors(sections: PlatformSections, party: Party): ConfigurationErr
 const ofStores = ["publishes", "consumes", "consumer", "database", "cache", "consumerLag"] as const;
 
 function joinedErrors({ services }: PlatformSections, joined: JoinedRegion): ConfigurationError[] {
-  const { gateway, hasDedicatedNodes = false } = joined.platform;
+  const { hasDedicatedNodes = false } = joined.platform;
   const ofServices = services.flatMap((service, index) => {
     const said = ofStores.filter((key) => [service[key] ?? []].flat().length > 0);
     const errors = said.map((key) => ({
@@ -59,9 +56,5 @@ function joinedErrors({ services }: PlatformSections, joined: JoinedRegion): Con
     }
     return errors;
   });
-  const ofRoutes = gateway && [
-    ...placed(listPlaces("routes", placesOfRoutes(services)), routeProblems(routesOf(services), gateway.hosts)),
-    ...backendErrors(services),
-  ];
-  return [...ofServices, ...(hasDedicatedNodes ? placementErrors(services) : []), ...(ofRoutes ?? [])];
+  return [...ofServices, ...(hasDedicatedNodes ? placementErrors(services) : [])];
 }

@@ -116,6 +116,6 @@ test("with an edge, nobody may go round it", () => {
 test("a route can't lead to what speaks no HTTP", () => {
   const services = [web, { ...mongo, routes: [{ path: "/mongo", isPublic: true }] }];
   expect(validate({ ...site, services }, []).errors).toEqual([
-    { path: "services[1].routes[0].backends[0].service", reason: `"mongo" has protocol tcp, which can't have routes` },
+    { path: "services[1].routes[0]", reason: `"mongo" has protocol tcp, which can't have routes` },
   ]);
 });

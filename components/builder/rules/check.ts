@@ -17,7 +17,9 @@ import { databaseMistakes, databaseWarnings, weakKeys } from "./databases";
 import { eventWarnings, partitionWarnings, userMoves } from "./event-warnings";
 import { eventMistakes } from "./events";
 import { formWarnings } from "./forms";
+import { gatewayMistakes } from "./gateway";
 import { libraryWarnings } from "./library-warnings";
+import { originMistakes, originWarnings } from "./origin";
 import { namespaceMistakes, regionMistakes } from "./regions";
 import type { Source, Subject } from "./rule";
 import { unusedWarnings } from "./unused";
@@ -43,6 +45,8 @@ const mistakeRules = [
   nameMistakes,
   callMistakes,
   workloadMistakes,
+  gatewayMistakes,
+  originMistakes,
   eventMistakes,
   cacheMistakes,
   databaseMistakes,
@@ -59,6 +63,7 @@ const warningRules = [
   globalDatabaseWarnings,
   eventWarnings,
   libraryWarnings,
+  originWarnings,
 ];
 
 export function check(wanted: RegionModel, history: History, source: Source): Findings {

@@ -12,11 +12,11 @@ The components can't be connected:
   Database "database": web.keyspace: is missing, and there are several: choose one by with({ keyspace })
   Service "web": uses[2]: is a second entry for cache, after uses[1]: put all settings into one
   Service "web": uses[3]: belongs to another Mesh: give both the same one
-  ApiGateway "gateway": routes[0].service: "worker" must have a port that speaks HTTP
-  ApiGateway "gateway": routes[0].isPublic: is false: callers need a token, so set it to true, or \`authentication\` of the gateway
-  ApiGateway "gateway": acme: is missing: the edge refuses a private CA's certificate. Set it, or certificateSecretName
   Edge "edge": gateway.hosts[0]: www.shop.example must be in the zone books.example
   Service "web": uses[4]: "worker" has no port, so it can't be called: give it one, or remove the dependency
+  ApiGateway "gateway": routes[0].isPublic: is false: callers need a token, so set it to true, or \`authentication\` of the gateway
+  ApiGateway "gateway": routes[0].service: "worker" has no port: give it one, or remove the route
+  ApiGateway "gateway": acme: is missing, and Cloudflare refuses a private CA's certificate (error 526): set it, or certificateSecretName
   Service "worker": uses[0].consumes[0]: "ordre.created" is carried by no topic
   TieredCache "cache": tiers.originSeconds: is 7200, must be at most regionalSeconds, which is 3600: a service would keep what the region has dropped
   TieredCache "cache": namespace: must be a namespace of its own: shop belongs to the services

@@ -132,7 +132,7 @@ describe("what stands before the regions", () => {
       'edge.queuedPaths[0]: "/nowhere" must be the path of a route',
       "edge.deadlineMilliseconds: must be at least",
       "edgeClientKey: is missing, for edge.clientCertificate",
-      "gateway.clientAuthority: is missing: without it the gateways don't check edge.clientCertificate",
+      "gateway.clientAuthority: is missing: without it the gateways don't check the edge's certificate",
     ]) {
       expect(output).toContain(told);
     }

@@ -134,7 +134,7 @@ describe("a wrong configuration", () => {
         gateway: { hosts: ["api.example.com"], sources: ["192.0.2.0/24"], certificateSecret: "own" },
         services: [{ ...service, port: "none", routes: [{ path: "/products", isPublic: true }] }],
       },
-      "services[0].routes[0]: needs a port, and the service has none: set port, or routes: []",
+      'services[0].routes[0]: "catalog" has no port: give it one, or remove the route',
     ],
     [
       "disks of several replicas",
@@ -331,8 +331,8 @@ describe("a wrong configuration", () => {
     ]);
     const gateway = { namespace: "shop", hosts: ["api.shop.example"], sources: ["10.0.0.0/8"] };
     expect(errorsOf({ ...valid, services: [routed], gateway })).toEqual([
-      "gateway.namespace: must be a namespace of its own: shop belongs to the services",
       "services[0].routes[0].isPublic: is false: callers need a token, so set it to true, or `authentication` of the gateway",
+      "gateway.namespace: must be a namespace of its own: shop belongs to the services",
     ]);
   });
 

@@ -1,10 +1,11 @@
 import { X509Certificate } from "node:crypto";
 import { readStackFile } from "../../../cli/plan/stack-file";
 import { projectRoot } from "../../../cli/shared/paths";
-import { behaviourOf, edgeWarnings } from "../../../stacks/edge/plan";
+import { behaviourOf } from "../../../stacks/edge/plan";
 import type { SecretKey } from "../../../stacks/schema";
 import { validate } from "../../../stacks/validation";
 import { fullStack } from "../full-stack";
+import { ruleWarnings } from "../rule-warnings";
 
 const { config } = fullStack();
 const dev = Object.fromEntries(
@@ -91,7 +92,7 @@ test("secrets and what they are for come together", () => {
     "edgeClientKey: is missing, for edge.clientCertificate: pulumi config set --secret omega:edgeClientKey",
     "edgeDatabasePassword: is missing, for edge.database: pulumi config set --secret omega:edgeDatabasePassword",
     "edgeLogsKey: is missing, for edge.logs: pulumi config set --secret omega:edgeLogsKey",
-    "gateway.clientAuthority: is missing: without it the gateways don't check edge.clientCertificate",
+    "gateway.clientAuthority: is missing: without it the gateways don't check the edge's certificate",
   ]);
   expect(edgeErrorsOf({}, ["edgeClientKey"])).toEqual(["edge.clientCertificate: is missing, but edgeClientKey is set"]);
   expect(errorsOf({ gateway: { ...gateway, clientAuthority: "PEM" } })).toEqual([
@@ -169,7 +170,7 @@ test.each([
   [125_001, 1],
 ])("a route's timeout of %s ms has %s warnings about Cloudflare's own", (timeoutMilliseconds, count) => {
   const services = withCatalog({ routes: [{ path: "/products", timeoutMilliseconds }] });
-  expect(edgeWarnings(sectionsWith({}, services))).toHaveLength(count);
+  expect(ruleWarnings({ ...dev, services }, /Cloudflare waits/)).toHaveLength(count);
 });
 
 test("mistakes in rules and cookies are reported together", () => {

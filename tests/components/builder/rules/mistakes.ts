@@ -48,6 +48,7 @@ const inEvents = places("events", 'EventStream "events"');
 const inGateway = places("gateway", 'ApiGateway "gateway"');
 const nameOf = (name: string): [string, string] => places("services[0]", `Service "${name}"`)("name");
 
+const routeToWeb: [string, string] = ["services[0].routes[0]", 'ApiGateway "gateway": routes[0].service'];
 const volumes = [{ path: "/data", gibibytes: 1, claimName: "data" }];
 const both = (further: object): Sketch => services({ name: "web", further }, { name: "api", further });
 const called = (ofWeb: object, ofApi = {}): Sketch =>
@@ -165,6 +166,8 @@ export const refused: Row[] = [
     inEvents("brokers.replicationFactor"),
     "4",
   ],
+  ["a route to a worker", gateway({}, { further: { port: 0 } }), routeToWeb, "has no port"],
+  ["a route to TCP", gateway({}, { further: { protocol: "tcp" } }), routeToWeb, "can't have routes"],
   ["a network that is the internet", gateway({ sources: ["0.0.0.0/0"] }), inGateway("sources[0]"), "not the internet"],
   [
     "a wildcard without a token for DNS",

@@ -1,8 +1,9 @@
 import { cloudflareNetworks } from "../../../components/edge/networks";
-import { originWarnings } from "../../../stacks/configuration/reach-warnings";
-import { sections } from "../../../stacks/schema";
+import { ruleWarnings } from "../rule-warnings";
 
-const edge = sections.edge.parse({ zone: { name: "shop.example", id: "0".repeat(32) } });
+const regions = [{ name: "home", location: { latitude: 50, longitude: 8 } }];
+const stack = { scope: "single", environment: "dev", regions, cloudflareAccountId: "0".repeat(32) };
+const edge = { zone: { name: "shop.example", id: "0".repeat(32) } };
 const certificateSecret = { secretName: "tls" };
 const wider = cloudflareNetworks.map((network) => network.replace(/\..*/, ".0.0.0/8"));
 
@@ -12,7 +13,9 @@ test.each([
   ["one network too few", { certificateSecret, sources: cloudflareNetworks.slice(1) }, ["lacks 1 of"]],
   ["wider networks", { certificateSecret, sources: wider }, []],
 ])("a gateway with %s", (_, settings, expected) => {
-  const gateway = sections.gateway.parse({ hosts: ["api.shop.example"], ...settings });
-  expect(originWarnings({ edge, gateway })).toEqual(expected.map((text) => expect.stringContaining(text)));
-  expect(originWarnings({ gateway })).toEqual([]);
+  const gateway = { hosts: ["api.shop.example"], ...settings };
+  expect(ruleWarnings({ ...stack, edge, gateway }, /^gateway/)).toEqual(
+    expected.map((text) => expect.stringContaining(text)),
+  );
+  expect(ruleWarnings({ ...stack, gateway }, /^gateway/)).toEqual([]);
 });
