@@ -8,7 +8,7 @@ import type { Gateway } from "../gateway/gateway";
 import type { GatewayArgs } from "../gateway/gateway-args";
 import { internet } from "../gateway/internet";
 import type { RateLimiter, RateLimiterArgs } from "../gateway/rate-limiter";
-import type { GatewayRoute, RouteBackend } from "../gateway/routes";
+import type { CrossOriginAccess, GatewayRoute, RouteBackend } from "../gateway/routes";
 import type { MeshNamespace } from "../mesh/mesh-namespace";
 import { noPort } from "../service/ports";
 import type { ArgumentProblem } from "../shared/arguments";
@@ -82,6 +82,11 @@ export interface ServiceBackend extends Pick<RouteBackend, "weight"> {
   service: Service;
 }
 
+/** Programs read `cors.origins` of the named types as a list of texts. So only the constructor's type has Outputs there. */
+type ArgsWithInputs = Omit<ApiGatewayArgs, "routes"> & { routes: RouteWithInputs[] };
+type RouteWithInputs = Omit<ServiceRoute, "cors"> & { cors?: CorsWithInputs };
+type CorsWithInputs = Omit<CrossOriginAccess, "origins"> & { origins: DeepInput<string[]> };
+
 export interface GatewayAcme extends Pick<AcmeAuthority, "email" | "server" | "zones"> {
   /**
    * A Cloudflare token with the permissions DNS Edit and Zone Read, to prove that the hosts are yours. Required behind an `Edge`.
@@ -119,10 +124,17 @@ export class ApiGateway extends MeshComponent {
   /** The service that counts requests. */
   readonly rateLimiter: pulumi.Output<RateLimiter>;
 
+  constructor(name: string, args: WithLiterals<ArgsWithInputs>, options?: pulumi.ComponentResourceOptions);
+  // `ConstructorParameters` gives the last signature.
   constructor(name: string, args: WithLiterals<ApiGatewayArgs>, options?: pulumi.ComponentResourceOptions);
   constructor(name: string, given: ApiGatewayArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `ApiGateway "${name}"`;
-    assertPlain(title, given, ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds"]);
+    assertPlain(
+      title,
+      given,
+      ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds"],
+      ["routes.cors.origins"],
+    );
     super("omega:index:ApiGateway", name, {}, inMesh(given.mesh, options));
     const args = ownArguments(title, given);
     const relations = relationsOf(args.mesh);

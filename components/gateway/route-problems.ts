@@ -150,19 +150,22 @@ function checkBackends(problems: Problems, backends: readonly RouteBackend[], pa
 }
 
 function checkCors(problems: Problems, cors: CrossOriginAccess, path: string): void {
-  if (cors.origins.length === 0) problems.add(`${path}.origins`, "must have at least one origin");
-  cors.origins.forEach((each, index) => {
-    const at = `${path}.origins[${index}]`;
-    if (each !== "*") {
-      if (!origin.test(each)) problems.add(at, `"${each}" must be an origin such as "https://shop.example.com"`);
-    } else if (cors.allowsCredentials === true) {
-      problems.add(
-        at,
-        '"*" would let every website act as a signed-in visitor: name the origins, or remove allowsCredentials',
-      );
-    } else if (cors.origins.length > 1) {
-      problems.add(at, '"*" allows all origins: remove the others');
-    }
+  // An `ApiGateway` may pass Outputs here.
+  problems.known(cors.origins, (origins) => {
+    if (origins.length === 0) problems.add(`${path}.origins`, "must have at least one origin");
+    origins.forEach((each, index) => {
+      const at = `${path}.origins[${index}]`;
+      if (each !== "*") {
+        if (!origin.test(each)) problems.add(at, `"${each}" must be an origin such as "https://shop.example.com"`);
+      } else if (cors.allowsCredentials === true) {
+        problems.add(
+          at,
+          '"*" would let every website act as a signed-in visitor: name the origins, or remove allowsCredentials',
+        );
+      } else if (cors.origins.length > 1) {
+        problems.add(at, '"*" allows all origins: remove the others');
+      }
+    });
   });
   (cors.methods ?? []).forEach((method, index) => {
     if (corsMethods.includes(method)) return;

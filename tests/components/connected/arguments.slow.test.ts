@@ -1,4 +1,5 @@
-import { Database, Job, Mesh, Service, TieredCache } from "../../../components";
+import * as pulumi from "@pulumi/pulumi";
+import { ApiGateway, Database, Edge, Job, Mesh, Service, TieredCache } from "../../../components";
 import { listAt } from "../../../components/shared/stored-state";
 import { updateOf } from "../builder/next-update";
 
@@ -48,4 +49,26 @@ test.each([
   [{ aws: { profile: "shop" } }, "aws.regions: must be a list"],
 ])("a mesh with %j is refused", async (further, message) => {
   await expect(updateOf(() => smallMesh(further))).rejects.toThrow(message);
+});
+
+test("cors.origins takes Outputs, and their values are checked", async () => {
+  const site = "https://www.shop.example";
+  const withOrigins = (origins: () => pulumi.Output<string[]> | pulumi.Input<string>[]) =>
+    updateOf(() => {
+      const mesh = smallMesh();
+      const service = new Service("web", { mesh, image });
+      const routes = [{ path: "/", service, isPublic: true, cors: { origins: origins() } }];
+      const gateway = new ApiGateway("gateway", {
+        mesh,
+        hosts: ["api.shop.example"],
+        routes,
+        certificateSecretName: "tls",
+      });
+      const zone = { id: "0".repeat(32), name: "shop.example" };
+      new Edge("edge", { gateway, zone, accountId: "1".repeat(32), location: { latitude: 50, longitude: 8 } });
+    });
+  const { state } = await withOrigins(() => [site]);
+  expect((await withOrigins(() => [pulumi.output(site)])).state).toEqual(state);
+  expect((await withOrigins(() => pulumi.output([site]))).state).toEqual(state);
+  await expect(withOrigins(() => [pulumi.output("shop")])).rejects.toThrow('cors.origins[0]: "shop" must be an origin');
 });
