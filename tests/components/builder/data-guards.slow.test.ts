@@ -1,5 +1,5 @@
 import { Database, EventStream, Mesh, Service } from "../../../components";
-import { type FrontEnd, frontEnds, updateOf } from "./next-update";
+import { checkOf, type FrontEnd, frontEnds, updateOf } from "./next-update";
 
 jest.setTimeout(300_000);
 
@@ -34,7 +34,6 @@ test.each(frontEnds)(
     const refusal = /keyspaces: "database" was created for one region.*set spansRegions: false in books/;
     const global = withAurora(frontEnd, [home, far]);
     const inOne = await updateOf(withAurora(frontEnd, [home]));
-    await expect(updateOf(global, inOne)).rejects.toThrow(refusal);
     const apart = await updateOf(withAurora(frontEnd, [home, far], false), inOne);
     await expect(updateOf(global, apart)).rejects.toThrow(refusal);
     const again = await updateOf(global, await updateOf(global));
@@ -50,5 +49,5 @@ test("a rename that deletes data is refused only while data is protected", async
   };
   const first = await updateOf(program("mail", true));
   await expect(updateOf(program("post", true), first)).rejects.toThrow("orders.mail.dead-letter");
-  expect((await updateOf(program("post", false), first)).warnings).toContain("orders.mail.dead-letter");
+  expect((await checkOf(program("post", false), first)).warnings).toContain("orders.mail.dead-letter");
 });

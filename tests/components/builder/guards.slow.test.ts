@@ -2,9 +2,9 @@ import * as pulumi from "@pulumi/pulumi";
 import { Database, EventStream, Mesh, Service, TieredCache, TopicKind } from "../../../components";
 import { readReleasedPlans, storedOf } from "../../../scripts/upgrades/released-plans";
 import { type Sketch, withService } from "./front-ends";
-import { frontEnds, sketchUpdate, type Update, updateOf } from "./next-update";
+import { frontEnds, sketchCheck, sketchUpdate, type Update, updateOf } from "./next-update";
 
-// tests/e2e/edits has all guards on the real engine, after an update by 0.4.0.
+// The edits that are always refused are in rules/unsafe-edits.ts.
 
 const orders = { name: "orders", events: ["order.*"], partitions: 24 };
 const shop: Sketch = {
@@ -25,13 +25,7 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
   beforeAll(async () => {
     first = await sketchUpdate(frontEnd, shop);
   });
-  const next = (sketch: Sketch) => sketchUpdate(frontEnd, sketch, first);
-
-  test("fewer partitions are refused", async () => {
-    await expect(next({ ...shop, events: { topics: [{ ...orders, partitions: 6 }] } })).rejects.toThrow(
-      "it already has 24",
-    );
-  });
+  const next = (sketch: Sketch) => sketchCheck(frontEnd, sketch, first);
 
   test.each<[string, Sketch, string]>([
     ["keyspace", withKeyspace, 'keyspaces: no longer has "app"'],
@@ -56,9 +50,9 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
 
   test("a topic may become an event store, and the way back gets a warning", async () => {
     const asStore = { ...shop, events: { topics: [{ ...orders, kind: TopicKind.EventStore }] } };
-    const store = await next({ ...asStore, allowDataRenames: false });
+    const store = await sketchUpdate(frontEnd, { ...asStore, allowDataRenames: false }, first);
     expect(store.warnings).not.toContain("This change puts");
-    expect((await sketchUpdate(frontEnd, shop, store)).warnings).toContain(
+    expect((await sketchCheck(frontEnd, shop, store)).warnings).toContain(
       "kind: was event-store, and Kafka would delete",
     );
   });

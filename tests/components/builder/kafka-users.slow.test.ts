@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { readStackFile } from "../../../cli/plan/stack-file";
 import { projectRoot } from "../../../cli/shared/paths";
 import { sectionsOf, type Sketch, withService } from "./front-ends";
-import { frontEnds, sketchUpdate, type Update, updateOf } from "./next-update";
+import { checkOf, frontEnds, sketchUpdate, type Update, updateOf } from "./next-update";
 
 // tests/e2e/long/kafka-users has the real engine, which reads the old passwords.
 
@@ -90,7 +90,7 @@ describe("warnings", () => {
       ...each,
       health,
     }));
-    return (await updateOf({ ...sections, events: { ...sections.events, brokers }, services })).warnings;
+    return (await checkOf({ ...sections, events: { ...sections.events, brokers }, services })).warnings;
   };
 
   test("the default TCP probes of a service with events get one, and those of others don't", async () => {

@@ -57,10 +57,17 @@ export interface Verdict {
 const passed = "The builder has begun.";
 
 /** What the rules say. The run ends at the builder's first resource, so nothing is planned. */
-export async function verdictOf(source: Source, last?: Last): Promise<Verdict> {
+async function verdictOf(source: Source, last?: Last): Promise<Verdict> {
   const warnings: string[] = [];
   const end = await run(source, last, { isPreview: true, warnings, mayBuild: false }).then(() => passed, String);
   return { refusal: end.includes(passed) ? "" : end, warnings: warnings.join("\n") };
+}
+
+/** Like `updateOf`, for a test that needs only the rules' warnings or their refusal. */
+export async function checkOf(source: Source, last?: Last): Promise<Pick<Update, "warnings">> {
+  const { refusal, warnings } = await verdictOf(source, last);
+  if (refusal !== "") throw new Error(refusal);
+  return { warnings };
 }
 
 async function run(
@@ -154,3 +161,6 @@ export const sketchUpdate = (frontEnd: FrontEnd, sketch: Sketch, last?: Update):
 
 export const sketchVerdict = (frontEnd: FrontEnd, sketch: Sketch, last?: Update): Promise<Verdict> =>
   verdictOf(sourceOf(frontEnd, sketch), last);
+
+export const sketchCheck = (frontEnd: FrontEnd, sketch: Sketch, last?: Update): ReturnType<typeof checkOf> =>
+  checkOf(sourceOf(frontEnd, sketch), last);

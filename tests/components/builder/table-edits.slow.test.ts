@@ -1,6 +1,6 @@
 import { type ColumnDefinition, ColumnType, type TableDefinition } from "../../../components/database/tables";
 import type { Sketch } from "./front-ends";
-import { frontEnds, sketchUpdate, type Update } from "./next-update";
+import { frontEnds, sketchCheck, sketchUpdate, type Update } from "./next-update";
 
 const users: TableDefinition = {
   name: "users",
@@ -79,7 +79,7 @@ describe("on Vitess", () => {
   });
 
   test("older defaults refuse another sharding column, and only warn of other edits", async () => {
-    const older = (sketch: Sketch) => sketchUpdate("program", { ...sketch, defaultsVersion: "0.5.0" }, first);
+    const older = (sketch: Sketch) => sketchCheck("program", { ...sketch, defaultsVersion: "0.5.0" }, first);
     await expect(older(resharded)).rejects.toThrow("would miss rows");
     const { warnings } = await older(
       sketchOf("vitess", [{ ...alsoUnique("credit"), ...column("email", { length: 20 }) }]),
@@ -91,6 +91,6 @@ describe("on Vitess", () => {
     const failed = await sketchUpdate("program", { ...resharded, allowDataRenames: true }, first);
     expect(failed.warnings).toContain("would miss rows");
     Object.assign(failed.state[failed.named("database-migration-job")!.urn]!, { status: { failed: 5 } });
-    expect((await sketchUpdate("program", sketchOf("vitess", [{}]), failed)).warnings).toContain("would miss rows");
+    expect((await sketchCheck("program", sketchOf("vitess", [{}]), failed)).warnings).toContain("would miss rows");
   });
 });

@@ -1,5 +1,5 @@
 import { transactionSeconds } from "../../../components/database/transactions";
-import { updateOf } from "../../components/builder/next-update";
+import { checkOf, updateOf } from "../../components/builder/next-update";
 import { keyspace, ofType, planOf, regionStack, workload } from "./aurora-stacks";
 
 jest.setTimeout(120_000);
@@ -39,7 +39,7 @@ test.each([
 test("pools that fit each region, but not the writer's quota for all, get a warning", async () => {
   const warningsAt = async (max: number, aurora = {}): Promise<string> => {
     const services = [workload("order", { replicas: { min: 2, max } })];
-    return (await planOf(regionStack("eu-west", aurora, { services }))).warnings;
+    return (await checkOf(regionStack("eu-west", aurora, { services }))).warnings;
   };
   expect(await warningsAt(40)).not.toContain("forward");
   expect(await warningsAt(41)).toMatch(
@@ -57,12 +57,12 @@ describe("a Secret whose password the cluster doesn't have", () => {
     const promoted = await updateOf(regionStack("eu-west", failedOver), before);
     expect(before.warnings).not.toContain(wrongPassword);
     expect(promoted.warnings).toMatch(/database.aurora.writeForwarding: is true, .*doesn't have.*With false/);
-    expect((await updateOf(regionStack("eu-west", failedOver), promoted)).warnings).not.toContain(wrongPassword);
+    expect((await checkOf(regionStack("eu-west", failedOver), promoted)).warnings).not.toContain(wrongPassword);
   });
 
   test("gets one if forwarding ends after a failover, which took the primary region's Secret away", async () => {
     const demoted = await updateOf(regionStack("us-east", failedOver));
-    expect((await updateOf(regionStack("us-east", { ...failedOver, ...oneWriter }), demoted)).warnings).toContain(
+    expect((await checkOf(regionStack("us-east", { ...failedOver, ...oneWriter }), demoted)).warnings).toContain(
       wrongPassword,
     );
   });
@@ -80,5 +80,5 @@ test("a region that stops forwarding says which stacks come first, once", async 
   const before = await updateOf(regionStack("eu-west", {}));
   const after = await updateOf(regionStack("eu-west", oneWriter), before);
   expect(after.warnings).toContain("first update the shared stack, and then the primary region's");
-  expect((await updateOf(regionStack("eu-west", oneWriter), after)).warnings).not.toContain("first update");
+  expect((await checkOf(regionStack("eu-west", oneWriter), after)).warnings).not.toContain("first update");
 });

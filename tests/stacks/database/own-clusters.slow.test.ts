@@ -1,5 +1,5 @@
 import { validate } from "../../../stacks/validation";
-import { type Update, updateOf } from "../../components/builder/next-update";
+import { checkOf, type Update, updateOf } from "../../components/builder/next-update";
 import { keyspace, ofType, planOf, regionStack, variablesOf, workload } from "./aurora-stacks";
 
 jest.setTimeout(120_000);
@@ -139,7 +139,7 @@ describe("a keyspace that exists", () => {
     await expect(updateOf(stack(undefined), apart)).rejects.toThrow(
       'in the database "in-stock-keyspace", and would start empty in "database"',
     );
-    expect((await updateOf({ ...stack({}), allowDataRenames: true }, shared)).warnings).toMatch(toOwn);
+    expect((await checkOf({ ...stack({}), allowDataRenames: true }, shared)).warnings).toMatch(toOwn);
   });
 
   test("can't either after an update by 0.4.0, which recorded no keyspaces in its components", async () => {
@@ -149,17 +149,17 @@ describe("a keyspace that exists", () => {
     ]);
     const released = { ...shared, state: Object.fromEntries(state) as Update["state"] };
     await expect(updateOf(stack({}), released)).rejects.toThrow(toOwn);
-    expect((await updateOf(stack(undefined), released)).warnings).not.toContain("start empty");
+    expect((await checkOf(stack(undefined), released)).warnings).not.toContain("start empty");
   });
 
   test("gets a warning if its service becomes dedicated, which releases allowed", async () => {
     const dedicated = stack(undefined, {}, [workload("order"), stock({ isolation: "dedicated" })]);
-    expect((await updateOf(dedicated, shared)).warnings).toContain('would start empty in "inventory-database"');
+    expect((await checkOf(dedicated, shared)).warnings).toContain('would start empty in "inventory-database"');
   });
 
   test("may change its class, and a new one may start in its own cluster", async () => {
-    expect((await updateOf(stack({ instanceClass: "db.r8g.4xlarge" }), apart)).warnings).not.toContain("start empty");
+    expect((await checkOf(stack({ instanceClass: "db.r8g.4xlarge" }), apart)).warnings).not.toContain("start empty");
     const before = await updateOf(regionStack("us-east", { writeForwarding: false }));
-    expect((await updateOf(stack({}), before)).warnings).not.toContain("start empty");
+    expect((await checkOf(stack({}), before)).warnings).not.toContain("start empty");
   });
 });

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { Mesh, Service } from "../../../../components";
 import { hostsIn } from "../../../../components/builder/rules/call-warnings";
-import { frontEnds, sketchVerdict, verdictOf } from "../next-update";
+import { frontEnds, sketchCheck, checkOf } from "../next-update";
 
 const image = "registry.example.com/app:1.0.0";
 
@@ -9,7 +9,7 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
   const [web, calls] = frontEnd === "program" ? ['Service "web": ', "uses"] : ["services[2].", "dependencies"];
   const warningsOf = async (settings: object) => {
     const services = [{ name: "api" }, { name: "cart", calls: ["api"] }, { name: "web", calls: ["api"], ...settings }];
-    const { warnings } = await sketchVerdict(frontEnd, { namespace: "shop", services });
+    const { warnings } = await sketchCheck(frontEnd, { namespace: "shop", services });
     return warnings
       .split("\n")
       .filter((line) => line.includes(web) && !/nobody can call it|sample's values/.test(line));
@@ -38,7 +38,7 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
 });
 
 test("a service's url in an Output gets the warning too", async () => {
-  const { warnings } = await verdictOf(() => {
+  const { warnings } = await checkOf(() => {
     const mesh = new Mesh("shop");
     const api = new Service("api", { mesh, image });
     new Service("web", { mesh, image, configuration: { API_URL: pulumi.interpolate`${api.url}/v1` } });
