@@ -42,7 +42,9 @@ function unusedWithMesh({ namespaceSettings: { networkPolicy } }: RegionModel): 
   return keys.map((key) => ({ path: `networkPolicy.${key}`, reason }));
 }
 
-function unusedWithoutMesh({ workloads }: RegionModel): ArgumentProblem[] {
+function unusedWithoutMesh({ workloads, operators }: RegionModel): ArgumentProblem[] {
+  // Priorities follow the classes, and the library reads both settings for declared calls.
+  if (operators.hasPriorities || workloads.some(({ dependencies }) => dependencies.length > 0)) return [];
   const reason = "does nothing without Istio's sidecars (docs/components/mesh.md)";
   return workloads.flatMap((_, index) =>
     ["breaker", "bulkhead"].map((key) => ({ path: `workloads[${index}].${key}`, reason })),
