@@ -73,7 +73,11 @@ export function regionModel(config: StackSettings, region: RegionSection): Regio
     hasDedicatedNodes: hasDedicatedNodes(config),
     teams: teamModels(config),
     guests: clientsOf(config).map((client) => ({ ...client, namespace: namespaceOf(client.name, used) })),
-    databases: database === undefined ? [] : databaseModels(database, used, region, entityTables(used)),
+    // A file without regions has that error, and gets none for each region's settings.
+    databases:
+      database === undefined || config.regions.length === 0
+        ? []
+        : databaseModels(database, used, region, entityTables(used)),
     cache: cache && cacheModel(cache, config, region),
     events: events && eventsModel(events, used, region),
     gateway: gateway && gatewayModel(gateway, config, region),

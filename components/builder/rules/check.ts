@@ -21,7 +21,7 @@ import { gatewayMistakes } from "./gateway";
 import { libraryWarnings } from "./library-warnings";
 import { originMistakes, originWarnings } from "./origin";
 import { namespaceMistakes, regionMistakes } from "./regions";
-import type { Source, Subject } from "./rule";
+import type { Mistake, Source, Subject } from "./rule";
 import { unusedWarnings } from "./unused";
 import { jobWarnings, nameMistakes, workloadMistakes } from "./workloads";
 
@@ -41,7 +41,7 @@ export interface Findings {
 }
 
 /** These must cope with any model, so that all mistakes are reported at once. */
-const mistakeRules = [
+const mistakeRules: ((subject: Subject) => Mistake[])[] = [
   nameMistakes,
   callMistakes,
   workloadMistakes,

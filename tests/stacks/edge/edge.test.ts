@@ -89,10 +89,10 @@ test("secrets and what they are for come together", () => {
   };
   expect(edgeErrorsOf(given)).toEqual([
     "edge.database.connections: must be at least 5",
+    "gateway.clientAuthority: is missing: without it the gateways don't check the edge's certificate",
     "edgeClientKey: is missing, for edge.clientCertificate: pulumi config set --secret omega:edgeClientKey",
     "edgeDatabasePassword: is missing, for edge.database: pulumi config set --secret omega:edgeDatabasePassword",
     "edgeLogsKey: is missing, for edge.logs: pulumi config set --secret omega:edgeLogsKey",
-    "gateway.clientAuthority: is missing: without it the gateways don't check the edge's certificate",
   ]);
   expect(edgeErrorsOf({}, ["edgeClientKey"])).toEqual(["edge.clientCertificate: is missing, but edgeClientKey is set"]);
   expect(errorsOf({ gateway: { ...gateway, clientAuthority: "PEM" } })).toEqual([
