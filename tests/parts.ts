@@ -258,6 +258,19 @@ export const longParts: Record<string, LongPart> = {
     files: ["capacity/"],
     tools: mesh,
   },
+  applications: {
+    covers:
+      "routes, cookies, caching, CORS or tokens at the edge or the gateway. Chromium visits Django, Miniflux and a site built by Vite",
+    paths: [
+      "components/edge/",
+      "components/gateway/",
+      "components/builder/edge-routes.ts",
+      "docs/reference/requests.md",
+    ],
+    files: ["applications/"],
+    tools: [...mesh, "chromium", "postgres", "python", "django-rest-framework", "miniflux", "vite"],
+    isSerial: true,
+  },
   controllers: {
     covers: "scale to zero, chaos experiments, canaries or External Secrets",
     paths: [

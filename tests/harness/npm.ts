@@ -65,6 +65,19 @@ export function npmFiles(project: string): Source {
   };
 }
 
+/** An npm package with its dependencies, in `node_modules` of the tool's folder. None of their scripts is run. */
+export function npmInstalled(project: string): Source {
+  return {
+    from: "registry",
+    how: "installed by npm",
+    recipe: { project },
+    whyUnavailable: () => missingOnPath("npm"),
+    make: async ({ run, version, output }) => {
+      await run("npm", ["install", `${project}@${version}`, "--ignore-scripts", "--no-audit", "--prefix", output]);
+    },
+  };
+}
+
 function whyNoLinuxPackage(): string | undefined {
   const isLinux = process.platform === "linux" && process.arch === "x64";
   return isLinux ? missingOnPath("npm") : "its npm package has programs only for Linux on x64";

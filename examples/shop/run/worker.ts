@@ -18,6 +18,11 @@ interface FurtherOptions {
   /** Settings by queue. */
   queueConsumers?: Record<string, { maxBatchSize?: number; maxRetries?: number; deadLetterQueue?: string }>;
   handleRuntimeStdio?: (stdout: Readable, stderr: Readable) => void;
+  /** With these two in PEM form, the runtime listens for HTTPS. */
+  httpsCert?: string;
+  httpsKey?: string;
+  /** A server that gets all that the Worker fetches, by plain HTTP. */
+  outboundService?: { external: { address: string; http: object } };
 }
 
 /** What is read of a resource. */
