@@ -9,7 +9,7 @@ import { otherStacks, readStack, refusal, type Stack } from "../stack-file/stack
 import type { DataLayout } from "./configuration/previous";
 import { storedArchive } from "./events/stored-archive";
 import { unusedOfCluster } from "./foundation/sources";
-import { stackReporter } from "./reporter";
+import { inFile, stackReporter } from "./reporter";
 import { clusterSecretWarnings, unfilledSecrets } from "./secrets/cluster-secrets";
 import { missingVariables, secretNameErrors } from "./secrets/secret-variables";
 import { readServiceSecrets } from "./secrets/service-secrets";
@@ -137,9 +137,10 @@ export function readConfiguration(
     ...folder.warnings,
     // The shared stack has no engines.
     ...(scope === Scope.Global ? [] : engineWarnings()),
+    ...inFile(sections, findings?.warnings ?? []).map(lineOf),
   ];
   if (warnings.length > 0) void pulumi.log.warn(listOf(basename(layers[0].file), "warning", warnings));
-  if (findings !== undefined) reportWarnings(findings, stackReporter(stack, sections));
+  if (findings !== undefined) reportWarnings({ ...findings, warnings: [] }, stackReporter(stack, sections));
   const secrets: PlatformConfig["secrets"] = {};
   for (const key of given) secrets[key] = new pulumi.Config("omega").requireSecret(key);
   const { imageRegistryPassword: password } = secrets;

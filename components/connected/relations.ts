@@ -161,9 +161,11 @@ export class Relations extends Declarations {
     const rules = hasErrors ? checkMistakes : check;
     const findings = rules(model, history, { ...programTerms, isSet: (path) => this.isSet(path) });
     if (!hasErrors && findings.errors.length === 0) return findings;
-    // An argument that can't be translated gets no further errors.
+    // The model lacks a service of another mesh, which has its error already.
+    const isRepeat = (path: string): boolean =>
+      path.endsWith(".service") && own.some((line) => line.startsWith(`${placeOf(path, this)}: `));
     const further = [...findings.errors, ...findings.unsafe]
-      .filter(({ path }) => !own.some((line) => line.startsWith(`${placeOf(path, this)}: `)))
+      .filter(({ path }) => !isRepeat(path))
       .map((problem) => lineOf(problem, this));
     throw unprefixedError("The components can't be connected:", [...own, ...further, ...amongStacks]);
   }
