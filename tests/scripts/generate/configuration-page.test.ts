@@ -21,7 +21,7 @@ test("no key is without a row, and none stands twice", () => {
 test("bounds, defaults and lists are in it", () => {
   expect(page).toContain('| `cache.engine` | dragonfly, elasticache | `"dragonfly"` | ');
   expect(page).toMatch(/^\| `observability.traceSamplingPercent` \| number from 0 to 100 \| `1` \|/m);
-  expect(page).toMatch(/^\| `tenants\[\].tier` \| free, pro, enterprise \|  \| \*\*required\*\*: /m);
+  expect(page).toMatch(/^\| `cluster.source` \| existing, eks \|  \| \*\*required\*\*: /m);
 });
 
 test("defaults of small stacks are what these stacks have", () => {
