@@ -11,7 +11,7 @@ import type { RateLimiter, RateLimiterArgs } from "../gateway/rate-limiter";
 import type { CrossOriginAccess, GatewayRoute, RouteBackend } from "../gateway/routes";
 import type { MeshNamespace } from "../mesh/mesh-namespace";
 import { noPort } from "../service/ports";
-import type { ArgumentProblem } from "../shared/arguments";
+import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
 import { type DeepInput, unwrapped } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import { MeshComponent } from "./member";
@@ -135,6 +135,7 @@ export class ApiGateway extends MeshComponent {
       ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds"],
       ["routes.cors.origins"],
     );
+    assertServices(title, given);
     super("omega:index:ApiGateway", name, {}, inMesh(given.mesh, options));
     const args = ownArguments(title, given);
     const relations = relationsOf(args.mesh);
@@ -169,6 +170,15 @@ const backendOf = ({ service: { serviceName, port }, weight }: ServiceBackend): 
   port: port === noPort ? undefined : port,
   weight,
 });
+
+/** A plan runs a program without checking its types. */
+export function assertServices(title: string, { routes }: Pick<ApiGatewayArgs, "routes">): void {
+  const reason = "is missing: give each route a Service, also one that redirects or has backends";
+  const problems = routes.flatMap(({ service }, index) =>
+    service === undefined ? { path: `routes[${index}].service`, reason } : [],
+  );
+  assertNoProblems(title, problems);
+}
 
 export function routesOf({ routes }: Pick<ApiGatewayArgs, "routes">): GatewayRoute[] {
   const taken = new Set<string>();

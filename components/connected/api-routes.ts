@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { ArgumentProblem } from "../shared/arguments";
 import type { DeepInput } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
-import { backendProblems, routesOf, type ServiceRoute } from "./api-gateway";
+import { assertServices, backendProblems, routesOf, type ServiceRoute } from "./api-gateway";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import { ownArguments } from "./own-arguments";
@@ -36,6 +36,7 @@ export class ApiRoutes extends MeshComponent {
   constructor(name: string, given: ApiRoutesArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `ApiRoutes "${name}"`;
     assertPlain(title, given, ["routes"]);
+    assertServices(title, given);
     super("omega:index:ApiRoutes", name, {}, inMesh(given.mesh, options));
     const args = ownArguments(title, given);
     const relations = relationsOf(args.mesh);

@@ -141,13 +141,13 @@ test.each([
   expect(steps.flatMap((step) => step.with?.target ?? /^make (.*)/.exec(step.run ?? "")?.[1] ?? [])).toEqual(targets);
 });
 
-test("a tag is published only after the tests of CI and an upgrade from each release", () => {
+test("a tag is published only after the tests of CI and upgrades from the oldest and the newest release", () => {
   expect(read("release.yml").jobs).toMatchObject({
     test: { uses: "./.github/workflows/ci.yml" },
     long: { uses: "./.github/workflows/long.yml", with: { level: "release" } },
     publish: { needs: ["test", "long"] },
   });
-  expect(levels.release?.filter((name) => name.startsWith("upgrade-"))).toHaveLength(releases.length);
+  expect(levels.release).toEqual(expect.arrayContaining([`upgrade-${releases[0]}`, `upgrade-${releases.at(-1)}`]));
 });
 
 describe.each([

@@ -40,6 +40,12 @@ function waitProblems(workload: Workload, { model, source }: Subject): ArgumentP
   return (workload.settings.dependsOn ?? []).flatMap((name, index) => {
     if (isAddress(name) || copied.includes(name) || storesOf(workload, model).includes(name)) return [];
     const path = `dependsOn[${index}]`;
+    if (typeof name !== "string") {
+      return {
+        path,
+        reason: "must be a name. To order resources, pass Pulumi's option dependsOn in the third argument",
+      };
+    }
     if (!model.workloads.some((other) => other.name === name && other.port !== noPort)) {
       const choices = `one of its stores (${storeKinds.join(", ")}), or a service of this stack with a port`;
       return { path, reason: `"${name}" must be ${choices}` };

@@ -33,6 +33,21 @@ test("dependsOn can't name a store or a service that is missing from uses", asyn
   );
 });
 
+test("a component in the argument dependsOn is sent to Pulumi's option", async () => {
+  const planning = updateOf(() => {
+    const mesh = smallMesh();
+    const stock = new Service("stock", { mesh, image });
+    new Job("seed", { mesh, image, runs: "once", dependsOn: [stock as never] });
+  });
+  await expect(planning).rejects.toThrow("dependsOn[0]: must be a name. To order resources, pass Pulumi's option");
+});
+
+test("a route without a service is refused by its path", async () => {
+  const routes = [{ path: "/", isPublic: true } as never];
+  const planning = updateOf(() => new ApiGateway("gateway", { mesh: smallMesh(), hosts: ["shop.example"], routes }));
+  await expect(planning).rejects.toThrow("routes[0].service: is missing");
+});
+
 test("a program's own key platform gets a warning, and a subclass may assign outputs", async () => {
   let outputs: unknown;
   const update = await updateOf(() => {

@@ -281,10 +281,10 @@ test("MSK's Express brokers leave no choice, and are in a VPC", () => {
   delete withoutPlacement.placement;
   const brokers = { replicas: 4, replicationFactor: 4, minInSyncReplicas: 3 };
   expect(problemsOf({ ...withoutPlacement, brokers })).toEqual([
-    "placement",
     "brokers.replicas",
     "brokers.replicationFactor",
     "brokers.minInSyncReplicas",
+    "placement",
   ]);
   expect(problemsOf({ ...msk, brokers: { replicas: 6, size: BrokerSize.Large } })).toEqual([]);
 });
