@@ -1,7 +1,7 @@
 // Types, lint and format beside the unit tests, which leave cores idle while they load. What the first three report comes last.
 const { spawn } = require("node:child_process");
 
-// The compiler and the linter are Go programs. Beside the tests, their threads would only repeat each other's work.
+// The compiler is a Go program. Beside the tests, its threads would only repeat each other's work.
 const oneThread = { ...process.env, GOMAXPROCS: "1", GOGC: "400", GOMEMLIMIT: "2GiB" };
 
 function run(script, options, ...argv) {
@@ -13,7 +13,11 @@ function run(script, options, ...argv) {
 
 async function staticChecks() {
   const options = { stdio: ["ignore", "pipe", "pipe"], env: oneThread };
-  return [await run("types", options, "--singleThreaded"), await run("lint", options), await run("format", options)];
+  return [
+    await run("types", options, "--singleThreaded"),
+    await run("quick-lint", options),
+    await run("format", options),
+  ];
 }
 
 void Promise.all([staticChecks(), run("unit", { stdio: "inherit" })]).then(([checks, unit]) => {

@@ -49,10 +49,12 @@ module.exports = {
       ...withoutEngines,
       displayName: "unit",
       testMatch: ["<rootDir>/tests/**/*.test.ts"],
-      testPathIgnorePatterns: ["/tests/e2e/", "\\.slow\\.test\\.ts$"],
+      testPathIgnorePatterns: ["/tests/e2e/", "\\.(slow|thorough)\\.test\\.ts$"],
     },
     // Unit tests that plan many whole samples, try thousands of cases or start many processes.
     { ...withoutEngines, displayName: "slow", testMatch: ["<rootDir>/tests/**/*.slow.test.ts"] },
+    // Those of them that take longest and rarely break. They are a long part.
+    { ...withoutEngines, displayName: "thorough", testMatch: ["<rootDir>/tests/**/*.thorough.test.ts"] },
     // tests/parts.ts divides these between CI and the long tests.
     {
       ...shared,

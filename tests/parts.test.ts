@@ -31,7 +31,7 @@ test("each path of a long part leads to a file", () => {
 });
 
 test.each([
-  ["policies/helm/cache.ts", ["charts", "baselines"]],
+  ["policies/helm/cache.ts", ["thorough", "charts", "baselines"]],
   ["tests/e2e/edits/no-pods.ts", ["edits", "newest-sdk"]],
   ["tests/e2e/ways-past-program.ts", ["ways-past"]],
   ["tests/upgrades/differences.txt", [`upgrade-${releases[0]}`, `upgrade-${releases.at(-1)}`]],

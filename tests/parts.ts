@@ -41,6 +41,13 @@ const week: Part = { files: ["week/"], nodeTools: [...toolsOfWeek, ownProvider],
 
 /** `make test-long PART=<name>`. Each takes less than an hour on two cores, with its tools. */
 export const longParts: Record<string, LongPart> = {
+  // A project of jest.config.js.
+  thorough: {
+    covers:
+      "a component, a policy, `assess`, `doctor` or `build`. It has the unit tests that are named `*.thorough.test.ts`",
+    paths: ["components/", "stacks/", "policies/", "cli/assess/", "cli/compose/", "cli/doctor/", "cli/images/"],
+    files: [],
+  },
   updates: {
     covers: "how a program is run, planned or updated, the protection of data, jobs, previews, or `--manifests`",
     paths: [
@@ -551,6 +558,7 @@ const upgradesBetween = releases.slice(1, -1).map((release) => `upgrade-${releas
 export const levels: Record<string, string[]> = {
   /** What users do most, what can lose data, and what ages without a change. */
   weekly: [
+    "thorough",
     "week-long",
     "packages",
     "updates",

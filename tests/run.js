@@ -7,10 +7,10 @@ const { tmpdir } = require("node:os");
 const { join, relative } = require("node:path");
 const { stripVTControlCharacters } = require("node:util");
 
-// A worker keeps the modules of its files: a new one takes over before Node's heap is full.
-const unit = ["--maxWorkers=100%", "--workerIdleMemoryLimit=2GB"];
 const quiet = `--reporters=${join(__dirname, "failure-reporter.js")}`;
-const projects = { unit: [quiet, ...unit], slow: [quiet, ...unit], e2e: ["--maxWorkers=2"] };
+// A worker keeps the modules of its files: a new one takes over before Node's heap is full.
+const unit = [quiet, "--maxWorkers=100%", "--workerIdleMemoryLimit=2GB"];
+const projects = { unit, slow: unit, thorough: unit, e2e: ["--maxWorkers=2"] };
 // In MiB. A plan makes many objects that are gone at its end: with Node's own 16, a fifth of its time goes into them.
 const youngSpace = "--max-semi-space-size=128";
 // With a worker on each core, the threads of V8's compiler and collector take a third of the time. These flags give them less to do.

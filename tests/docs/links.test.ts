@@ -63,7 +63,7 @@ test("the pages that code, messages and settings name exist", () => {
 
 test("the tests that tests/README.md names exist", () => {
   const named = [...read("tests/README.md").matchAll(/`(tests\/[\w/-]+)`/g)].map(([, path = ""]) => path);
-  const tests = filesOf("tests", /\.test\.ts$/).map((path) => relative("", path).replace(".slow.", "."));
+  const tests = filesOf("tests", /\.test\.ts$/).map((path) => relative("", path).replace(/\.(slow|thorough)\./, "."));
   expect(
     named.filter((path) => !tests.some((test) => test === `${path}.test.ts` || test.startsWith(`${path}/`))),
   ).toEqual([]);

@@ -84,8 +84,8 @@ const scripts = Object.keys((JSON.parse(read("package.json")) as { scripts: obje
 const ownScript = new RegExp(`npm run (?:${scripts.join("|")})\\b`, "g");
 
 test.each(pages.filter((page) => page !== withMethods))("%s has only commands of a user's project", (page) => {
-  // The README's first screen shows a clone.
-  const text = page === "README.md" ? read(page).split("\n").slice(50).join("\n") : read(page);
-  expect(text.match(makeCommand)).toBeNull();
+  // The README's other sections are also about a clone.
+  const text = page === "README.md" ? /^## Three uses$[^]*?^## /m.exec(read(page))?.[0] : read(page);
+  expect(text?.match(makeCommand)).toBeNull();
   expect(passagesForUsers(page).join("\n").match(ownScript)).toBeNull();
 });
