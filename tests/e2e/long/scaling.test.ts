@@ -93,10 +93,11 @@ function onNodes(): void {
     expect(await Promise.race(answers)).toMatch(/^503/);
   }
 
-  async function apply(items: object[]): Promise<void> {
+  async function create(items: object[]): Promise<void> {
     const file = join(project.root, "objects.json");
     writeFileSync(file, JSON.stringify({ apiVersion: "v1", kind: "List", items }));
-    await project.kubectl("apply", "-f", file);
+    // To validate a List, kubectl downloads the schemas of all CRDs, which can outlast its timeout.
+    await project.kubectl("create", "--validate=false", "-f", file);
   }
 
   async function restart(namespace: string, deployment: string): Promise<void> {
@@ -161,7 +162,7 @@ function onNodes(): void {
     const selector = Object.entries(spec.selector.matchLabels ?? {}).map((label) => label.join("="));
     const { items } = await project.json<{ items: Pod[] }>("-n", stack, "get", "pods", "-l", selector.join());
     const running = items.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
-    await apply(prometheusObjects([spec, proxyMonitorSpec], running));
+    await create(prometheusObjects([spec, proxyMonitorSpec], running));
     await until("a pod without any request to count as idle", async () => (await requestsInFlight()) === 0);
 
     const rules = alertGroups("").flatMap((group) => group.rules);
@@ -182,7 +183,7 @@ function onNodes(): void {
     expect(await replicas()).toBe(1);
     // They answer in place of KEDA.
     await kubectl("delete", "stage/scaledobject", "stage/scaledobject-fail");
-    await apply(await startKeda(cluster));
+    await create(await startKeda(cluster));
     const wanted = Math.ceil(heldByReplica / web.targetConcurrency);
     await until(`${wanted} replicas`, async () => (await replicas()) === wanted);
     await until("an answer", async () => (await post("/")).startsWith("200"));
