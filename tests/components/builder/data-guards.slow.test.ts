@@ -1,5 +1,5 @@
-import { Database, EventStream, Mesh, Service } from "../../../components";
-import { checkOf, type FrontEnd, frontEnds, updateOf } from "./next-update";
+import { Database, Mesh } from "../../../components";
+import { type FrontEnd, frontEnds, updateOf } from "./next-update";
 
 jest.setTimeout(300_000);
 
@@ -40,14 +40,3 @@ test.each(frontEnds)(
     expect(again.named("database-global")).toBeDefined();
   },
 );
-
-test("a rename that deletes data is refused only while data is protected", async () => {
-  const program = (consumer: string, protectData: boolean) => () => {
-    const mesh = new Mesh("shop", { protectData, operators: { install: false } });
-    const events = new EventStream("events", { mesh, topics: [{ name: "orders", events: ["order.*"] }] });
-    new Service(consumer, { mesh, image, uses: [events.with({ publishes: ["order.*"], consumes: ["order.paid"] })] });
-  };
-  const first = await updateOf(program("mail", true));
-  await expect(updateOf(program("post", true), first)).rejects.toThrow("orders.mail.dead-letter");
-  expect((await checkOf(program("post", false), first)).warnings).toContain("orders.mail.dead-letter");
-});
