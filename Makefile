@@ -23,7 +23,7 @@ export OMEGA_REGISTRY := $(REGISTRY)
 endif
 OMEGA := node bin/omega-platform.js
 
-.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-slow test-engines test-long test-parts bench-breaker bench-edge bench-plan bench-bulkhead bench-capacity bench-runtime bench-teams bench-failures
+.PHONY: node build promote bench-change shop shop-release shop-down pictures assess improve evacuate readmit up preview refresh down plan doctor setup stop reset kubectl env generate check test test-slow test-engines test-long test-parts bench-breaker bench-edge bench-plan bench-bulkhead bench-capacity bench-hang bench-runtime bench-teams bench-failures
 
 # MANIFESTS=<folder> also writes the Kubernetes objects there.
 plan: node_modules
@@ -114,6 +114,10 @@ bench-runtime: node_modules
 # Needs Linux. ONLY=<contenders and measures of tests/bench/capacity/main.ts>. Default: all.
 bench-capacity: node_modules
 	@node --require tsx/cjs tests/bench/capacity/main.ts $(ONLY)
+
+# Needs Linux.
+bench-hang: node_modules
+	@node --require tsx/cjs tests/bench/capacity/hang.ts
 
 bench-teams: node_modules
 	@node --require tsx/cjs tests/bench/teams.ts
