@@ -84,7 +84,7 @@ describe("on Vitess", () => {
     const { warnings } = await older(
       sketchOf("vitess", [{ ...alsoUnique("credit"), ...column("email", { length: 20 }) }]),
     );
-    expect(warnings).toMatch(/several spellings[^]*email was VARCHAR/);
+    expect(warnings).toMatch(/email was VARCHAR[^]*several spellings/);
   });
 
   test("an edit goes on with allowDataRenames, and may be undone after its Job has failed", async () => {
