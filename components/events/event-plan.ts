@@ -151,8 +151,9 @@ export function eventProblems(
   const before = new BySubject<{ topic: TopicDeclaration; event: string }>();
   topics.forEach((topic, index) => {
     const { name, events } = topic;
-    const first = firstOf.get(metricNameOf(name));
-    if (first === undefined) firstOf.set(metricNameOf(name), index);
+    const metricName = metricNameOf(name);
+    const first = firstOf.get(metricName);
+    if (first === undefined) firstOf.set(metricName, index);
     else if (topics[first]?.name === name) report(`topics[${index}].name`, `"${name}" is taken by topics[${first}]`);
     else
       report(

@@ -62,7 +62,7 @@ export interface PathModifier {
   type: PathModifierType;
   /** Replaces the whole path. */
   replaceFullPath?: string;
-  /** Replaces the route's own path at the start. A slash alone strips it. */
+  /** Replaces the route's own path at the start. A single slash removes that path. */
   replacePrefixMatch?: string;
 }
 

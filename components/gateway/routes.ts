@@ -88,7 +88,7 @@ export interface TierBackends {
 }
 
 export interface CrossOriginAccess {
-  /** Websites whose scripts may call the route, e.g. https://shop.example.com. A star alone allows all, but only without cookies. */
+  /** Websites whose scripts may call the route, e.g. https://shop.example.com. A single star allows all websites, but only without cookies. */
   origins: string[];
   /** Methods that scripts may use. @default GET, HEAD, POST, PUT, PATCH, DELETE */
   methods?: string[];

@@ -61,7 +61,7 @@ const highestRank = 89;
  * Within a class of requests, pods of a higher tier are placed first. They never come before a higher class, because classes are
  * ten times apart.
  *
- * @param listed the tiers with pools, the lowest first. The default tiers alone have fixed priorities
+ * @param listed the tiers with pools, the lowest first. If it has only default tiers, their priorities are fixed
  */
 export function tierPodPriority(bulkhead: Bulkhead, tier: string, listed: readonly string[] = tiers): number {
   const ascending: readonly string[] = listed.every(isDefaultTier) ? tiers : listed;

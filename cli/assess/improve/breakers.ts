@@ -105,8 +105,16 @@ export async function measureBreaker(
     prometheus.value(queries.usualErrors),
   ]);
   return {
-    ...{ path: `${path}.${key}`, of, value: breaker[key], consecutiveFailures, windowDays, samples },
-    ...{ inNeedlessPanic, inOutagePanic, unprotected, usualErrors },
+    path: `${path}.${key}`,
+    of,
+    value: breaker[key],
+    consecutiveFailures,
+    windowDays,
+    samples,
+    inNeedlessPanic,
+    inOutagePanic,
+    unprotected,
+    usualErrors,
     queries: [
       ...(inNeedlessPanic > 0 ? [queries.inNeedlessPanic] : []),
       ...(unprotected > 0 ? [queries.unprotected] : []),

@@ -157,7 +157,7 @@ function podProblems(workload: Workload, { model, source }: Subject): ArgumentPr
   return problems;
 }
 
-/** Two Outputs with the same value can't be told from two images. */
+/** Two Outputs count as different images, even if they have the same value. */
 export function jobWarnings({ model }: Subject): ArgumentProblem[] {
   const order = new JobOrder(model);
   const reason =

@@ -84,7 +84,10 @@ test("a pool grows where it is full at times, and gives back what it doesn't use
 test("a breaker changes one threshold at a time, and none for ejections in outages", () => {
   const calls = fc.nat(2_000);
   const breakers = fc.record({
-    ...{ inNeedlessPanic: calls, inOutagePanic: calls, unprotected: calls, consecutiveFailures: whole(30) },
+    inNeedlessPanic: calls,
+    inOutagePanic: calls,
+    unprotected: calls,
+    consecutiveFailures: whole(30),
     usualErrors: fc.constantFrom(0, 0.001, 0.1, 0.3, 0.5, 1),
   });
   fc.assert(
