@@ -8,6 +8,8 @@ import { planned } from "../stacks/planned";
 import { run, TestRehearsal } from "./support";
 import { type Manifest, nameOf } from "./validators/manifests";
 
+// Real Helm renders the charts of Istio, cert-manager, metrics-server and Chaos Mesh. Their objects are admitted, and don't run.
+
 jest.setTimeout(600_000);
 
 /** Those that a package registry has; of the others operators.test.ts knows the values. */

@@ -10,6 +10,9 @@ import { allDefinitions } from "../../cli/rehearsal/cluster/definitions";
 import { LocalClusters } from "../harness/clusters";
 import { type Outcome, run } from "./support";
 
+// Real: the command, kubectl, an API server with its authorization, and the operators' CRDs. The test writes the API server's
+// EndpointSlice. No k3s, GKE or AKS runs.
+
 jest.setTimeout(300_000);
 
 const cluster = new LocalClusters();

@@ -8,6 +8,8 @@ import { addressesOf, removeStages } from "./controllers";
 import { RunningProgram } from "../../cli/rehearsal/shared/processes";
 import { TestRehearsal } from "./support";
 
+// cert-manager's controllers are real. Pods are simulated.
+
 jest.setTimeout(1_800_000);
 
 const rehearsal = new TestRehearsal();

@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { workflowPath } from "../workflows/of-repository";
 
+// Single steps of the workflows run in real bash, without GitHub's runner.
+
 const folder = mkdtempSync(join(tmpdir(), "omega-steps-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 

@@ -10,6 +10,8 @@ import { allWorkflows, workflowPath } from "../workflows/of-repository";
 import { productionWorkflows, templates, workflowFiles } from "../workflows/of-templates";
 import { run, succeeded } from "./support";
 
+// actionlint is real. No runner of GitHub takes part.
+
 jest.setTimeout(600_000);
 
 const scratch = mkdtempSync(join(tmpdir(), "omega-workflows-"));

@@ -34,7 +34,7 @@ export function strimziValues(
     priorityClassName,
     extraEnvs: strimziWatchedNamespaces ? [{ name: watchedNamespaceVariable, value: "true" }] : [],
     podDisruptionBudget: highlyAvailable ? { enabled: true, minAvailable: 1 } : { enabled: false },
-    // Where it reaches depends on the clusters that it runs.
+    // The operator's egress depends on its Kafka clusters.
     operatorNetworkPolicy: { enabled: true },
     topologySpreadConstraints: zoneSpread({ name: "strimzi-cluster-operator" }),
     // Grafana reads those of its own namespace only.

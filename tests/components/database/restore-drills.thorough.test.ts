@@ -6,6 +6,8 @@ import { drillScript as vitessScript } from "../../../components/database/vitess
 import { build, vitess } from "./fixture";
 import { folder, run } from "./script-run";
 
+// The Jobs' scripts are real. The commands that they call, such as `aws`, are stand-ins.
+
 const auroraDrill = auroraScript();
 const vitessDrill = vitessScript();
 

@@ -6,6 +6,8 @@ import { runByPsql } from "../../../components/database/administration";
 import { exportFiles, readScript, sendScript, waitForDatabase } from "../../../components/tenancy/tenant-jobs";
 import { folder, run } from "../database/script-run";
 
+// The Jobs' scripts are real. The commands that they call, such as `psql` and `aws`, are stand-ins.
+
 const table: TableDefinition = {
   name: "docs",
   columns: [{ name: "id", type: ColumnType.Identifier }],
@@ -62,7 +64,7 @@ describe.each([
   });
 });
 
-test("a name in quotes stays a text", () => {
+test("quotes in a tenant's name are escaped", () => {
   const [step] = exportSteps(keyspaces, { id: "o'brien", isolation: SharedDatabase });
   expect(step?.statement).toContain(`"tenant_id" = 'o''brien'`);
 });

@@ -14,6 +14,8 @@ import { shardedPlan } from "../../stacks/sharded-production";
 import { changed, leavesOf } from "../../upgrades/changed-inputs";
 import { twoRegionsPlan } from "../../components/connected/two-regions";
 
+// The real terraform-provider-aws validates and plans. It creates nothing.
+
 jest.setTimeout(600_000);
 
 const settings = { region: "us-east-1" };

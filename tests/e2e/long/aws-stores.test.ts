@@ -13,6 +13,9 @@ import type { Planned } from "./two-regions/planned";
 import { pass, RdsProxy } from "./two-regions/rds-proxy";
 import { Site, toolNames } from "./two-regions/site";
 
+// Real: `catalog` with production's variables and routing, istiod, Istio's agent and its DNS, and Envoy. Kafka, Redis and PostgreSQL
+// have TLS, under AWS's forms of names. Left out: AWS's servers and DNS, IAM sign-in, and the CNI plug-in's rules.
+
 jest.setTimeout(900_000);
 
 /** 0.5.0, which reached neither Kafka nor the cache. It shows that these tests can fail. */

@@ -14,6 +14,8 @@ import { freePort } from "../../../cli/rehearsal/shared/ports";
 import type { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { TestRehearsal } from "../support";
 
+// Chaos Mesh's controller is real. Pods are simulated.
+
 jest.setTimeout(600_000);
 
 const folder = mkdtempSync(join(tmpdir(), "omega-chaos-"));

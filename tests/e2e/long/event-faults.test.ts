@@ -9,6 +9,9 @@ import { declare } from "../kafka/declared";
 import { recordsOf, Services } from "../kafka/services";
 import { Pipeline, type Role } from "./event-faults/pipeline";
 
+// Each service has two replicas as processes, with this library and released ones, on real Kafka, PostgreSQL and MySQL. A frozen
+// process stands in for a lost node, and a restart for a failover.
+
 jest.setTimeout(600_000);
 
 const seed = Number(process.env.SEED ?? randomInt(2 ** 30));

@@ -6,6 +6,8 @@ import { stringify } from "yaml";
 import { type Fault, readFaults } from "../../../cli/rehearsal/providers/faults";
 import { engine, InterruptedProject, kill, type KubernetesObject, until } from "../interrupted-project";
 
+// Each region has a real engine and API server. The stacks are reduced.
+
 jest.setTimeout(900_000);
 
 /** Of everything that is drawn here: OMEGA_SEED repeats a run. */

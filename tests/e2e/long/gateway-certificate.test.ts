@@ -20,6 +20,8 @@ import { acmeImages, acmePod, acmeServer, createAcmeAccount } from "./acme";
 
 // A gateway's certificate by ACME, in a cluster that has the Gateway API's CRDs already: in real pods, with Istio and enforced
 // NetworkPolicies. The second test goes on from the first.
+// Pebble is the CA. cert-manager's controllers run with the configuration file that its chart renders from the stack's values, but
+// without its main program, webhook and RBAC. The pod's hosts file stands in for the DNS record.
 
 jest.setTimeout(1_200_000);
 

@@ -11,6 +11,7 @@ import { provideTools } from "../../harness/tools";
 import { ProjectCopy, run, succeeded } from "../support";
 
 // The real kind, on stand-ins for Docker and Podman. No container runs: the API server that kind is told of has simulated nodes.
+// A small server answers for `kubectl port-forward`.
 
 jest.setTimeout(600_000);
 

@@ -2,6 +2,8 @@ import { join } from "node:path";
 import { ProjectCopy, succeeded } from "../support";
 import { realProvider } from "../../harness/real-provider";
 
+// The real pulumi-kubernetes runs the same scenarios as our simulated provider. Its build is older than 4.29.
+
 jest.setTimeout(3_600_000);
 
 interface Item {

@@ -11,6 +11,7 @@ import { plannedSections } from "../../stacks/planned";
 import { run, succeeded } from "../support";
 
 // `doctor` on an API server with the pods and ConfigMaps that the real charts of Istio and cert-manager render. The pods don't run.
+// The checks of the other operators have only unit tests.
 
 jest.setTimeout(600_000);
 

@@ -21,6 +21,7 @@ import { ProjectCopy, succeeded } from "../support";
 
 // From a crashing release to a person: the stack's monitors, rules and receivers as they are, with the real operator, Prometheus and
 // Alertmanager. Each test goes on from the one before it. The last one waits for Alertmanager's interval of five minutes.
+// The test writes the chart's objects, and a stock Envoy's access logger counts `istio_requests_total`.
 
 jest.setTimeout(1_200_000);
 

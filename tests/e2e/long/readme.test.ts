@@ -1,5 +1,6 @@
 // The README's own blocks, in a clone of the last commit. Pods are simulated, and Docker and Pulumi's providers are stand-ins. The real
 // language host on PATH is too old for the components, so plain `pulumi` gets the rehearsal's host, unless LANGUAGE_HOST is set.
+// The blocks run without root, with Node 24, npm 12 and its registry. The downloads of tools have a stand-in.
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -5,6 +5,8 @@ import { isRunning, type ProcessIdentity } from "../../../cli/rehearsal/cluster/
 import { reducedProduction } from "./regions-project";
 import type { Outcome } from "../support";
 
+// Each region has a real engine and API server. The stacks are reduced.
+
 jest.setTimeout(1_500_000);
 
 const regions = ["us-east", "eu-west", "ap-south", "ap-north"];

@@ -13,6 +13,9 @@ import { blocksUnder, Terminal } from "./two-regions/runbook";
 import { Site, toolNames } from "./two-regions/site";
 import { type Receipts, Visitor, withCart } from "./two-regions/visitor";
 
+// The shop's services run as processes with production's variables, on real PostgreSQL with streaming standbys, Kafka, MirrorMaker
+// 2, Redis and workerd. docs/reference/untested.md lists the stand-ins for AWS, the gateway and the network.
+
 jest.setTimeout(900_000);
 
 const cups = [{ productId: "cup", quantity: 1 }];

@@ -11,6 +11,7 @@ import { run, succeeded, TestRehearsal } from "../support";
 
 // An upgrade with the least rights that docs/guides/teams.md and docs/operations/aws.md name. The engine, Pulumi's Kubernetes provider,
 // kubectl and the API server's authorization are real. Kubernetes' roles stand in for EKS' access policies. Pods and operators are simulated.
+// Releases run with today's packages.
 
 jest.setTimeout(900_000);
 

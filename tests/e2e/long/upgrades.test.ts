@@ -20,6 +20,9 @@ import { releases } from "../../../scripts/upgrades/releases";
 import { catalog, provideTools } from "../../harness/tools";
 import { commandLineOf, ProjectCopy, run, succeeded } from "../support";
 
+// Each release runs its own program and packages, on a real engine and API server. The stacks are reduced, and production has two of
+// its four regions.
+
 jest.setTimeout(3_600_000);
 
 /** A released program, with its own packages and stack files. */

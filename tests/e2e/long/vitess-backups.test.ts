@@ -1,6 +1,7 @@
 import { type Container, keyspace, printed, Updates } from "./resharding/updates";
 
 // The stack's Jobs for backups on real Vitess, MySQL and an S3 server. Each test goes on from the one before it.
+// No operator runs. Hooks stand in for mysqlctld, and renamed backups for old and scheduled ones. The AWS CLI has version 1.
 
 jest.setTimeout(1_800_000);
 

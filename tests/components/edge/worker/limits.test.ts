@@ -57,7 +57,7 @@ describe("an isolate", () => {
     };
   }
 
-  test("doubles its leases up to a second's worth, near the tenant's data, and is refused at the limit", async () => {
+  test("leases double up to one second of the rate, come from the tenant's region, and end at the limit", async () => {
     const keeper = new LimitKeeper();
     const limiters = counter();
     const admissions = [];
