@@ -132,7 +132,7 @@ export interface Served extends Omit<EdgeOrigins, "regions"> {
 /** The Worker's plain settings. */
 function behaviourOf(args: EdgeSettingsArgs, served: Served): EdgeBehaviour {
   const { zone, modules = [], uncachedPaths = [], cacheKeyHeaders = {}, queuedPaths = [], pinnedPaths = [] } = args;
-  const { hosts, services = [], sharedKeyspaces = [], tiers, rawPaths } = served;
+  const { hosts, services = [], sharedKeyspaces = [], tiers, rawPaths, keepsSessions } = served;
   const regions = served.regions.map((region) => picked(region, "latitude", "longitude", "name"));
   const isSpread = regions.length > 1;
   const writerRegion = isSpread ? (args.writerRegion ?? served.writerRegion) : undefined;
@@ -153,6 +153,7 @@ function behaviourOf(args: EdgeSettingsArgs, served: Served): EdgeBehaviour {
     routes,
     tiers,
     rawPaths,
+    keepsSessions,
   };
 }
 

@@ -5,6 +5,7 @@ import type { OriginService } from "../builder/edge-regions";
 import type { DatabaseModel } from "../builder/model";
 import { ownerTitle } from "../builder/teams/parties";
 import type { TierSettings } from "../cache/tiers";
+import type { EdgeBehaviour } from "../edge/edge-settings";
 import type { EdgeRegionSettings } from "../edge/region";
 import type { TokenAuthentication } from "../gateway/authentication";
 import type { RateLimiterArgs } from "../gateway/rate-limiter";
@@ -21,7 +22,8 @@ export interface EdgeOrigin extends Pick<EdgeRegionSettings, "name" | "latitude"
 }
 
 /** The servers behind an edge, and what they serve. */
-export interface EdgeOrigins extends Pick<RateLimiterArgs, "requestsPerMinute" | "ownTiersOnly"> {
+export interface EdgeOrigins
+  extends Pick<RateLimiterArgs, "requestsPerMinute" | "ownTiersOnly">, Pick<EdgeBehaviour, "keepsSessions"> {
   /** In the order that holds for visitors of unknown location. */
   regions: EdgeOrigin[];
   /** Hosts at which visitors reach the edge. */
@@ -68,6 +70,7 @@ export function servedBy(declared: Declarations): Omit<EdgeOrigins, "regions" | 
     tiers: cache?.settings.tiers,
     requestsPerMinute: gateway?.rateLimits?.requestsPerMinute,
     ownTiersOnly: defaults.ownTiersOnly ? true : undefined,
+    keepsSessions: defaults.keepsSessions ? true : undefined,
     sharedKeyspaces: keyspaces.filter(({ spansRegions = true }) => spansRegions).map(({ name }) => name),
     writerRegion: declared.databases.find(({ soleWriter }) => soleWriter !== undefined)?.soleWriter,
   };

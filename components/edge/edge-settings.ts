@@ -38,6 +38,12 @@ export interface EdgeBehaviour extends ModuleSources {
    * @default none
    */
   bypassCookies?: readonly string[];
+  /**
+   * true: a cached route's read is repeated with the visitor's headers if the anonymous answer would replace their cookie, turn them away, or
+   * vary by one of their headers. Links that work only once then need an uncached path.
+   * @default false
+   */
+  keepsSessions?: boolean;
   /** Host at which services evaluate flags with OFREP. @default none */
   flagsHost?: string;
   /**
@@ -165,6 +171,7 @@ export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "vers
     soleWriter: writerRegion === undefined ? undefined : { readYourWritesSeconds },
     readOnlyPaths: behaviour.readOnlyPaths,
     bypassCookies: behaviour.bypassCookies,
+    keepsSessions: behaviour.keepsSessions,
     assetsPath,
     files: behaviour.files,
     purgeOnDeploy: behaviour.purgeOnDeploy,

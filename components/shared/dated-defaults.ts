@@ -81,6 +81,13 @@ export const datedDefaults = {
     value: true,
     effect: "A public route that covers `/healthz` gets visitors' requests for that path.",
   }),
+  keepsSessions: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    effect:
+      "The edge repeats a cached route's read if the anonymous answer doesn't fit the visitor. List one-time links in `edge.uncachedPaths`.",
+  }),
   cacheJsonValues: row<boolean>({
     since: "0.6.0",
     before: false,

@@ -18,6 +18,7 @@ import { zoneProblems } from "../../components/edge/edge-zone";
 import { originHost } from "../../components/edge/region";
 import { coversPath } from "../../components/edge/worker/requests";
 import { placed } from "../../components/shared/arguments";
+import { defaultsOf } from "../../components/shared/dated-defaults";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import { soleWriterRegion } from "../database/aurora";
 import { type EdgeSection, type PlatformSections, Scope, type SecretKey } from "../schema";
@@ -26,7 +27,7 @@ import type { EdgeContext } from "../tenancy/tenants";
 import { modulePathErrors } from "./modules";
 import { type DataSections, withRegionChoices } from "./regions";
 
-type EdgeSections = DataSections & Pick<PlatformSections, "cache" | "gateway" | "tenancy" | "edge">;
+type EdgeSections = DataSections & Pick<PlatformSections, "cache" | "gateway" | "tenancy" | "edge" | "defaultsVersion">;
 
 /** Regions with a known location. */
 export const located = ({ regions }: Pick<PlatformSections, "regions">): EdgeRegionSettings[] =>
@@ -97,6 +98,7 @@ export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBeha
     hosts,
     routes: routesOf(sections, edge),
     bypassCookies: edge.bypassCookies,
+    keepsSessions: defaultsOf(sections.defaultsVersion).keepsSessions || undefined,
     modules: edge.modules.length === 0 ? undefined : edge.modules,
     cpuMilliseconds: edge.cpuMilliseconds,
     ...breaker,

@@ -46,6 +46,8 @@ export interface EdgeSettings {
   routes: readonly EdgeRoute[];
   /** Requests with one of these cookies skip the cache. @default none */
   bypassCookies?: readonly string[];
+  /** Whether a read is repeated if its anonymous answer doesn't fit the visitor. @default false */
+  keepsSessions?: boolean;
   /** The users' own code. @default none */
   modules?: readonly ModuleSettings[];
   /** Path of the bucket's files, with a slash at both ends. */

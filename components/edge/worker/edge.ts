@@ -185,7 +185,8 @@ export class Edge {
     const needed = this.neededHeaders.get(address, Date.now());
     if (needed?.some((name) => request.headers.has(name)) === true) return this.pass(exchange);
     const shared = await this.answerShared(exchange);
-    const missed = exchange.telemetry.cache === "memory" ? [] : missedHeaders(shared, request, route);
+    const mayAskAgain = this.settings.keepsSessions === true && exchange.telemetry.cache !== "memory";
+    const missed = mayAskAgain ? missedHeaders(shared, request, route) : [];
     if (missed.length === 0) return withTracking(varied(shared, route), read, this.settings.hosts);
     this.neededHeaders.set(address, missed, Date.now() + neededHeadersMilliseconds, address.length);
     await shared.body?.cancel();

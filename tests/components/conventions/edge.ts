@@ -118,6 +118,7 @@ export const edgeSamples = [
         flagTokens: ["a".repeat(64)],
         assetsPath: "/static/",
         bypassCookies: ["session"],
+        keepsSessions: true,
         regionMilliseconds: 500,
         deadlineMilliseconds: 5000,
       },

@@ -99,7 +99,8 @@ describe.each([
   });
 
   test("tells the Worker the hosts and cookies", () => {
-    const { routes, bypassCookies } = workerSettingsOf(resources);
+    const { routes, bypassCookies, keepsSessions } = workerSettingsOf(resources);
+    expect(keepsSessions).toBe(true);
     expect(bypassCookies).toEqual(["sessionid"]);
     expect(routes.filter((route: object) => "cors" in route)).toMatchObject([{ host: "api.example.com" }]);
   });

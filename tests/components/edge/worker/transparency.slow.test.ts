@@ -7,6 +7,7 @@ afterEach(() => jest.restoreAllMocks());
 
 const cache = { profile: CacheProfile.Shared };
 const site = { routes: [{ path: "/", isPublic: true }], cache };
+const behaviour = { keepsSessions: true };
 const forAll = { "cache-control": "public, max-age=60" };
 const textOf = async (answer: Promise<Response>): Promise<string> => (await answer).text();
 
@@ -44,7 +45,7 @@ describe("no host and no visitor gets another's answer", () => {
   test.each([[["sess*"]], [undefined]])("with bypassCookies %j", async (bypassCookies) => {
     let hits = 0;
     const property = fc.asyncProperty(bursts, async (all) => {
-      const ask = mockedEdge({ services: [site, app], region, behaviour: { bypassCookies } });
+      const ask = mockedEdge({ services: [site, app], region, behaviour: { ...behaviour, bypassCookies } });
       for (const burst of all) {
         const checks = burst.map(async ({ visitor: { user, headers }, host, target, isolate }) => {
           const answer = await ask(host + target, { headers }, isolate);
@@ -64,7 +65,8 @@ describe("no host and no visitor gets another's answer", () => {
 
 test("a link that signs in is requested once, also by a visitor with other cookies", async () => {
   const region = jest.fn(() => new Response("", { headers: { "set-cookie": "session=ada", vary: "Cookie" } }));
-  const answer = await mockedEdge({ services: [site], region })("www.site.test/link", { headers: { cookie: "a=1" } });
+  const ask = mockedEdge({ services: [site], region, behaviour });
+  const answer = await ask("www.site.test/link", { headers: { cookie: "a=1" } });
   expect(answer.headers.get("set-cookie")).toBe("session=ada");
   expect(region).toHaveBeenCalledTimes(1);
 });
@@ -76,7 +78,7 @@ test.each<[string, ResponseInit]>([
   const region = jest.fn(({ headers }: Request) =>
     headers.has(name) ? new Response(headers.get(name)) : new Response("", anonymous),
   );
-  const ask = mockedEdge({ services: [site], region });
+  const ask = mockedEdge({ services: [site], region, behaviour });
   for (const value of ["one", "two"])
     expect(await textOf(ask("www.site.test/", { headers: { [name]: value } }))).toBe(value);
   expect(region).toHaveBeenCalledTimes(3);
