@@ -323,7 +323,7 @@ export const longParts: Record<string, LongPart> = {
   "kafka-users": {
     covers: "Kafka's users and their passwords, the dated defaults, or what a service does when its sign-in is refused",
     paths: ["components/events/strimzi/", "components/shared/dated-defaults.ts"],
-    files: ["long/kafka-users", "long/kafka-sign-in", "long/dated-defaults"],
+    files: ["long/kafka-users", "long/kafka-sign-in"],
     tools: [...kafka, ownProvider],
     isSerial: true,
   },
@@ -480,8 +480,16 @@ export const longParts: Record<string, LongPart> = {
     isSerial: true,
   },
   shop: {
-    covers: "`examples/shop`, or the mesh and gateway as pods use them",
-    paths: ["examples/shop/", "Pulumi.shop.yaml", "components/mesh/", "components/gateway/"],
+    covers:
+      "`examples/shop`, events, sagas, or the mesh and gateway as pods use them. The shop takes orders while pods and a broker are killed",
+    paths: [
+      "examples/shop/",
+      "Pulumi.shop.yaml",
+      "components/mesh/",
+      "components/gateway/",
+      "runtime/events/",
+      "components/events/saga",
+    ],
     files: ["shop/"],
     nodeTools: shop,
     isSerial: true,
@@ -516,18 +524,17 @@ export const longParts: Record<string, LongPart> = {
     nodeTools: [...toolsOfNodes, ...kafka, "vtctldclient"],
     isSerial: true,
   },
-  orders: {
-    covers: "events, the outbox or sagas. The shop takes orders while pods and a broker are killed",
-    paths: ["runtime/events/", "components/events/saga"],
-    files: ["long/shop"],
-    nodeTools: shop,
-    isSerial: true,
-  },
   baselines: {
     covers:
       "a policy, a container or image of the platform, or a page's path. Each release's stacks pass with its strictest baseline",
     paths: ["policies/", "components/shared/images.ts", "components/service/pod.ts"],
     files: ["long/baselines", "long/released-pages"],
+  },
+  "project-upgrades": {
+    covers:
+      "the dated defaults, or the name of a class's resource. A template and a program of 0.5.0 are upgraded, and take the new defaults",
+    paths: ["components/shared/dated-defaults.ts", "tests/upgrades/"],
+    files: ["long/project-upgrades", "long/dated-defaults"],
   },
   rights: {
     covers:
@@ -572,6 +579,8 @@ export const levels: Record<string, string[]> = {
     `upgrade-${releases.at(-1)}`,
   ],
   release: Object.keys(longParts).filter((name) => !upgradesBetween.includes(name)),
+  /** A released name. */
+  orders: ["shop"],
 };
 
 /** All files of tests/e2e, named as in a part. */

@@ -11,8 +11,9 @@ import { type Outcome, ProjectCopy } from "../support";
 export const frontEnds = ["stack file", "program"] as const;
 export type FrontEnd = (typeof frontEnds)[number];
 
-/** The first release with the classes. */
-const release = "78ea29ac";
+/** The releases with the classes. */
+const commits = { "0.4.0": "78ea29ac", "0.5.0": "98244575" };
+type Release = keyof typeof commits;
 
 const programs = {
   "stack file": (platform: string) => `import { platform } from "${platform}/stacks";
@@ -29,26 +30,40 @@ declare(sketch, classes);
 export class EditedProject extends ProjectCopy {
   constructor(private readonly frontEnd: FrontEnd) {
     super();
-    const released = join(this.root, "released");
-    mkdirSync(released);
-    const folders = ["components", "stacks", "stack-file", "package.json"];
-    const input = execFileSync("git", ["archive", release, ...folders], { cwd: projectRoot, maxBuffer: Infinity });
-    execFileSync("tar", ["-x"], { cwd: released, input });
     copyFileSync(join(projectRoot, "tests/components/builder/front-ends.ts"), join(this.root, "front-ends.ts"));
   }
 
+  /** The folder with a release's sources, from the project's root. */
+  sourcesOf(release: Release): string {
+    const cwd = join(this.root, release);
+    mkdirSync(cwd, { recursive: true });
+    const folders = ["components", "stacks", "stack-file", "templates", "package.json"];
+    const input = execFileSync("git", ["archive", commits[release], ...folders], {
+      cwd: projectRoot,
+      maxBuffer: Infinity,
+    });
+    execFileSync("tar", ["-x"], { cwd, input });
+    return `./${release}`;
+  }
+
+  /** Makes the program import this version of the platform. */
+  use(version: Release | "current"): this {
+    const platform = version === "current" ? "." : this.sourcesOf(version);
+    writeFileSync(join(this.root, "index.ts"), programs[this.frontEnd](platform));
+    return this;
+  }
+
   /** @param sections further ones, for a stack file */
-  write(sketch: Sketch, version: "0.4.0" | "current" = "current", sections: object = {}): this {
+  write(sketch: Sketch, version: Release | "current" = "current", sections: object = {}): this {
     const all = this.frontEnd === "program" ? {} : { ...sectionsOf(sketch), ...sections };
     const config = Object.fromEntries(Object.entries(all).map(([key, value]) => [`omega:${key}`, value]));
     writeFileSync(join(this.root, "Pulumi.dev.yaml"), stringify({ config }));
     writeFileSync(join(this.root, "sketch.json"), JSON.stringify(sketch));
-    writeFileSync(join(this.root, "index.ts"), programs[this.frontEnd](version === "current" ? "." : "./released"));
-    return this;
+    return this.use(version);
   }
 
   /** An update without a preview, which could hide a late refusal. */
-  apply(sketch: Sketch, version?: "0.4.0"): Promise<Outcome> {
+  apply(sketch: Sketch, version?: Release): Promise<Outcome> {
     return this.write(sketch, version).update();
   }
 

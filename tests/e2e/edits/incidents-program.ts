@@ -22,16 +22,18 @@ const database = new Database("database", { mesh, engine: "postgres", keyspaces:
 const cache = new TieredCache("cache", { mesh });
 const events = new EventStream("events", { mesh, topics: [{ name: "orders", events: ["order.*"] }] });
 
+const rolloutSeconds = has("impatient") ? 5 : undefined;
 const stock = new Service("stock", {
   mesh,
   image: "registry.example.com/stock:1.0.0",
   uses: [database, cache, events.with({ publishes: ["order.*"] })],
+  rolloutSeconds,
 });
 const web = new Service("web", {
   mesh,
   image: `registry.example.com/web:${process.env.VERSION}`,
   uses: has("stores") ? [database, cache, events.with({ consumes: ["order.created"] })] : [],
-  rolloutSeconds: has("impatient") ? 5 : undefined,
+  rolloutSeconds,
 });
 const routed = has("route") ? { stock, web } : { stock };
 new ApiGateway("gateway", {

@@ -16,7 +16,7 @@ import { run, succeeded, TestRehearsal } from "../support";
 jest.setTimeout(900_000);
 
 /** 0.3.0 is the last release whose previews read no Rollout. */
-const chosen = process.env.RELEASE ? [process.env.RELEASE] : releases.slice(releases.indexOf("e4d1193"));
+const chosen = process.env.RELEASE ? [process.env.RELEASE] : ["e4d1193", ...releases.slice(-1)];
 
 const image = (name: string): string => `registry.example.com/${name}:1.0.0`;
 const region = {

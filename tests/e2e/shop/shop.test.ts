@@ -8,7 +8,8 @@ import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { provideTools } from "../../harness/tools";
 import { Customer, type OrderAnswer } from "./customer";
 import { meshTests } from "./mesh";
-import { testStaticFiles } from "./releases";
+import { testDisturbedOrders } from "./orders";
+import { testPurge, testStaticFiles } from "./releases";
 import { RunningShop } from "./running-shop";
 
 // `make shop` as its users have it: all services in pods, and a browser before them. All tests of the platform on real nodes share it.
@@ -144,4 +145,7 @@ function inPods(): void {
       await waitFor(`another pod of ${service}`, isReplaced, 60);
     }
   });
+
+  testPurge(shop);
+  testDisturbedOrders(shop);
 }

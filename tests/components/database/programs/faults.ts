@@ -43,7 +43,7 @@ export async function injectFaults(
   return { count, wrong };
 }
 
-/** Expects that the program retries or fails after each fault, and prints their number. */
+/** Expects that the program retries or fails after each fault. With COUNT_FAULTS it prints their number. */
 export async function expectSafeUnderFaults(name: string, program: Program, recordings: Recording[]): Promise<void> {
   let total = 0;
   for (const recording of recordings) {
@@ -52,5 +52,6 @@ export async function expectSafeUnderFaults(name: string, program: Program, reco
     total += count;
   }
   expect(total).toBeGreaterThan(0);
-  process.stderr.write(`${name}: ${total} injected failures in ${recordings.length} runs\n`);
+  if (process.env.COUNT_FAULTS)
+    process.stderr.write(`${name}: ${total} injected failures in ${recordings.length} runs\n`);
 }

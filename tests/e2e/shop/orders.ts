@@ -1,22 +1,12 @@
 import { createHash, randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
-import { Customer } from "../shop/customer";
-import { testPurge } from "../shop/releases";
-import { RunningShop } from "../shop/running-shop";
-
-jest.setTimeout(3_600_000);
+import { Customer } from "./customer";
+import type { RunningShop } from "./running-shop";
 
 const orders = Number(process.env.ORDERS ?? 1_000);
 const customers = 10;
 const seed = Number(process.env.SEED ?? randomInt(2 ** 31));
-
-const shop = new RunningShop();
-
-beforeAll(() => shop.start());
-afterAll(() => shop.stop());
-
-testPurge(shop);
 
 /** The same for the same seed. */
 const chosen = (what: string, count: number): number =>
@@ -45,7 +35,7 @@ interface Event {
 }
 
 /** By order, each event once: what is sent twice has the same id. */
-async function settledEvents(): Promise<Map<string, Map<string, Event>>> {
+async function settledEvents(shop: RunningShop): Promise<Map<string, Map<string, Event>>> {
   const records = JSON.parse(await shop.inside("records", "orders", "payments", "shipments")) as StoredRecord[];
   const events = new Map<string, Map<string, Event>>();
   for (const { key, value } of records) {
@@ -68,7 +58,7 @@ interface Progress {
 const services = ["account", "cart", "catalog", "inventory", "order", "payment", "shipping"];
 
 /** A pod of each service and a broker, in an order that the seed gives. */
-async function killEach(progress: Progress): Promise<void> {
+async function killEach(shop: RunningShop, progress: Progress): Promise<void> {
   const victims = [...services, "broker"].sort((one, other) => chosen(one, 1e9) - chosen(other, 1e9));
   for (const [index, victim] of victims.entries()) {
     await waitFor("orders", async () => progress.placed >= ((index + 1) * orders) / (victims.length + 2), 1_800);
@@ -83,7 +73,7 @@ interface Deployment {
 }
 
 /** Groups of consumers with their topics, as the services are told. */
-async function subscriptions(): Promise<string[]> {
+async function subscriptions(shop: RunningShop): Promise<string[]> {
   const listed = JSON.parse(await shop.kubectl("get", "deployments", "--all-namespaces", "-o", "json")) as {
     items: Deployment[];
   };
@@ -95,8 +85,8 @@ async function subscriptions(): Promise<string[]> {
 }
 
 /** Every few seconds another member joins each group of consumers, and leaves again. */
-async function rebalance(progress: Progress): Promise<void> {
-  const all = await subscriptions();
+async function rebalance(shop: RunningShop, progress: Progress): Promise<void> {
+  const all = await subscriptions(shop);
   for (; !progress.isOver; await sleep(5_000)) await shop.inside("join", ...all);
 }
 
@@ -105,39 +95,41 @@ interface Subscription {
   topic: string;
 }
 
-test.each([
-  ["a pod of each service and a broker are killed", killEach],
-  ["all groups rebalance again and again", rebalance],
-])("orders are settled while %s: none is lost and none charged twice", async (_, disturb) => {
-  const ids = Array.from({ length: orders }, (__, index) => `${disturb.name}-${seed}-${index}`);
-  const progress: Progress = { placed: 0, isOver: false };
-  const started = Date.now();
-  const ordering = Array.from({ length: customers }, async () => {
-    const customer = await new Customer(shop.address).signIn();
-    for (let id = ids[progress.placed++]; id !== undefined; id = ids[progress.placed++]) await order(customer, id);
+export function testDisturbedOrders(shop: RunningShop): void {
+  test.each([
+    ["a pod of each service and a broker are killed", killEach],
+    ["all groups rebalance again and again", rebalance],
+  ])("orders are settled while %s: none is lost and none charged twice", async (_, disturb) => {
+    const ids = Array.from({ length: orders }, (__, index) => `${disturb.name}-${seed}-${index}`);
+    const progress: Progress = { placed: 0, isOver: false };
+    const started = Date.now();
+    const ordering = Array.from({ length: customers }, async () => {
+      const customer = await new Customer(shop.address).signIn();
+      for (let id = ids[progress.placed++]; id !== undefined; id = ids[progress.placed++]) await order(customer, id);
+    });
+    const disturbing = disturb(shop, progress);
+    await Promise.all(ordering);
+
+    const typesOf = (events?: Map<string, Event>) => [...(events?.values() ?? [])].map(({ type }) => type);
+    const ends = ["shipment.dispatched", "order.cancelled"];
+    let events = new Map<string, Map<string, Event>>();
+    const areSettled = async () => {
+      events = await settledEvents(shop);
+      return ids.every((id) => typesOf(events.get(id)).some((type) => ends.includes(type)));
+    };
+    await waitFor("all orders to be settled", areSettled, 900);
+    progress.isOver = true;
+    await disturbing;
+    const count = (type: string) => ids.filter((id) => typesOf(events.get(id)).includes(type)).length;
+    const [dispatched, cancelled] = [count("shipment.dispatched"), count("order.cancelled")];
+    const seconds = Math.round((Date.now() - started) / 1_000);
+    console.log(`SEED=${seed}: ${dispatched} dispatched, ${cancelled} cancelled in ${seconds} s`);
+
+    expect(dispatched + cancelled).toBe(orders);
+    for (const id of ids) {
+      const types = typesOf(events.get(id));
+      expect(types.filter((type) => ["payment.completed", "payment.failed"].includes(type))).toHaveLength(1);
+      expect(types.includes("payment.completed")).toBe(types.includes("shipment.dispatched"));
+    }
   });
-  const disturbing = disturb(progress);
-  await Promise.all(ordering);
-
-  const typesOf = (events?: Map<string, Event>) => [...(events?.values() ?? [])].map(({ type }) => type);
-  const ends = ["shipment.dispatched", "order.cancelled"];
-  let events = new Map<string, Map<string, Event>>();
-  const areSettled = async () => {
-    events = await settledEvents();
-    return ids.every((id) => typesOf(events.get(id)).some((type) => ends.includes(type)));
-  };
-  await waitFor("all orders to be settled", areSettled, 900);
-  progress.isOver = true;
-  await disturbing;
-  const count = (type: string) => ids.filter((id) => typesOf(events.get(id)).includes(type)).length;
-  const [dispatched, cancelled] = [count("shipment.dispatched"), count("order.cancelled")];
-  const seconds = Math.round((Date.now() - started) / 1_000);
-  console.log(`SEED=${seed}: ${dispatched} dispatched, ${cancelled} cancelled in ${seconds} s`);
-
-  expect(dispatched + cancelled).toBe(orders);
-  for (const id of ids) {
-    const types = typesOf(events.get(id));
-    expect(types.filter((type) => ["payment.completed", "payment.failed"].includes(type))).toHaveLength(1);
-    expect(types.includes("payment.completed")).toBe(types.includes("shipment.dispatched"));
-  }
-});
+}
