@@ -24,20 +24,25 @@ function describeLevel({ metadata: { name, level = "mandatory", since } }: Polic
   return since === undefined ? level : `${level} from ${since}`;
 }
 
-const referenceColumns = (counts: Counts): Columns => ({
+const referenceColumns: Columns = {
   Policy: ({ metadata }) => `[\`${metadata.name}\`](${metadata.url})`,
   "Level, severity": (policy) => `${describeLevel(policy)}, ${policy.metadata.severity}`,
   Requires: ({ metadata }) => metadata.description,
   "Protects from": ({ metadata }) => metadata.protects,
-  Fix: ({ metadata }) => metadata.fix,
   Settings: ({ settings }) => describeSettings(settings),
   Checks: ({ resource, stack, table }) =>
     [resource && "each resource", (stack ?? table) && "the stack"].filter(Boolean).join(", "),
-  "Defects caught": ({ metadata }) => {
-    const { caught, all } = counts.get(metadata.name) ?? { caught: 0, all: 0 };
-    return `${caught} of ${all}`;
-  },
-});
+};
+
+function describeDefects(counts: Counts): string {
+  const sumOf = (key: "caught" | "all") => [...counts.values()].reduce((sum, count) => sum + count[key], 0);
+  return `Tests plant ${sumOf("all")} defects, each in one property of a correct resource. The policies report ${sumOf("caught")} of them.\n\n`;
+}
+
+function describeFamily(family: (typeof families)[number]): string {
+  const members = policies.filter(({ metadata }) => metadata.family === family);
+  return table(titles[family], members, referenceColumns);
+}
 
 /** A page with its generated tables as the code has them now. README.md names the policies by principle, reference.md describes them by family. */
 export function render(page: string, counts: Counts): string {
@@ -48,13 +53,7 @@ export function render(page: string, counts: Counts): string {
     const tables =
       name === "policies"
         ? allPrinciples.map(describePrinciple)
-        : families.map((family) =>
-            table(
-              titles[family],
-              policies.filter(({ metadata }) => metadata.family === family),
-              referenceColumns(counts),
-            ),
-          );
+        : [describeDefects(counts), ...families.map(describeFamily)];
     return `${start}<!-- prettier-ignore-start -->\n${tables.join("")}<!-- prettier-ignore-end -->\n${end}`;
   });
 }
@@ -78,8 +77,9 @@ function describeSettings(settings: Settings): string {
   return Object.entries(settings)
     .filter(([name]) => name !== "exemptions")
     .map(([name, { description }]) => {
-      const value = name === "stacks" ? "the production stacks" : `\`${JSON.stringify(defaults[name])}\``;
-      return `\`${name}\`: ${description} Default ${value}.`;
+      const meaning = `\`${name}\`: ${description}`;
+      // The page's introduction has the default of `stacks`.
+      return name === "stacks" ? meaning : `${meaning} Default \`${JSON.stringify(defaults[name])}\`.`;
     })
     .join("<br>");
 }
