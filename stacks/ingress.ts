@@ -3,7 +3,14 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { solverLabels, solverPort } from "../components/certificates/certificates";
-import { type GatewayRoute, httpRouteRules, isStream, routeBounds, routeHosts } from "../components/gateway/routes";
+import {
+  type GatewayRoute,
+  hostsAmong,
+  httpRouteRules,
+  isStream,
+  routeBounds,
+  type RouteHosts,
+} from "../components/gateway/routes";
 import { Protocol } from "../components/mesh/bulkheads";
 import { inNamespace } from "../components/service/network-policy";
 import { albPrefix, controllerOf } from "../stack-file/ingress-controllers";
@@ -33,7 +40,8 @@ export function buildIngress(
   const options = pulumi.mergeOptions(given, { dependsOn: policies });
   const place = { namespace, options };
   if (ingress.gateway !== undefined) {
-    for (const route of routes) createHttpRoute(ingress, route, routes, place);
+    const routeHosts = hostsAmong(routes);
+    for (const route of routes) createHttpRoute(ingress, route, routeHosts, place);
     return;
   }
   // Many controllers write no address into an Ingress, and Pulumi would wait for one.
@@ -107,7 +115,7 @@ const untilAccepted = { "pulumi.com/waitFor": `jsonpath={.status.parents[*].cond
 function createHttpRoute(
   ingress: Section,
   route: GatewayRoute,
-  routes: GatewayRoute[],
+  routeHosts: RouteHosts,
   { namespace, options }: Place,
 ): void {
   // Timeouts are optional in the Gateway API, and GKE rejects a route that has them.
@@ -124,7 +132,7 @@ function createHttpRoute(
     apiVersion: "gateway.networking.k8s.io/v1",
     kind: "HTTPRoute",
     metadata: { name: route.name, namespace, annotations: { ...awaited, ...streams, ...ingress.annotations } },
-    spec: { parentRefs, hostnames: routeHosts(route, ingress.hosts, routes), rules },
+    spec: { parentRefs, hostnames: routeHosts(route, ingress.hosts), rules },
   };
   new kubernetes.apiextensions.CustomResource(`ingress-route-${route.name}`, args, options);
 }
@@ -135,10 +143,11 @@ const pathTypeOf = (path: string, ingress: Section): string =>
 
 function ingressSpec(ingress: Section, routes: GatewayRoute[]): kubernetes.types.input.networking.v1.IngressSpec {
   const { className, hosts } = ingress;
-  const used = [...new Set(routes.flatMap((route) => routeHosts(route, hosts, routes)))];
+  const routeHosts = hostsAmong(routes);
+  const used = [...new Set(routes.flatMap((route) => routeHosts(route, hosts)))];
   const pathsOf = (host: string): kubernetes.types.input.networking.v1.HTTPIngressPath[] =>
     routes
-      .filter((route) => routeHosts(route, hosts, routes).includes(host))
+      .filter((route) => routeHosts(route, hosts).includes(host))
       .flatMap(({ path, backends }) =>
         backends.map(({ service, port }) => ({
           path,

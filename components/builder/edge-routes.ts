@@ -3,7 +3,7 @@ import { ReadPreference } from "../database/capabilities";
 import { behaviourDefaults, cacheKeyHeaderProblems, streamRoute } from "../edge/edge-settings";
 import type { EdgeRoute } from "../edge/worker/bindings";
 import { coversPath } from "../edge/worker/requests";
-import { corsFilter, type GatewayRoute, isStream, namedHosts, type RoutePlace, routeHosts } from "../gateway/routes";
+import { corsFilter, type GatewayRoute, hostsAmong, isStream, namedHosts, type RoutePlace } from "../gateway/routes";
 import type { ArgumentProblem } from "../shared/arguments";
 
 /** A service with its routes, and with how it uses its stores. */
@@ -37,10 +37,11 @@ export function routesByHost(
   tableOf: (atHost: HostFilter) => readonly EdgeRoute[],
 ): EdgeRoute[] {
   const all = owners.flatMap(({ routes }) => routes);
+  const routeHosts = hostsAmong(all);
   const tableWith = (isKept: (route: RoutePlace) => boolean): readonly EdgeRoute[] =>
     tableOf((some) => some.map((owner) => ({ ...owner, routes: owner.routes.filter(isKept) })));
   const ofHosts = namedHosts(all).flatMap((host) => {
-    const table = tableWith((route) => routeHosts(route, [host], all).includes(host));
+    const table = tableWith((route) => routeHosts(route, [host]).includes(host));
     return table.map((route) => ({ ...route, host }));
   });
   return [...tableWith(({ hosts }) => hosts === undefined), ...ofHosts];

@@ -8,7 +8,7 @@ import { GuestRoutes } from "../gateway/guest-routes";
 import { defaultGatewayName, gatewayWorkload } from "../gateway/proxy";
 import { RateLimiter } from "../gateway/rate-limiter";
 import { isLabel } from "../gateway/route-problems";
-import { allBackends, type GatewayRoute, routeHosts } from "../gateway/routes";
+import { allBackends, type GatewayRoute, hostsAmong } from "../gateway/routes";
 import { MeshNamespace } from "../mesh/mesh-namespace";
 import { textDigest } from "../service/configuration-digest";
 import { ClusterSecret } from "../shared/cluster-secret";
@@ -100,11 +100,12 @@ export function buildGuestRoutes(
   const place = placement.of("routes");
   const gateway = { namespace: ofRegion.namespace, hosts: model.routeHosts ?? withEdgeHost(ofRegion) };
   const ofAllHosts = joined.platform.teams[joined.team]?.routes.filter(({ hosts }) => hosts === undefined) ?? [];
+  const routeHosts = hostsAmong(routes);
   // A grant that lists its hosts doesn't include the edge's.
   const granted = routes.map((route) =>
     model.routeHosts !== undefined || ofAllHosts.some(({ path }) => isWithin(route.path, path))
       ? route
-      : { ...route, hosts: routeHosts(route, ofRegion.hosts, routes) },
+      : { ...route, hosts: routeHosts(route, ofRegion.hosts) },
   );
   const backends = routes.flatMap(allBackends).flatMap(({ service }) => services.get(service) ?? []);
   const options = inCluster(placement, place, [shared, ...backends]);

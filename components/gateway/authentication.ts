@@ -1,7 +1,7 @@
 import type { AuthorizationOperation, AuthorizationRule, JwtRule } from "../mesh/istio";
 import { applyDefaults } from "../shared/arguments";
 import { issuerHeader, tenantHeader, tierHeader } from "./headers";
-import { type RouteAccess, routeHosts } from "./routes";
+import { hostsAmong, type RouteAccess } from "./routes";
 
 /** Issuer and claims of the tokens that protected routes need. */
 export interface TokenAuthentication {
@@ -76,8 +76,9 @@ export function operationsOf<Route extends RouteAccess>(
   hosts: string[],
   isChosen: (route: Route) => boolean,
 ): AuthorizationOperation[] {
+  const routeHosts = hostsAmong(routes);
   const placesOf = (some: RouteAccess[]): Place[] =>
-    some.flatMap((route) => routeHosts(route, hosts, routes).map((host) => ({ host, path: route.path })));
+    some.flatMap((route) => routeHosts(route, hosts).map((host) => ({ host, path: route.path })));
   const chosen = unique(placesOf(routes.filter(isChosen)));
   const others = placesOf(routes.filter((route) => !isChosen(route)));
   const named = new Set(placesOf(routes).map(({ host }) => host));
@@ -98,7 +99,7 @@ const unique = (places: Place[]): Place[] => [
   ...new Map(places.map((place) => [`${place.host}${place.path}`, place])).values(),
 ];
 
-const isPublic = (route: RouteAccess) => route.isPublic === true;
+export const isPublic = (route: RouteAccess): boolean => route.isPublic === true;
 
 /** Rules for requests with a valid token. The namespace denies everything without a rule. */
 export function protectedRules<Route extends RouteAccess>(

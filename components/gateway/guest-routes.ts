@@ -6,7 +6,7 @@ import { KubernetesHttpRoute } from "./gateway-api";
 import { type GatewayReference, httpRoute } from "./http-route";
 import { defaultGatewayName } from "./proxy";
 import { routeProblems } from "./route-problems";
-import type { GatewayRoute } from "./routes";
+import { type GatewayRoute, hostsAmong } from "./routes";
 
 export interface GuestRoutesArgs {
   /** Name of the services' mesh namespace, which must be one of the gateway's `guests`. */
@@ -39,8 +39,9 @@ export class GuestRoutes extends pulumi.ComponentResource {
     super("omega:index:GuestRoutes", name, {}, checked(`GuestRoutes "${name}"`, args, guestProblems, options));
     const { namespace, routes } = args;
     const gateway = { gatewayName: defaultGatewayName, ...args.gateway };
+    const routeHosts = hostsAmong(routes);
     const routeOf = (route: GatewayRoute) =>
-      new KubernetesHttpRoute(`${name}-${route.name}`, httpRoute(route, routes, namespace, gateway), {
+      new KubernetesHttpRoute(`${name}-${route.name}`, httpRoute(route, routeHosts, namespace, gateway), {
         parent: this,
         ...disposable,
       });

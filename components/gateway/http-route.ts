@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { type DeepInput, derived, type InputSpec } from "../shared/inputs";
 import type { KubernetesHttpRouteArgs } from "./gateway-api";
 import { filtersForIstio } from "./prefixes";
-import { type GatewayRoute, httpRouteRules, isStream, routeHosts } from "./routes";
+import { type GatewayRoute, httpRouteRules, isStream, type RouteHosts } from "./routes";
 import { streamAnnotation } from "./streams";
 
 /** Name of the gateway's listener for HTTPS. */
@@ -17,12 +17,12 @@ export interface GatewayReference {
 }
 
 /**
- * @param routes all of its stack
+ * @param routeHosts among all routes of its stack
  * @param services namespace of the route's services
  */
 export function httpRoute(
   route: GatewayRoute,
-  routes: readonly GatewayRoute[],
+  routeHosts: RouteHosts,
   services: pulumi.Input<string>,
   { gatewayName, namespace, hosts }: GatewayReference,
   sectionName = listenerName,
@@ -35,7 +35,7 @@ export function httpRoute(
     },
     spec: {
       parentRefs: [{ name: gatewayName, namespace, sectionName }],
-      hostnames: derived(hosts, (all) => routeHosts(route, all, routes)),
+      hostnames: derived(hosts, (all) => routeHosts(route, all)),
       rules: httpRouteRules({ ...route, filters: filtersForIstio(route) }),
     },
   };

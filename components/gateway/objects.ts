@@ -7,11 +7,13 @@ import {
   EnvoyFilter,
   type EnvoyPatch,
   RequestAuthentication,
+  type TargetReference,
 } from "../mesh/istio";
 import { derived, picked, unwrapped } from "../shared/inputs";
 import { disposable } from "../shared/protection";
 import { isWithin, jwtRule, protectedRules, publicRules } from "./authentication";
 import { edgeTenantPatch, hostRoutingPatches, visitorsHostPatch } from "./edge-patches";
+import { chosenRoutePatches, exposedOf, fallThroughRules } from "./fall-through";
 import { foreignCredentialPatches } from "./foreign-credentials";
 import { KubernetesGateway, KubernetesHttpRoute, type ObjectReference, type RedirectRule } from "./gateway-api";
 import type { GatewayArgs } from "./gateway-args";
@@ -21,9 +23,9 @@ import { limitPatches, serviceHeadersPatch } from "./limits";
 import { strippingPatches } from "./prefixes";
 import { previewHosts, previewLabel, previewListenerName } from "./previews";
 import { defaultGatewayName, gatewayPodLabels, proxiesBefore } from "./proxy";
-import { corsPatches, missingTokenPatch } from "./refusals";
+import { corsPatches, isDeniedBy, isNotAllowed, missingTokenPatch } from "./refusals";
 import { healthPatch, healthPath, readPatches, refusalPatch, requestPatches } from "./requests";
-import { namedHosts, retryPatch, type RouteAccess } from "./routes";
+import { hostsAmong, namedHosts, retryPatch, type RouteAccess } from "./routes";
 import { serviceStreamPatches, streamPatches } from "./streams";
 
 /** A gateway's arguments with their defaults, and what its objects have in common. */
@@ -39,6 +41,7 @@ export function gatewayObjects(name: string, args: GatewayArgs, parent: pulumi.R
     limits,
     guests,
     guestNamespaces: guests.map((guest) => guest.namespace),
+    exposed: exposedOf(args.routes, guests),
     metadata,
     /** Metadata of one of several objects of a kind. */
     named: (suffix: string) => ({ ...metadata, name: `${gatewayName}-${suffix}` }),
@@ -74,11 +77,24 @@ const withGuestRoutes = ({ routes, guests }: GatewayObjects): RouteAccess[] => [
   ...guests.flatMap((guest) => guest.routes),
 ];
 
+const targetsOf = (name: string): TargetReference[] => [{ group: "gateway.networking.k8s.io", kind: "Gateway", name }];
+
+const fallThroughSuffix = "fall-through";
+
+function createFallThroughPolicy(gateway: GatewayObjects): pulumi.Resource[] {
+  const { name, gatewayName, hosts, routesNamespace, exposed, named, child } = gateway;
+  if (exposed === undefined) return [];
+  const rules = derived([hosts, routesNamespace], (known) => fallThroughRules(exposed, ...known));
+  const spec = { targetRefs: targetsOf(gatewayName), action: "DENY" as const, rules };
+  const policy = { metadata: named(fallThroughSuffix), spec };
+  return [new AuthorizationPolicy(`${name}-${fallThroughSuffix}`, policy, { ...child, ...disposable })];
+}
+
 /** Rules of access. The namespace denies all requests that match none of them. */
 export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
   const { name, gatewayName, hosts, authentication, previews, named, child } = gateway;
   const routes = withGuestRoutes(gateway);
-  const targetRefs = [{ group: "gateway.networking.k8s.io", kind: "Gateway", name: gatewayName }];
+  const targetRefs = targetsOf(gatewayName);
   // Only the routes decide whether there are rules.
   const allow = (
     suffix: string,
@@ -119,6 +135,7 @@ export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
       derived(authentication, ({ issuer }) => issuer),
     ),
     ...open,
+    ...createFallThroughPolicy(gateway),
   ];
 }
 
@@ -142,6 +159,7 @@ export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[]
   const { name, gatewayName, routes, named, child } = gateway;
   const trustsEdge = gateway.clientAuthority !== undefined;
   const asksForTokens = gateway.asksForTokens === true && gateway.authentication !== undefined;
+  const lacksToken = `(${isNotAllowed}) || ${isDeniedBy(named(fallThroughSuffix).name)}`;
   // The stack of a guest may name any host.
   const routedHosts = gateway.guests.length > 0 ? gateway.hosts : namedHosts(routes);
   const filter = (suffix: string, priority: number, configPatches: pulumi.Input<EnvoyPatch[]>) => {
@@ -156,13 +174,14 @@ export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[]
       derived(
         { ...picked(gateway, "authentication", "rawPaths", "edgeHost"), routedHosts, proxies: proxiesBefore(gateway) },
         (known) => [
+          ...(gateway.exposed === undefined ? [] : chosenRoutePatches()),
           ...foreignCredentialPatches(known.authentication),
           ...requestPatches(trustsEdge, known.proxies > 0, known.rawPaths),
           ...healthPatches(gateway),
           retryPatch(),
           ...readPatches(routes),
           ...routes.flatMap(strippingPatches),
-          ...(asksForTokens ? [missingTokenPatch()] : []),
+          ...(asksForTokens ? [missingTokenPatch("GATEWAY", lacksToken)] : []),
           ...corsPatches(withGuestRoutes(gateway)),
           ...hostRoutingPatches(known.edgeHost, known.routedHosts),
         ],
@@ -315,9 +334,10 @@ export function createRoutes(
     };
     new KubernetesHttpRoute(`${name}-to-https`, { metadata: named("to-https"), spec }, { ...options, ...disposable });
   }
+  const routeHosts = hostsAmong(routes);
   return Object.fromEntries(
     routes.map((route) => {
-      const args = httpRoute(route, routes, routesNamespace, { gatewayName, namespace, hosts });
+      const args = httpRoute(route, routeHosts, routesNamespace, { gatewayName, namespace, hosts });
       return [route.name, new KubernetesHttpRoute(`${name}-route-${route.name}`, args, { ...options, ...disposable })];
     }),
   );

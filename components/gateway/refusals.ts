@@ -1,6 +1,6 @@
 /** Makes Istio's refusals those that browsers and clients expect. */
 
-import { connectionManagerPatch } from "../mesh/envoy-filters";
+import { connectionManagerPatch, type ListenerContext } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
 import { firstFilter } from "./first-filter";
 import { addHeaders, refusalHeaders } from "./requests";
@@ -16,15 +16,22 @@ export function corsPatches(routes: readonly RouteAccess[]): EnvoyPatch[] {
   return [firstFilter({ name: "envoy.filters.http.cors", typed_config })];
 }
 
-/** A route matches, but no rule allows the request. Paths without a route, and what a DENY policy refuses, keep their 403. */
-const lacksToken = [
+/** A route matches, but no rule allows the request. Paths without a route keep their 403. */
+export const isNotAllowed = [
   "response.code_details == 'rbac_access_denied_matched_policy[none]'",
   "xds.route_name != ''",
   "!xds.route_name.startsWith('ambiguous-path')",
 ].join(" && ");
 
-/** RFC 6750, 3.1. Apply it after `foreignCredentialPatches`, whose refusal says more. */
-export function missingTokenPatch(): EnvoyPatch {
+/** @param policy name of a DENY policy */
+export const isDeniedBy = (policy: string): string => `response.code_details.contains('-policy[${policy}]')`;
+
+/**
+ * RFC 6750, 3.1. Apply it after `foreignCredentialPatches`, whose refusal says more.
+ *
+ * @param lacksToken which refusals become 401, in CEL
+ */
+export function missingTokenPatch(context: ListenerContext, lacksToken: string): EnvoyPatch {
   const extension_filter = {
     name: "envoy.access_loggers.extension_filters.cel",
     typed_config: {
@@ -38,5 +45,5 @@ export function missingTokenPatch(): EnvoyPatch {
     body: { inline_string: "This route needs a token with the claim sub. Send it as Authorization: Bearer." },
     headers_to_add: [...refusalHeaders, ...addHeaders({ "www-authenticate": "Bearer" }, "ADD_IF_ABSENT")],
   };
-  return connectionManagerPatch("GATEWAY", { local_reply_config: { mappers: [mapper] } });
+  return connectionManagerPatch(context, { local_reply_config: { mappers: [mapper] } });
 }

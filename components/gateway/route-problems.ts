@@ -15,7 +15,7 @@ import {
   isStream,
   type RouteBackend,
   routeBounds,
-  routeHosts,
+  hostsAmong,
 } from "./routes";
 import { versionHeader } from "./headers";
 
@@ -57,14 +57,14 @@ export function routeProblems(routes: GatewayRoute[], hosts: string[]): Argument
   const problems = new Problems();
   const firstOf = new Map<string, number>();
   const byPath = new Map<string, Numbered[]>();
-  const withHosts = routes.filter((route) => route.hosts !== undefined);
+  const routeHosts = hostsAmong(routes);
   routes.forEach((route, index) => {
     const path = `routes[${index}]`;
     checkRoute(problems, route, path, hosts);
     const first = firstOf.get(route.name);
     if (first === undefined) firstOf.set(route.name, index);
     else problems.add(`${path}.name`, `"${route.name}" is the name of routes[${first}]`);
-    const own = routeHosts(route, hosts, withHosts);
+    const own = routeHosts(route, hosts);
     if (route.hosts === undefined && own.length === 0 && hosts.length > 0) {
       problems.add(`${path}.path`, `"${route.path}" has another route at each host: remove one of the routes`);
     }

@@ -130,11 +130,14 @@ export const namedHosts = (routes: readonly RoutePlace[]): string[] => [
   ...new Set(routes.flatMap(({ hosts = [] }) => hosts)),
 ];
 
+/** The hosts at which a route answers, given all hosts of the gateway. */
+export type RouteHosts = (route: RoutePlace, hosts: string[]) => string[];
+
 /** A route without hosts has those of the gateway, except where another route names the host for the same path and version. */
-export function routeHosts(route: RoutePlace, hosts: string[], routes: readonly RoutePlace[]): string[] {
-  if (route.hosts !== undefined) return route.hosts;
-  const taken = namedHosts(routes.filter(({ path, version }) => path === route.path && version === route.version));
-  return hosts.filter((host) => !taken.includes(host));
+export function hostsAmong(routes: readonly RoutePlace[]): RouteHosts {
+  const keyOf = ({ path, version = "" }: RoutePlace, host: string): string => `${host} ${path} ${version}`;
+  const taken = new Set(routes.flatMap((route) => route.hosts?.map((host) => keyOf(route, host)) ?? []));
+  return (route, hosts) => route.hosts ?? hosts.filter((host) => !taken.has(keyOf(route, host)));
 }
 
 /** Backends for all tenants, and for single tiers. */

@@ -4,7 +4,7 @@ import type { EnvoyPatch } from "./istio";
 const connectionManager = "envoy.filters.network.http_connection_manager";
 
 /** Listeners of a patch: those for a service's own requests, or all of a gateway's. */
-type ListenerContext = "SIDECAR_INBOUND" | "GATEWAY";
+export type ListenerContext = "SIDECAR_INBOUND" | "GATEWAY";
 
 /**
  * Inserts a filter before the router, so after the filters that identify the caller. Of several patches the first one comes

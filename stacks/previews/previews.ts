@@ -2,6 +2,7 @@ import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { autoModeVolumes } from "../../components/foundation/auto-mode-defaults";
 import { PreviewRoutes } from "../../components/gateway/preview-routes";
+import { defaultsOf } from "../../components/shared/dated-defaults";
 import { neededOperators } from "../configuration/operator-needs";
 import type { PlatformConfig } from "../configuration/platform-config";
 import type { PreviewsOutput } from "../configuration/stack-outputs";
@@ -30,7 +31,9 @@ export function buildPreviews(
   if (parent?.previews !== undefined && routes.length > 0) {
     const hosts = hostsOfPreview(parent, pulumi.getStack());
     const gateway = { gatewayName, namespace: parent.previews.gateway.namespace, hosts };
-    if (config.ingress === undefined) new PreviewRoutes("routes", { namespace, gateway, routes }, options);
+    const { asksForTokens } = defaultsOf(config.defaultsVersion);
+    if (config.ingress === undefined)
+      new PreviewRoutes("routes", { namespace, gateway, routes, asksForTokens }, options);
     return { url: `https://${String(hosts[0])}` };
   }
   const gateway = config.gateway ?? config.ingress;

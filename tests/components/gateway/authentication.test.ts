@@ -8,7 +8,7 @@ import {
   protectedRules,
   publicRules,
 } from "../../../components/gateway/authentication";
-import { type GatewayRoute, routeHosts } from "../../../components/gateway/routes";
+import { type GatewayRoute, hostsAmong } from "../../../components/gateway/routes";
 import { routeProblems } from "../../../components/gateway/route-problems";
 
 const hosts = ["api.example.com", "*.example.com", "*.shop.example.com", "eu.shop.example.com"];
@@ -49,7 +49,8 @@ function allows({ hosts: of = [], notHosts = [], paths = [], notPaths = [] }: Au
 
 /** The Gateway API's meaning: the closest host, and of its routes the one with the longest path. */
 function answering(some: GatewayRoute[], sent: Request): GatewayRoute | undefined {
-  const named = [...new Set(some.flatMap((each) => routeHosts(each, hosts, some)))].filter((host) =>
+  const routeHosts = hostsAmong(some);
+  const named = [...new Set(some.flatMap((each) => routeHosts(each, hosts)))].filter((host) =>
     isHostOf(sent.host, host),
   );
   const [closest] = named.sort(
@@ -57,8 +58,7 @@ function answering(some: GatewayRoute[], sent: Request): GatewayRoute | undefine
   );
   return some
     .filter(
-      (each) =>
-        closest !== undefined && routeHosts(each, hosts, some).includes(closest) && isWithin(sent.path, each.path),
+      (each) => closest !== undefined && routeHosts(each, hosts).includes(closest) && isWithin(sent.path, each.path),
     )
     .sort((left, right) => right.path.length - left.path.length)[0];
 }

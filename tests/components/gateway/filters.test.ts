@@ -57,3 +57,16 @@ test("in a preview, a rewritten request still needs its token", async () => {
     ],
   });
 });
+
+test.each([true, false])(
+  "a preview with asksForTokens %s guards the route above a public version",
+  async (asksForTokens) => {
+    const gateway = { gatewayName: "gateway", namespace: "gateway", hosts };
+    const routes = [routeWith(), { ...routeWith(), name: "next", path: "/api/next", version: "2", isPublic: true }];
+    const args = { namespace: "pr-1", gateway, routes, asksForTokens };
+    const resources = await resourcesOf(() => void new PreviewRoutes("routes", args));
+    const marked = objectsOf(resources, "HTTPRoute").filter((each) => JSON.stringify(each).includes("needs-token"));
+    expect(marked).toMatchObject([{ metadata: { name: "gateway-api" } }]);
+    expect(JSON.stringify(objectsOf(resources, "EnvoyFilter")).includes('"status_code":401')).toBe(asksForTokens);
+  },
+);

@@ -1,3 +1,7 @@
+import { type GatewayRoute, GuestRoutes } from "../../../components";
+import { PreviewRoutes } from "../../../components/gateway/preview-routes";
+import { workloads } from "../../harness/mesh/adapt";
+import { emitted } from "./emitted";
 import type { Envoy } from "../../harness/mesh/envoy";
 import { type GatewayCall, type GatewayClient, refusalHeaders, securityHeaders } from "./gateway-client";
 import { TokenIssuer } from "../../../examples/shop/run/tokens";
@@ -483,4 +487,95 @@ test("a gateway without an authority believes no edge", async () => {
   expect(await client.send({ path: "/catalog/1", headers })).toMatchObject({ status: 200 });
   const [seen = {}] = fixture.upstream("catalog").requests;
   expect(Object.keys(seen).filter((name) => /omega/.test(name))).toEqual([]);
+});
+
+const routeTo = (service: string, path: string, more: Partial<GatewayRoute> = {}): GatewayRoute => ({
+  name: service,
+  path,
+  backends: [{ service }],
+  ...more,
+});
+
+describe("a public path that no public route takes", () => {
+  const edgeHost = "origin.example.com";
+  const host = "api.example.com";
+  const hosts = [edgeHost, host];
+  const isPublic = true;
+  let shared: GatewayClient;
+
+  beforeAll(async () => {
+    const gateway = { gatewayName: "teams", namespace: fixture.namespace, hosts };
+    const ofTeams = await emitted(() => {
+      // It has the name of a protected route of the region.
+      const found = routeTo("search", "/open/found", { isPublic, name: "admin" });
+      new GuestRoutes("finding", { namespace: "finding", gateway, routes: [found] });
+      new GuestRoutes("buying", { namespace: "buying", gateway, routes: [routeTo("cart", "/carts")] });
+    });
+    for (const team of ["finding", "buying"]) fixture.mesh.kubectl(`create namespace ${team}`);
+    fixture.mesh.apply([
+      workloads("search", "HTTP", [fixture.upstream("search")], "finding"),
+      workloads("cart", "HTTP", [fixture.upstream("cart")], "buying"),
+      ...ofTeams,
+    ]);
+    const grants = ["/open", "/carts/open", "/orders/open", "/help/open"].map((path) => ({ path, isPublic }));
+    ({ client: shared } = await fixture.gateway("teams", {
+      hosts,
+      edgeHost,
+      routes: [
+        routeTo("admin", "/", { tierBackends: [{ tier: "enterprise", backends: [{ service: "order-enterprise" }] }] }),
+        routeTo("help", "/help", { isPublic }),
+        routeTo("search-next", "/next", { isPublic, version: "2" }),
+        routeTo("search", "/orders", { isPublic }),
+        routeTo("order", "/orders", {
+          hosts: [host],
+          backends: ["order", "order-next"].map((service) => ({ service, weight: 50 })),
+        }),
+      ],
+      guests: [
+        { namespace: "finding", routes: grants },
+        { namespace: "buying", routes: [{ path: "/carts" }] },
+      ],
+      authentication: { issuer: issuer.name, audiences: [audience], jwks: issuer.jwks },
+      asksForTokens: true,
+    }));
+  });
+
+  describe.each(["host", "x-forwarded-host"])("with the visitor's host in %s", (header) => {
+    const headers = { [header]: host };
+
+    test.each(["/open/other", "/carts/open", "/orders/open", "/next"])("%s needs a token", async (path) => {
+      const claimed = { ...headers, "x-omega-route": "help.", "x-omega-tier": "enterprise" };
+      expect(await shared.send({ path, headers })).toMatchObject({ status: 401 });
+      expect(await shared.send({ path, headers: claimed })).toMatchObject({ status: 401 });
+      expect(await shared.send({ path, headers, token: token() })).toMatchObject({ status: 200 });
+    });
+
+    test.each([
+      ["/open/found", "search"],
+      ["/help/open", "help"],
+      ["/next", "search-next"],
+    ])("%s still reaches the public route of %s", async (path, body) => {
+      const answer = await shared.send({ path, headers: { ...headers, "x-api-version": "2" } });
+      expect(answer).toMatchObject({ status: 200, body });
+      expect(fixture.upstream(body).requests[0]).not.toHaveProperty("x-omega-route");
+    });
+  });
+
+  test("would reach the protected route without the policy", async () => {
+    fixture.mesh.kubectl(`delete authorizationpolicy teams-fall-through -n ${fixture.namespace}`);
+    const call = { path: "/open/other" };
+    await proxy.until(async () => (await shared.send(call)).status === 200);
+    expect(await shared.send(call)).toMatchObject({ body: "admin" });
+  });
+});
+
+test("the proxy of a preview's service asks for a missing token", async () => {
+  const path = "/catalog/preview";
+  const gateway = { gatewayName: "preview", namespace: fixture.namespace, hosts: ["api.example.com"] };
+  const args = { namespace: "shop", gateway, routes: [routeTo("catalog", path)], asksForTokens: true };
+  const objects = await emitted(() => void new PreviewRoutes("routes", args));
+  fixture.mesh.apply(objects.filter(({ metadata }) => metadata.name.includes("token")));
+  await proxy.until(async () => (await statusOf({ path })) === 401);
+  expect(await client.send({ path })).toMatchObject({ status: 401, headers: { "www-authenticate": "Bearer" } });
+  expect(await statusOf({ path: "/catalog/1" })).toBe(200);
 });
