@@ -22,6 +22,8 @@ interface BreakerConfig extends MeshConfig {
   serviceTypes: string[];
 }
 
+const defaults = { maxConsecutiveErrors: 1000, minEjectionSeconds: 1 };
+
 const fix =
   "give the Service a DestinationRule with outlierDetection: consecutive5xxErrors 5, baseEjectionTime 30s, maxEjectionPercent 100, minHealthPercent 50";
 
@@ -39,7 +41,7 @@ export const circuitBreaker = definePolicy<BreakerConfig>({
     maxConsecutiveErrors: {
       type: "integer",
       minimum: 1,
-      default: 1000,
+      default: defaults.maxConsecutiveErrors,
       description: "Most consecutive errors before an endpoint is ejected.",
     },
     minEjectionPercent: {
@@ -52,7 +54,7 @@ export const circuitBreaker = definePolicy<BreakerConfig>({
     minEjectionSeconds: {
       type: "integer",
       minimum: 1,
-      default: 1,
+      default: defaults.minEjectionSeconds,
       description: "Minimum of baseEjectionTime, in seconds.",
     },
     serviceTypes: {
@@ -144,8 +146,26 @@ function checkDetection(resource: Resource, { path, value }: TrafficSetting, con
   return problems.flatMap(([field, reason, right, setting]) => {
     if (reason === undefined) return [];
     const otherwise = setting === undefined ? "" : `, or change ${setting} in the settings of circuit-breaker`;
-    return { resource, path: `${path}.${field}`, reason, fix: `set ${path}.${field}: ${right}${otherwise}` };
+    const formerReason = formerReasons(value, config)[field];
+    return {
+      resource,
+      path: `${path}.${field}`,
+      reason,
+      formerReason,
+      fix: `set ${path}.${field}: ${right}${otherwise}`,
+    };
   });
+}
+
+/** By field. Baselines know a finding by its reason with the limits of 0.5.0. */
+function formerReasons(detection: Value, config: BreakerConfig): Record<string, string | undefined> {
+  const errors = config.maxConsecutiveErrors === defaults.maxConsecutiveErrors ? 5 : config.maxConsecutiveErrors;
+  const seconds = config.minEjectionSeconds === defaults.minEjectionSeconds ? 30 : config.minEjectionSeconds;
+  return {
+    consecutive5xxErrors: problemOfErrors(detection, errors),
+    baseEjectionTime: problemOfTime(detection, seconds),
+    minHealthPercent: problemOfHealth(detection, 0),
+  };
 }
 
 /** Either number of errors can eject an endpoint. Istio's defaults are 5 and none. */
@@ -183,11 +203,11 @@ function problemOfTime(detection: Value, least: number): string | undefined {
 const half = 50;
 
 /** If fewer endpoints are healthy, the ejected ones get requests again. Up to half, one of two endpoints can still be left out. */
-function problemOfHealth(detection: Value): string | undefined {
+function problemOfHealth(detection: Value, alwaysAllowed: number = half): string | undefined {
   const health = at(detection, "minHealthPercent");
   const ejected = at(detection, "maxEjectionPercent");
   if (typeof health !== "number" || typeof ejected !== "number") return undefined;
-  const most = Math.max(half, 100 - ejected);
+  const most = Math.max(alwaysAllowed, 100 - ejected);
   return health > most
     ? `is ${health}, which stops ejections with maxEjectionPercent ${ejected}; must be at most ${most}`
     : undefined;
