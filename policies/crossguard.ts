@@ -192,7 +192,7 @@ export function readConfiguration(): PolicyPackConfig | undefined {
     const request = requestDeserialize(bytes);
     const sent = request.getPolicyconfigMap();
     request.getPolicyconfigMap = () => {
-      configureWith(configIn(sent));
+      configureWith(configIn(sent, policies));
       setLevels(sent, config, policies);
       return sent;
     };

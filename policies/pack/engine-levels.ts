@@ -1,13 +1,14 @@
 /**
  * The engine fills in each policy's default level before the pack sees the configuration. A preset must know which levels the user has set.
- * So each policy starts with the level `remediate`, which this pack has no other use for, and the pack puts the right level in its place.
+ * So a mandatory policy starts with the level `remediate`, which means the same in a pack without remediations. An advisory policy has no
+ * second name for its level, so a preset takes its `advisory` for unset.
  */
 
 import type { PolicyPackConfig } from "@pulumi/policy";
 import { type ConfigureAnalyzerRequest, EnforcementLevel } from "@pulumi/pulumi/proto/analyzer_pb";
 import type { Level, PackConfig } from "./config";
-import { levelOf } from "./levels";
-import type { Policy } from "./policy";
+import { levelOf, packSettingsIn } from "./levels";
+import type { Metadata, Policy } from "./policy";
 
 type SentConfig = ReturnType<ConfigureAnalyzerRequest["getPolicyconfigMap"]>;
 
@@ -19,18 +20,26 @@ const engineLevels: Record<Level, EnforcementLevel> = {
 
 const levels = Object.keys(engineLevels) as Level[];
 
+const isAdvisory = ({ level }: Metadata): boolean => level === "advisory";
+
 export const unsetLevels = (policies: readonly Policy[]): PolicyPackConfig =>
-  Object.fromEntries(policies.map(({ metadata }) => [metadata.name, "remediate"]));
+  Object.fromEntries(policies.map(({ metadata }) => [metadata.name, isAdvisory(metadata) ? "advisory" : "remediate"]));
 
 /** The settings, and the levels that the user has set. */
-export function configIn(sent: SentConfig): PackConfig {
+export function configIn(sent: SentConfig, policies: readonly Policy[]): PackConfig {
   const config: PackConfig = {};
   sent.forEach((entry, name) => {
-    const level = levels.find((each) => engineLevels[each] === entry.getEnforcementlevel());
-    // `all` replaces each initial level, so a `remediate` beside it is the user's. Without a remediation it means mandatory.
-    const enforcementLevel = sent.has("all") ? (level ?? "mandatory") : level;
+    const enforcementLevel = levels.find((each) => engineLevels[each] === entry.getEnforcementlevel()) ?? "mandatory";
     config[name] = { ...entry.getProperties()?.toJavaScript(), enforcementLevel };
   });
+  const { preset, enforceVersion } = packSettingsIn(config);
+  // `all` replaces each initial level. `latest` is older than presets, and must not overrule an `advisory` that may be the user's.
+  if (sent.has("all") || (preset === undefined && enforceVersion === "latest")) return config;
+  for (const { metadata } of policies) {
+    const entry = sent.get(metadata.name);
+    const initial = isAdvisory(metadata) ? EnforcementLevel.ADVISORY : EnforcementLevel.REMEDIATE;
+    if (entry?.getEnforcementlevel() === initial) config[metadata.name] = { ...entry.getProperties()?.toJavaScript() };
+  }
   return config;
 }
 

@@ -1,4 +1,5 @@
 import { ConfigureAnalyzerRequest, EnforcementLevel, PolicyConfig } from "@pulumi/pulumi/proto/analyzer_pb";
+import { Struct } from "google-protobuf/google/protobuf/struct_pb";
 import { check, type Report } from "../../policies/check";
 import { gateFor } from "../../policies/in-program/gate";
 import { configIn, setLevels } from "../../policies/pack/engine-levels";
@@ -122,17 +123,24 @@ describe("a policy's own level", () => {
 
   const { ADVISORY, DISABLED, MANDATORY, REMEDIATE } = EnforcementLevel;
 
-  test.each([
+  test.each<[string, { pack?: Record<string, string> }, EnforcementLevel, EnforcementLevel]>([
     ["private-buckets", recommended, REMEDIATE, DISABLED],
     ["private-buckets", recommended, MANDATORY, MANDATORY],
     ["private-buckets", {}, REMEDIATE, MANDATORY],
     ["checked-workloads", recommended, REMEDIATE, MANDATORY],
-    ["checked-workloads", recommended, ADVISORY, ADVISORY],
-    ["checked-workloads", {}, REMEDIATE, ADVISORY],
-  ])("of %s is told from the engine's default, with %j", (name, pack, given, expected) => {
+    ["checked-workloads", recommended, ADVISORY, MANDATORY],
+    ["checked-workloads", recommended, DISABLED, DISABLED],
+    ["checked-workloads", current, ADVISORY, MANDATORY],
+    ["checked-workloads", { pack: { enforceVersion: "latest" } }, ADVISORY, ADVISORY],
+    ["checked-workloads", {}, ADVISORY, ADVISORY],
+    ["checked-workloads", {}, REMEDIATE, MANDATORY],
+    ["host-access", released, REMEDIATE, MANDATORY],
+    ["host-access", recommended, ADVISORY, DISABLED],
+  ])("of %s is told from the engine's default, with %j", (name, { pack = {} }, given, expected) => {
     const sent = new ConfigureAnalyzerRequest().getPolicyconfigMap();
     sent.set(name, new PolicyConfig().setEnforcementlevel(given));
-    setLevels(sent, { ...configIn(sent), ...pack }, policies);
+    sent.set("pack", new PolicyConfig().setProperties(Struct.fromJavaScript(pack)));
+    setLevels(sent, configIn(sent, policies), policies);
     expect(sent.get(name)?.getEnforcementlevel()).toBe(expected);
   });
 
@@ -140,7 +148,7 @@ describe("a policy's own level", () => {
     const sent = new ConfigureAnalyzerRequest().getPolicyconfigMap();
     sent.set("all", new PolicyConfig().setEnforcementlevel(ADVISORY));
     sent.set("private-buckets", new PolicyConfig().setEnforcementlevel(REMEDIATE));
-    setLevels(sent, configIn(sent), policies);
+    setLevels(sent, configIn(sent, policies), policies);
     expect(sent.get("private-buckets")?.getEnforcementlevel()).toBe(MANDATORY);
   });
 });
