@@ -3,6 +3,7 @@ import { beforeRouter } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
 import { firstFilter } from "./first-filter";
 import { consistencyHeader, edgeTenantHeader, edgeTierHeader, tenantHeader, tierHeader } from "./headers";
+import { namedHosts, type RoutePlace } from "./routes";
 
 /** Saves the edge's headers while all headers with the platform's names are removed, which anybody may have sent. */
 const savedHeaders: Readonly<Record<string, string>> = {
@@ -63,8 +64,14 @@ export function visitorsHostPatch(edgeHost: string, hosts?: readonly string[]): 
 }
 
 /** Restores these hosts before route and access are decided. Other hosts, such as those of tenants, get the routes of the edge's host. */
-export function hostRoutingPatches(edgeHost: string | undefined, hosts: readonly string[]): EnvoyPatch[] {
+export function hostRoutingPatches(
+  edgeHost: string | undefined,
+  hosts: readonly string[],
+  routes: readonly RoutePlace[],
+): EnvoyPatch[] {
   if (edgeHost === undefined || hosts.length === 0) return [];
+  // A route that names the edge's host is meant for all of the edge's visitors.
+  if (namedHosts(routes).includes(edgeHost)) return [];
   return [firstFilter({ name: "envoy.filters.http.lua.routed_host", typed_config: hostScript(edgeHost, hosts) })];
 }
 

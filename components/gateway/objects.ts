@@ -183,7 +183,7 @@ export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[]
           ...routes.flatMap(strippingPatches),
           ...(asksForTokens ? [missingTokenPatch("GATEWAY", lacksToken)] : []),
           ...corsPatches(withGuestRoutes(gateway)),
-          ...hostRoutingPatches(known.edgeHost, known.routedHosts),
+          ...hostRoutingPatches(known.edgeHost, known.routedHosts, withGuestRoutes(gateway)),
         ],
       ),
     ),

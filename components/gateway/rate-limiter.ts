@@ -54,7 +54,7 @@ export interface RateLimiterArgs {
   ownTiersOnly?: pulumi.Input<boolean>;
   /**
    * Requests per second that one replica of the gateway accepts from everybody together. From 1 to 10,000,000.
-   * @default 10,000
+   * @default 10,000, or the full rate of ten tenants of the highest tier if that is more
    */
   backstopRequestsPerSecond?: pulumi.Input<number>;
   /** Image of envoyproxy/ratelimit. */
@@ -220,7 +220,7 @@ export class RateLimiter extends pulumi.ComponentResource {
           configPatches: derived({ limits, backstop: args.backstopRequestsPerSecond }, (known) =>
             rateLimitPatches({
               limits: known.limits,
-              backstopRequestsPerSecond: known.backstop ?? defaultBackstop,
+              backstopRequestsPerSecond: known.backstop ?? defaultBackstop(known.limits),
               host,
               cluster: pulumi.interpolate`outbound|${limiterPorts.grpc}||${host}`,
             }),

@@ -92,4 +92,10 @@ export function instanceBucket(requestsPerSecond: number): TokenBucket {
 }
 
 /** So high that a replica's one thread is busy first. The autoscaler watches CPU, and would add no replica for refused requests. */
-export const defaultBackstop = 10_000;
+const leastBackstop = 10_000;
+const tenantsAtFullRate = 10;
+
+export function defaultBackstop(limits: readonly TierLimit[]): number {
+  const ofHighestTier = Math.ceil((tenantsAtFullRate * Math.max(...ratesOf(limits))) / 60);
+  return Math.max(leastBackstop, ofHighestTier);
+}

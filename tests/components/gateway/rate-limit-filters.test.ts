@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { rateLimitPatches } from "../../../components/gateway/rate-limit-filters";
-import { type TierLimit, type TokenBucket, tierLimits } from "../../../components/gateway/rate-limits";
+import { defaultBackstop, type TierLimit, type TokenBucket, tierLimits } from "../../../components/gateway/rate-limits";
 
 const tier = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,10}[a-z0-9])?$/);
 const anyLimits = fc.dictionary(tier, fc.integer({ min: 1, max: 10_000_000 })).map(tierLimits);
@@ -102,4 +102,11 @@ test("Envoy takes it: every bucket is filled at a multiple of the interval of th
       expect(new Set(names).size).toBe(names.length);
     }),
   );
+});
+
+test.each([
+  [60, 10_000],
+  [1_200_000, 200_000],
+])("with a tier of %d requests a minute, a replica accepts %d a second", (requestsPerMinute, expected) => {
+  expect(defaultBackstop([{ tier: "large", requestsPerMinute }])).toBe(expected);
 });

@@ -1,4 +1,5 @@
 import fc from "fast-check";
+import { hostRoutingPatches } from "../../../components/gateway/edge-patches";
 import { tenantHeader, tierHeader } from "../../../components/gateway/headers";
 import { rateLimitPatches } from "../../../components/gateway/rate-limit-filters";
 import { tierLimits } from "../../../components/gateway/rate-limits";
@@ -140,4 +141,13 @@ test("a refusal of the gateway loads nothing, also one that has a mapper of its 
   }
   // A redirect's policy would hold for the form that is sent on: its origin would be null.
   expect(mappers[1].filter.status_code_filter.comparison).toMatchObject({ op: "GE", value: { default_value: 400 } });
+});
+
+test.each([
+  ["www.example.com", 1],
+  ["origin.example.com", 0],
+])("with a route at %s, %d filters route by the visitor's host", (host, count) => {
+  expect(hostRoutingPatches("origin.example.com", ["www.example.com"], [{ path: "/", hosts: [host] }])).toHaveLength(
+    count,
+  );
 });
