@@ -37,19 +37,31 @@ export interface JudgedEdits {
 
 /** Edits that leave data behind. `allowDataRenames` decides which of them are refused. */
 export function riskyEdits(model: RegionModel, history: History): JudgedEdits {
-  const found = [...renames(model, history), ...tableEdits(model, history)];
+  const { allowDataRenames, defaults, protectData } = model;
+  const ofNames = renames(model, history);
+  const ofTables = tableEdits(model, history);
+  const found = [...ofNames, ...ofTables];
+  const allowsRenames = allowDataRenames ?? defaults.allowDataRenames;
+  // Projects from 0.5.0's templates have `false`, which didn't refuse edits of tables.
+  const allowsTableEdits = allowDataRenames === true ? true : defaults.allowDataRenames;
   const consent = "To go on all the same, set allowDataRenames to true for one update";
-  const refused = found.filter((rename) => isRefused(rename, model));
+  const refused = [
+    ...ofNames.filter((rename) => isRefused(rename, allowsRenames, protectData)),
+    ...ofTables.filter((edit) => isRefused(edit, allowsTableEdits, protectData)),
+  ];
   return {
     refused: refused.map(({ path, reason }) => ({ path, reason: `${reason}. ${consent}` })),
     risks: [...found, ...losses(model, history, found)],
   };
 }
 
-function isRefused({ deletesData = false, mayBeUndo = false }: Rename, model: RegionModel): boolean {
+function isRefused(
+  { deletesData = false, mayBeUndo = false }: Rename,
+  isAllowed: boolean | undefined,
+  protectData: boolean,
+): boolean {
   if (mayBeUndo) return false;
-  const isAllowed = model.allowDataRenames ?? model.defaults.allowDataRenames;
-  return isAllowed === undefined ? deletesData && model.protectData : !isAllowed;
+  return isAllowed === undefined ? deletesData && protectData : !isAllowed;
 }
 
 function brokerEdits({ name, settings }: EventsModel, history: History): ArgumentProblem[] {

@@ -78,14 +78,18 @@ describe("on Vitess", () => {
     first = await sketchUpdate("program", sketchOf("vitess", [{}]));
   });
 
-  test("older defaults refuse another sharding column, and only warn of other edits", async () => {
-    const older = (sketch: Sketch) => sketchCheck("program", { ...sketch, defaultsVersion: "0.5.0" }, first);
-    await expect(older(resharded)).rejects.toThrow("would miss rows");
-    const { warnings } = await older(
-      sketchOf("vitess", [{ ...alsoUnique("credit"), ...column("email", { length: 20 }) }]),
-    );
-    expect(warnings).toMatch(/email was VARCHAR[^]*several spellings/);
-  });
+  test.each([undefined, false])(
+    "older defaults refuse only another sharding column, with allowDataRenames %s",
+    async (allowDataRenames) => {
+      const older = (sketch: Sketch) =>
+        sketchCheck("program", { ...sketch, defaultsVersion: "0.5.0", allowDataRenames }, first);
+      await expect(older(resharded)).rejects.toThrow("would miss rows");
+      const { warnings } = await older(
+        sketchOf("vitess", [{ ...alsoUnique("credit"), ...column("email", { length: 20 }) }]),
+      );
+      expect(warnings).toMatch(/email was VARCHAR[^]*several spellings/);
+    },
+  );
 
   test("an edit goes on with allowDataRenames, and may be undone after its Job has failed", async () => {
     const failed = await sketchUpdate("program", { ...resharded, allowDataRenames: true }, first);
