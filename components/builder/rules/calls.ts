@@ -15,7 +15,7 @@ export function callMistakes(subject: Subject): Mistake[] {
   return [
     ...placed(listPlaces("", places), contractGraphProblems([...workloads, ...others])),
     ...workloads.flatMap((workload, index) =>
-      below(`workloads[${index}]`, [...calledWorkers(workload, workers), ...waitProblems(workload, subject)]),
+      below(`workloads[${index}]`, [...calledWorkers(workload, workers), ...waitMistakes(workload, subject)]),
     ),
   ];
 }
@@ -30,6 +30,11 @@ function calledWorkers({ dependencies }: Workload, workers: ReadonlySet<string>)
     const mistakes = [...problemsOf("service", service), ...toleratedIn("stack file", ofFallbacks)];
     return below(`dependencies[${index}]`, mistakes);
   });
+}
+
+function waitMistakes(workload: Workload, subject: Subject): Mistake[] {
+  const problems = waitProblems(workload, subject);
+  return workload.job === undefined ? problems : toleratedIn("program", problems);
 }
 
 const storeKinds = ["database", "cache", "events"];

@@ -26,10 +26,10 @@ test("dependsOn can't name a store or a service that is missing from uses", asyn
   const planning = updateOf(() => {
     const mesh = smallMesh();
     new Service("stock", { mesh, image, dependsOn: ["database"] });
-    new Job("seed", { mesh, image, runs: "once", dependsOn: ["stock"] });
+    new Service("web", { mesh, image, dependsOn: ["stock"] });
   });
   await expect(planning).rejects.toThrow(
-    /"stock": dependsOn\[0\]: "database" must.*\n.*"seed": dependsOn\[0\]: "stock" can't be reached/,
+    /"stock": dependsOn\[0\]: "database" must.*\n.*"web": dependsOn\[0\]: "stock" can't be reached/,
   );
 });
 
@@ -37,7 +37,7 @@ test("a component in the argument dependsOn is sent to Pulumi's option", async (
   const planning = updateOf(() => {
     const mesh = smallMesh();
     const stock = new Service("stock", { mesh, image });
-    new Job("seed", { mesh, image, runs: "once", dependsOn: [stock as never] });
+    new Service("web", { mesh, image, dependsOn: [stock as never] });
   });
   await expect(planning).rejects.toThrow("dependsOn[0]: must be a name. To order resources, pass Pulumi's option");
 });

@@ -99,7 +99,6 @@ export const refused: Row[] = [
   ],
   ["a wait for nothing", web({ dependsOn: ["db"] }), inWeb("dependsOn[0]"), "must be one of its stores"],
   ["a wait without a call", called({ dependsOn: ["api"] }), inWeb("dependsOn[0]"), "can't be reached in the mesh"],
-  ["a job's wait for nothing", job("once", { dependsOn: ["db"] }), inJob("dependsOn[0]"), "must be one of its stores"],
   ["a job at no time", job("sometimes"), inJob("runs"), "must be before-update"],
   ["a job at hour 25", job("0 25 * * *"), inJob("runs"), "25"],
   [
@@ -179,6 +178,7 @@ export const refused: Row[] = [
 
 /** Released programs were accepted with these. So a stack file is refused, and a program gets a warning. */
 export const toleratedInPrograms: Row[] = [
+  ["a job's wait for nothing", job("once", { dependsOn: ["db"] }), inJob("dependsOn[0]"), "must be one of its stores"],
   ...["default", "kube-system", "istio-system", "cert-manager"].map((namespace): Row => [
     `the namespace ${namespace}`,
     { ...plain, namespace },
