@@ -19,7 +19,7 @@ const neverTaken = [
 
 /** Keys that only make sense with the other service's value of a key that this one sets itself. */
 const replacedBy = (own: Settings): string[] => [
-  ...(own.port === "none" ? ["health", "ports", "protocol", "release"] : []),
+  ...(own.port === "none" ? ["health", "ports", "protocol", "release", "containerConcurrency"] : []),
   ...("port" in own ? ["targetPort"] : []),
   ...("command" in own ? ["args"] : []),
   ...("size" in own ? ["resources"] : []),

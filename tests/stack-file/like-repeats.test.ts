@@ -49,3 +49,8 @@ test("warnings, and fields that Kubernetes refuses, come once too", async () => 
   expect({ warnings, places: placesIn(warnings) }).toEqual({ warnings, places: ["services[0]"] });
   expect(() => assertObjects(resources, writtenStack("own", sections))).toThrow(/refuses:\n {2}services\[0\][^\n]+$/);
 });
+
+test("a worker doesn't take a limit of requests", async () => {
+  const { resources } = await planOf(sectionsWith({ containerConcurrency: 20 }));
+  expect(resources.map(({ name }) => name)).toContain("worker-deployment");
+});
