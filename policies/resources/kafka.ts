@@ -188,6 +188,8 @@ export function subscriptionsOf(resources: readonly Resource[], topics: readonly
       const isGroup = joins && at(acl, "resource", "type") === "group";
       if (!isGroup || typeof group !== "string") return [];
       const [, consumer, topic] = /^([^.]+)\.(.+)$/.exec(group) ?? [];
+      // The platform's job reads dead letters in the group `event-operator.{consumer}.{topic}`, whose end may be a topic's name too.
+      if (consumer === "event-operator") return [];
       const isTopic = topicsNamed(topicsBeside(topics, user, clusterOf(user)), topic).length > 0;
       if (consumer === undefined || topic === undefined || !isTopic) return [];
       return [{ user, path: `${path}.resource.name`, group, consumer, topic }];

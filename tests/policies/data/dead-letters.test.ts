@@ -168,3 +168,8 @@ testSound([
   ["dead-letters", "a topic of any usual name in Strimzi", strimziConsumer("orders-dlq")],
   ["dead-letters", "a topic of any usual name in MSK", mskConsumer("orders-dlq")],
 ]);
+
+letters.accepts("the job for dead letters, beside a topic that is named like a consumer's group", [
+  ...inStrimzi({ group: "event-operator.mail.orders", reads: ["orders.mail.dead-letter"], writes: [] }),
+  object("kafka.strimzi.io/v1:KafkaTopic", "mail.orders", {}, "shop"),
+]);
