@@ -18,6 +18,8 @@ import { clientPlaces, withClients } from "./configuration/team-clients";
 import { keyWithUnit, removalAdvice, usualName } from "./configuration/usual-names";
 import { ownClusterErrors } from "./database/aurora";
 import { withDatabaseReplicas } from "./database/replicas";
+import { zoneKeyErrors } from "./database/vitess";
+import { ownRegion } from "./model";
 import { edgeErrors, edgeContext } from "./edge/plan";
 import { entityErrors } from "./entities";
 import { eventArchiveErrors } from "./events/archive";
@@ -200,6 +202,9 @@ function reasonOf(issue: z.core.$ZodIssue): string {
   }
   switch (issue.code) {
     case "invalid_type":
+      if (issue.input === undefined && issue.path[0] === "environment") {
+        return "is missing: set omega:environment to a name such as dev or prod";
+      }
       return issue.input === undefined
         ? `is missing: must be ${article(issue.expected)}`
         : `must be ${article(issue.expected)}${howToWrite(issue)}`;
@@ -254,6 +259,7 @@ function errorsBetweenSections(
     ...missingStores(sections),
     ...cacheErrors(sections),
     ...ownClusterErrors(sections),
+    ...zoneKeyErrors(sections, ownRegion(sections).name),
     ...entityErrors(sections),
     ...chaosErrors(sections),
     ...scopeErrors(sections),

@@ -1,20 +1,34 @@
 import { DatabaseEngine } from "../../components";
 import type { DatabaseShape } from "../../components/database/problems";
+import type { ArgumentProblem } from "../../components/shared/arguments";
 import { defaultsOf } from "../../components/shared/dated-defaults";
 import type { DataLayout } from "../configuration/previous";
 import { ClusterSource, type DatabaseSection, type PlatformSections } from "../schema";
 import type { StackEngine } from "./engine";
 
 export const vitessInStack: StackEngine = {
-  argsOf: ({ vitess }, { cluster, regions }, region) => {
-    const network = regions.find(({ name }) => name === region)?.network;
-    const createsVpc = cluster.source === ClusterSource.Eks && network === undefined;
-    return {
-      vitess: vitess && vitessIn(region, vitess),
-      takesZonesOfVpc: createsVpc && vitess?.zones[region] === undefined,
-    };
-  },
+  argsOf: ({ vitess }, sections, region) => ({
+    vitess: vitess && vitessIn(region, vitess),
+    takesZonesOfVpc: createsVpc(sections, region) && vitess?.zones[region] === undefined,
+  }),
 };
+
+function createsVpc({ cluster, regions }: Pick<PlatformSections, "cluster" | "regions">, region: string): boolean {
+  const network = regions.find(({ name }) => name === region)?.network;
+  return cluster.source === ClusterSource.Eks && network === undefined;
+}
+
+/** Keys of `zones` that seem misspelt. If the stack's region has its zones, a further key may be for another stack. */
+export function zoneKeyErrors(sections: PlatformSections, region: string): ArgumentProblem[] {
+  const { database, regions } = sections;
+  if (database?.engine !== DatabaseEngine.Vitess || createsVpc(sections, region)) return [];
+  const keys = Object.keys(database.vitess?.zones ?? {});
+  if (regions.length === 0 || keys.includes(region)) return [];
+  const reason = `is no region of this stack: list the zones under ${region}`;
+  return keys
+    .filter((key) => regions.every(({ name }) => name !== key))
+    .map((key) => ({ path: `database.vitess.zones.${key}`, reason }));
+}
 
 /** Also of what can't be checked without an earlier update: in a plan, and in a stack's first update. */
 export function vitessWarnings(

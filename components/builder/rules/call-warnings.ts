@@ -25,7 +25,7 @@ export function callWarnings({ model, calls, source: { callsKey } }: Subject): p
     const ofVariable = ([variable, text]: readonly [string, string]): ArgumentProblem[] =>
       undeclaredCallees(variable, String(text), workload, serving).map((name) => ({
         path: `${at}.configuration.${variable}`,
-        reason: `calls to "${name}" are refused, for it isn't in ${callsKey}`,
+        reason: `calls to "${name}" are refused, because it isn't in ${callsKey}`,
       }));
     const { configuration = {} } = workload.settings;
     const ofVariables = isPending(configuration)

@@ -54,6 +54,7 @@ test.each([
   [{ networkPolicy: true }, "networkPolicy: must be a map: write { enabled: true }"],
   [{ networkPolicy: false }, "networkPolicy: must be a map: write { enabled: false }"],
   [{ hasZones: "yes" }, "hasZones: must be a boolean: write true or false, without quotes"],
+  [{ environment: undefined }, "environment: is missing: set omega:environment to a name such as dev or prod"],
   [{ namespace: null }, "namespace: must be a string, but is empty: give it a value"],
 ])("mistake %# of a newcomer is refused with its fix", (sections, error) => {
   expect(errorsOf({ ...valid, ...sections })).toContain(error);

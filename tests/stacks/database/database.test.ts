@@ -98,9 +98,10 @@ test.each<[string, string[], string[]]>([
     "a region without zones",
     errorsOf({ ...vitess, vitess: { zones: { "eu-west": ["a", "b"] }, backups } }),
     [
-      "database.vitess.zones: must have at least one entry",
+      "database.vitess.zones.us-east: must have at least one entry",
       "database.vitess.durability: is cross_cell, which needs 3 zones at least, and there are 0",
-    ].map((line) => line.replace("vitess.zones", "vitess.zones.us-east")),
+      "database.vitess.zones.eu-west: is no region of this stack: list the zones under us-east",
+    ],
   ],
   [
     "several regions of an engine that spans none",

@@ -21,7 +21,7 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
     expect(await warningsOf({ configuration })).toEqual(
       ["OTHERS", "CART_HOST"].map((variable) =>
         expect.stringContaining(
-          `${web}configuration.${variable}: calls to "cart" are refused, for it isn't in ${calls}`,
+          `${web}configuration.${variable}: calls to "cart" are refused, because it isn't in ${calls}`,
         ),
       ),
     );
@@ -43,7 +43,9 @@ test("a service's url in an Output gets the warning too", async () => {
     const api = new Service("api", { mesh, image });
     new Service("web", { mesh, image, configuration: { API_URL: pulumi.interpolate`${api.url}/v1` } });
   });
-  expect(warnings).toContain(`Service "web": configuration.API_URL: calls to "api" are refused, for it isn't in uses`);
+  expect(warnings).toContain(
+    `Service "web": configuration.API_URL: calls to "api" are refused, because it isn't in uses`,
+  );
 });
 
 test("hosts are found in addresses and lists of them, and in no other text", () => {
