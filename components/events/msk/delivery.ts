@@ -96,9 +96,12 @@ export class MskDelivery extends pulumi.ComponentResource {
         child,
       );
       const folder = kind === TopicKind.EventStore ? archiveFolders.kept : archiveFolders.expiring;
+      const fullName = `${name}-${topic}`;
+      // Firehose allows 64 characters, and Pulumi adds 8. With other autonaming, a stream may be deployed under its full name.
+      const streamName = shortened(fullName, 56);
+      const aliases = streamName === fullName ? undefined : [{ name: fullName }];
       const stream = new aws.kinesis.FirehoseDeliveryStream(
-        // Firehose allows 64 characters, and Pulumi adds 8.
-        shortened(`${name}-${topic}`, 56),
+        streamName,
         {
           destination: "extended_s3",
           mskSourceConfiguration: {
@@ -128,7 +131,7 @@ export class MskDelivery extends pulumi.ComponentResource {
           },
         },
         // A stream without permission to read gives up.
-        { ...child, dependsOn: [policy, ...access, ...(resource === undefined ? [] : [resource])] },
+        { ...child, aliases, dependsOn: [policy, ...access, ...(resource === undefined ? [] : [resource])] },
       );
       this.streams[topic] = stream;
       const ofStream = {

@@ -53,3 +53,15 @@ test("who may have more connections than an Express broker accepts is told", () 
   expect(connectionWarning(uses(250))).toBeUndefined();
   expect(connectionWarning(uses(251))).toContain("may have 3012 connections to each broker, which accepts 3000");
 });
+
+test("a Firehose stream with a shortened name has its full name as an alias", async () => {
+  const name = "a".repeat(50);
+  const program = async () => {
+    const bus = new EventBus("events", { ...msk, isArchived: true });
+    new ArchiveDelivery("delivery", { bus, archive: new EventArchive("archive"), topics: [{ name }] });
+  };
+  const { resources } = await planProgram(program, "test", { config: {}, secrets: [] });
+  const stream = resources.find(({ type }) => type.endsWith(":FirehoseDeliveryStream"));
+  expect(stream?.name).toHaveLength(56);
+  expect(stream?.formerUrns).toContainEqual(expect.stringContaining(`::delivery-${name}`));
+});
