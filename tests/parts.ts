@@ -533,7 +533,7 @@ export const longParts: Record<string, LongPart> = {
   "project-upgrades": {
     covers:
       "the dated defaults, or the name of a class's resource. A template and a program of 0.5.0 are upgraded, and take the new defaults",
-    paths: ["components/shared/dated-defaults.ts", "tests/upgrades/"],
+    paths: ["components/shared/dated-defaults.ts", "components/connected/"],
     files: ["long/project-upgrades", "long/dated-defaults"],
   },
   rights: {

@@ -49,7 +49,8 @@ function checkAuthentication(
     return [{ resource: authentication, path: "spec.jwtRules", reason, extent: scopeOf(authentication) }];
   }
   // DENY can't be overridden. With ALLOW, any other rule can allow requests without a token.
-  if (requireToken(policies.filter(({ action }) => action !== "ALLOW")) !== false) return [];
+  const denying = policies.filter(({ action, policy }) => action !== "ALLOW" && !isForSomeRoutes(policy));
+  if (requireToken(denying) !== false) return [];
   return policies
     .filter(({ action, reaches }) => action === "ALLOW" && reaches === true)
     .flatMap(({ policy }) =>
@@ -60,6 +61,12 @@ function checkAuthentication(
           : [];
       }),
     );
+}
+
+/** The platform's gateway names the chosen route in a header, and denies only requests that fall through to certain routes. */
+function isForSomeRoutes(policy: Resource): boolean {
+  const conditions = list(at(policy.props, "spec", "rules")).flatMap((rule) => list(at(rule, "when")));
+  return conditions.some((condition) => at(condition, "key") === "request.headers[x-omega-route]");
 }
 
 /** Whether a rule has neither callers nor conditions, and allows all paths. */

@@ -150,7 +150,7 @@ const vitessSchema = argumentsOf("VitessSettings", {
   }).describe("Backups outside the cluster. Each one starts by restoring the previous one, which also tests it"),
 })
   .exactOptional()
-  .describe("Settings of the engine vitess. The cluster must already have its operator");
+  .describe("Settings of the engine vitess");
 
 const postgresSchema = argumentsOf(["PostgresSettings", "CloudNativePgSettings"], {
   highAvailability: z

@@ -1,3 +1,4 @@
+import { fallThroughRules } from "../../../components/gateway/fall-through";
 import { evaluate } from "../evaluate";
 import { mutant, resource, without } from "../fixture";
 import { authorization, object } from "../protection-fixture";
@@ -45,6 +46,12 @@ test("a condition on the token's claims asks for one", () => {
   expect(reports([...bare, asking], "required-token")).toEqual([`${open} ${rules}[0]`]);
   const narrow = mutant(open, `${rules}[0].to[0].operation.paths`, ["/health"], [...bare, asking]);
   expect(evaluate(narrow)).toEqual([]);
+});
+
+test("the gateway's DENY policy for some routes doesn't excuse a rule that allows a whole host", () => {
+  const exposed = { routes: [{ name: "admin", path: "/", backends: [] }], guests: [], hosts: [] };
+  const forSomeRoutes = mutant("AuthorizationPolicy/require-token", rules, fallThroughRules(exposed, [], "shop"));
+  expect(reports(forSomeRoutes, "required-token")).toEqual([`AuthorizationPolicy/shop-hosts ${rules}[0]`]);
 });
 
 const annotation = (key: string): string => `metadata.annotations["${key}"]`;
