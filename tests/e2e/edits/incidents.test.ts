@@ -72,6 +72,14 @@ test("a refresh leaves nothing to change", async () => {
   await expectNoChanges();
 });
 
+test("--exclude holds a release back, and an update with --refresh completes it", async () => {
+  const held = program.version;
+  await succeeded(program.release("", ["--exclude", "**:Deployment::web-deployment"]));
+  expect(await program.specOf("deployment/web")).toContain(`web:${held}"`);
+  await succeeded(program.release("", ["--refresh"]));
+  expect(await program.specOf("deployment/web")).toContain(`web:${program.version}"`);
+});
+
 test("an update of an unreachable cluster fails, and the same update passes when the cluster is back", async () => {
   await succeeded(program.omega("stop"));
   const { code, output } = await program.release("");
