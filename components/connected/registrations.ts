@@ -111,6 +111,7 @@ class Registrations {
     return [
       "These components wait for each other, or for a value that never comes. The update stops, and deletes nothing:",
       ...lines,
+      "A dependsOn also waits for each component that has its target as parent.",
       "Remove a dependsOn or an Output between them. docs/guides/reuse.md#order says what each component waits for by itself.",
     ].join("\n");
   }

@@ -77,9 +77,8 @@ export function routeProblems(routes: GatewayRoute[], hosts: string[]): Argument
 /** @param at of the argument */
 export function pathProblems(at: string, path: string): ArgumentProblem[] {
   const isPlain = plainPath.test(path) && !path.split("/").some((segment) => /^\.\.?$/.test(segment));
-  return isPlain
-    ? []
-    : [{ path: at, reason: `"${path}" must be a plain path such as "/orders", without a slash at its end` }];
+  const reason = `"${path}" must be a plain path such as "/orders", which starts with a slash and doesn't end with one`;
+  return isPlain ? [] : [{ path: at, reason }];
 }
 
 function checkRoute(problems: Problems, route: GatewayRoute, path: string, hosts: string[]): void {

@@ -22,6 +22,7 @@ test("components that wait for each other are named, and nothing is deleted", as
   expect(code).not.toBe(0);
   expect(output).toContain('Service "web" waits for Job "check"');
   expect(output).toContain('Job "check" waits for Service "web"');
+  expect(output).toContain("A dependsOn also waits for each component that has its target as parent.");
   expect(output).not.toMatch(/deleting(?! original)|still active/);
   expect(await objects()).toBe(before);
 });
