@@ -50,7 +50,7 @@ describe("a stack file that 0.4.0 deployed", () => {
   test("is upgraded in one update, which replaces or deletes only Jobs", async () => {
     const output = await update(sketch);
     expect(output).toMatch(/^ {2}update Namespace /m);
-    expect(output).not.toMatch(/^ {2}(replace|delete) (?!Job )/m);
+    expect(output).not.toMatch(/^ {2}(replace|delete) (?!(the replaced )?Job )/m);
     expect(output).not.toContain(twoUpdates);
   });
 
