@@ -495,8 +495,9 @@ export const longParts: Record<string, LongPart> = {
     isSerial: true,
   },
   connected: {
-    covers: "`components/connected` or `components/builder`. The example with all six components answers from pods",
-    paths: ["components/connected/", "components/builder/"],
+    covers:
+      "the cache, `components/connected` or `components/builder`. The example with all six components answers from pods",
+    paths: ["components/connected/", "components/builder/", "components/cache/"],
     files: ["long/six-components"],
     nodeTools: [...toolsOfNodes, ...kafka, ...vitess, "redis-server"],
     isSerial: true,
