@@ -6,5 +6,5 @@ const { Stack } = require("@pulumi/pulumi/automation");
 
 const { up } = Stack.prototype;
 Stack.prototype.up = function (options) {
-  return up.call(this, { ...options, policyPacks: undefined });
+  return up.call(this, { ...options, policyPacks: undefined, policyPackConfigs: undefined });
 };

@@ -51,8 +51,8 @@ test("a program of 0.5.0 keeps Vitess, Kafka, its cache and a volume in the upgr
     events: { topics: [{ name: "orders", events: ["order.*"], partitions: 5 }] },
     cache: {},
     services: [
-      { name: "web", keyspace: "shop", cache: true, publishes: ["order.*"], calls: ["files"], paths: ["/"] },
       { name: "files", volume: "/data", consumes: ["order.created"] },
+      { name: "web", keyspace: "shop", cache: true, publishes: ["order.*"], calls: ["files"], paths: ["/"] },
     ],
   };
   const kinds = ["vitessclusters", "kafkas", "kafkatopics", "kafkausers", "statefulsets", "persistentvolumeclaims"];
