@@ -55,7 +55,7 @@ test("a program of 0.5.0 keeps Vitess, Kafka, its cache and a volume in the upgr
       { name: "web", keyspace: "shop", cache: true, publishes: ["order.*"], calls: ["files"], paths: ["/"] },
     ],
   };
-  const kinds = ["vitessclusters", "kafkas", "kafkatopics", "kafkausers", "statefulsets", "persistentvolumeclaims"];
+  const kinds = ["vitessclusters", "kafkas", "kafkatopics", "kafkausers", "dragonflies", "persistentvolumeclaims"];
   await succeeded(project.apply(released, "0.5.0"));
   const before = await dataOf(kinds);
   const partitions = await listed("kafkatopics", "spec.partitions");
