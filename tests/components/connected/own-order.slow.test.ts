@@ -104,7 +104,7 @@ test("a cycle is named without the components that only wait for it", async () =
     const web = new Service("web", app, { dependsOn: new Job("check", { ...app, runs: "after-update" }) });
     outputAfter("bystander", web);
   });
-  expect(error?.split("\n").slice(1, -1)).toEqual([
+  expect(error?.split("\n").filter((line) => line.startsWith("  "))).toEqual([
     '  Service "web" waits for Job "check"',
     '  Job "check" waits for Service "web"',
   ]);
