@@ -148,17 +148,23 @@ test("each version has its own values, and forget reaches all versions", async (
   expect(await next.get("rollout", load)).toBe("value 3");
 });
 
-test("a hit takes one round trip, and a miss three", async () => {
-  const cache = await replica({ CACHE_GENERATION_SECONDS: 0 });
-  const commands = jest.spyOn(Redis.prototype, "sendCommand");
-  const trips: number[] = [];
-  for (let turn = 0; turn < 2; turn += 1) {
-    await cache.get("counted", async () => "value");
-    trips.push(commands.mock.calls.length);
-    commands.mockClear();
-  }
-  commands.mockRestore();
-  expect(trips).toEqual([3, 1]);
+/** A command that is sent while another awaits its answer shares that round trip. */
+async function roundTripsOf(work: () => Promise<unknown>): Promise<number> {
+  const send = Reflect.get(Redis.prototype, "sendCommand");
+  let trips = 0;
+  const spy = jest.spyOn(Redis.prototype, "sendCommand").mockImplementation(function (this: Redis, command, stream) {
+    if (this.commandQueue.length === 0) trips += 1;
+    return send.call(this, command, stream);
+  });
+  await work().finally(() => spy.mockRestore());
+  return trips;
+}
+
+test.each([0, 300])("a hit takes one round trip, and a miss three, with own copies for %i s", async (seconds) => {
+  const cache = await replica({ CACHE_GENERATION_SECONDS: 0, CACHE_ORIGIN_TTL_SECONDS: seconds });
+  const get = () => cache.get(`counted-${seconds}`, async () => "value");
+  expect(await roundTripsOf(get)).toBe(3);
+  expect(await roundTripsOf(get)).toBe(1);
 });
 
 test("hits, misses and whether an expired value had changed are counted by name, without keys", async () => {
