@@ -12,7 +12,7 @@ jest.setTimeout(60_000);
 
 /**
  * A sample stack as its file and a change of it say, under mocks. It is planned once in a run of tests/run.js, whose workers share
- * a folder. Each caller gets a copy of its own. Its callers are slow tests, so that `make test` plans no sample a second time.
+ * a folder. Each caller gets a copy of its own. Call it only in slow tests, so that CI plans each sample once.
  */
 export const planned = (stack: string, change: object = {}, isPreview = true): Promise<Plan> =>
   sharedPlan(stack, readStackFile(projectRoot, stack), change, isPreview);
