@@ -121,7 +121,8 @@ export function testDisturbedOrders(shop: RunningShop): void {
     progress.isOver = true;
     await disturbing;
     const count = (type: string) => ids.filter((id) => typesOf(events.get(id)).includes(type)).length;
-    const [dispatched, cancelled] = [count("shipment.dispatched"), count("order.cancelled")];
+    const dispatched = count("shipment.dispatched");
+    const cancelled = count("order.cancelled");
     const seconds = Math.round((Date.now() - started) / 1_000);
     console.log(`SEED=${seed}: ${dispatched} dispatched, ${cancelled} cancelled in ${seconds} s`);
 
