@@ -3,17 +3,16 @@ import { createService } from "omega-platform/runtime";
 import { answerBy } from "../../../../examples/shop/routes";
 
 const service = createService({ schemas: "event-schemas" });
-/** A value from the region's store is parsed anew, and one from memory is the same object. */
-const seen = new WeakSet<object>();
 
 async function read(id: string): Promise<object> {
   const request = randomUUID();
+  // Only the replica's memory can answer within one turn of the event loop.
+  let tier = "memory";
+  setImmediate(() => (tier = "region"));
   const value = await service.cached(id, async () => ({
     loadedBy: request,
     book: await service.entities.get("book", id),
   }));
-  const tier = seen.has(value) ? "memory" : "region";
-  seen.add(value);
   return { request, book: value.book, source: value.loadedBy === request ? "database" : tier };
 }
 
