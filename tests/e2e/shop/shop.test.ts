@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Browser, launch } from "puppeteer-core";
+import { type Browser, launch, type Page } from "puppeteer-core";
 import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { provideTools } from "../../harness/tools";
@@ -25,6 +25,7 @@ function inPods(): void {
   const profile = mkdtempSync(join(tmpdir(), "omega-shop-browser-"));
   let browser: Browser | undefined;
   let customer: Customer;
+  const openPages: Page[] = [];
 
   beforeAll(async () => {
     await shop.start();
@@ -39,6 +40,11 @@ function inPods(): void {
     });
   });
 
+  // An open page polls the shop and the API server, which would slow the later tests.
+  afterEach(async () => {
+    for (const page of openPages.splice(0)) await page.close();
+  });
+
   afterAll(async () => {
     await browser?.close();
     await shop.stop();
@@ -49,6 +55,7 @@ function inPods(): void {
   async function open(path: string) {
     const page = await browser?.newPage();
     if (page === undefined) throw new Error("There is no browser.");
+    openPages.push(page);
     await page.goto(shop.address + path);
     const text = (selector: string) => page.$eval(selector, ({ textContent }) => textContent ?? "");
     const until = (selector: string, pattern: RegExp) =>
