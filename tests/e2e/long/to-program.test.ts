@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { parse } from "yaml";
 import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { projectRoot } from "../../../cli/shared/paths";
 import { Project } from "../week/project";
@@ -40,7 +41,10 @@ const up = "npx omega-platform rehearse up --no-build";
     image = project.released("dev");
 
     const program = readFileSync(join(projectRoot, "tests/components/connected/former-stack-file.ts"), "utf8");
-    project.write("program.ts", program.replace("../../../components", "omega-platform"));
+    // With other defaults than the stack file's, the pods would restart.
+    const version: string = parse(project.read("Pulumi.yaml")).config["omega:defaultsVersion"].value;
+    const withDefaults = program.replace("fromStackFile: true", `defaultsVersion: "${version}", fromStackFile: true`);
+    project.write("program.ts", withDefaults.replace("../../../components", "omega-platform"));
     project.write("Pulumi.dev.yaml", "");
     project.write("Pulumi.yaml", project.read("Pulumi.yaml").replace(/^config:[^]*/m, ""));
   });
