@@ -17,7 +17,8 @@ const audience = "shop";
 const tokens = new TokenIssuer("https://login.example.com");
 const agent = new Agent({ keepAlive: true, maxSockets: 4 });
 const limiterCluster = `outbound|8081||rate-limiter.${gatewayNamespace}.svc.cluster.local`;
-const args = { namespace: gatewayNamespace, gateway: gatewayWorkload() };
+// The default backstop has room for more requests than the flood below has.
+const args = { namespace: gatewayNamespace, gateway: gatewayWorkload(), backstopRequestsPerSecond: 1_000 };
 
 let gateways: GatewayReplica[];
 let limiters: Restartable[];
