@@ -99,14 +99,19 @@ async function run(library: string, program: string): Promise<Results> {
 
 /** Methods that the examples of a release's page call. */
 function documentedCalls(release: string, page: string): string[] {
-  const { stdout } = spawnSync("git", ["show", `${release}:docs/${page}.md`], { encoding: "utf8" });
-  const examples = stdout.match(/^```ts\n.*?^```/gms)?.join("\n") ?? "";
+  const textIn = (folder: string): string =>
+    spawnSync("git", ["show", `${release}:${folder}/${page}.md`], { encoding: "utf8" }).stdout;
+  // The pages are in docs/guides since 0.4.0.
+  const text = textIn("docs/guides") || textIn("docs");
+  const examples = text.match(/^```ts\n.*?^```/gms)?.join("\n") ?? "";
   return examples.match(/\b(service|publisher|outbox)(\.\w+)+/g) ?? [];
 }
 
 test.each(releases)("programs by the manual of %s have the same results today", async (release) => {
   const calls = { events: documentedCalls(release, "outbox"), service: documentedCalls(release, "runtime") };
   for (const [program, documented] of Object.entries(calls)) {
+    // Only the first release has neither page.
+    if (release !== releases[0]) expect(documented).not.toEqual([]);
     const source = readFileSync(programOf(program), "utf8");
     expect(documented.filter((call) => !source.includes(call))).toEqual([]);
   }
