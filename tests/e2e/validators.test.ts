@@ -1,7 +1,7 @@
-import { readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { allDefinitions } from "../../cli/rehearsal/cluster/definitions";
-import { projectRoot } from "../../cli/shared/paths";
+import { commandFile, projectRoot } from "../../cli/shared/paths";
 import { provideTools } from "../harness/tools";
 import { run, succeeded, TestRehearsal } from "./support";
 import { type Manifest, manifestsOf, nameOf, stream } from "./validators/manifests";
@@ -56,10 +56,24 @@ describe("kubeconform, by the schemas of the API server and of the real custom r
   });
 });
 
+/** A project with the stack dev, as if its images were built. `--manifests` refuses an image that isn't. */
+function builtProject(): string {
+  const project = inFolder("built");
+  mkdirSync(project);
+  for (const name of ["Pulumi.shop.yaml", "examples"]) symlinkSync(join(projectRoot, name), join(project, name));
+  const main = join(projectRoot, "index.ts");
+  writeFileSync(join(project, "Pulumi.yaml"), JSON.stringify({ name: "omega", runtime: "nodejs", main }));
+  const read = (stack: string): string => readFileSync(join(projectRoot, `Pulumi.${stack}.yaml`), "utf8");
+  const names = read("shop").match(/(?<=image: )shop\/\w+/g) ?? [];
+  const images = Object.fromEntries(names.map((name) => [name, `registry.example.com/${name}:1.0.0`]));
+  writeFileSync(join(project, "Pulumi.dev.yaml"), `${read("dev")}  omega:images: ${JSON.stringify(images)}\n`);
+  return project;
+}
+
 test("the API server accepts the files of plan --manifests", async () => {
   const folder = inFolder("manifests");
-  const argv = ["bin/omega-platform.js", "plan", "--stack", "dev", "--manifests", folder];
-  await succeeded(run(process.execPath, argv, { cwd: projectRoot }));
+  const argv = [commandFile, "plan", "--stack", "dev", "--manifests", folder];
+  await succeeded(run(process.execPath, argv, { cwd: builtProject() }));
   const names = readdirSync(folder).filter((name) => name.endsWith(".yaml"));
   // One of each kind: kubeconform checks all.
   const kinds = new Map(names.map((name) => [name.slice(name.indexOf(".")), name]));
