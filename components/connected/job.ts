@@ -8,7 +8,7 @@ import { assertPlain } from "./plain";
 import { present } from "./present";
 import { inMesh, relationsOf } from "./relations";
 import type { ServiceArgs, WorkloadKey } from "./service";
-import { declareWorkload, plainWorkloadKeys, relationProblems } from "./workload";
+import { assertUsable, declareWorkload, plainWorkloadKeys, relationProblems } from "./workload";
 
 export interface JobArgs
   extends
@@ -48,6 +48,7 @@ export class Job extends MeshComponent {
   constructor(resourceName: string, given: JobArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `Job "${resourceName}"`;
     assertPlain(title, given, [...plainWorkloadKeys, "runs"]);
+    assertUsable(title, given);
     super("omega:index:Job", resourceName, {}, inMesh(given.mesh, options));
     const {
       nameOverride: name = resourceName,

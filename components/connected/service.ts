@@ -19,7 +19,7 @@ import { inMesh, relationsOf } from "./relations";
 import type { TieredCache } from "./tiered-cache";
 import { type CallSettings, dependencyOn, type PlatformStore, type ServiceCaller, type Use } from "./uses";
 import { assertPlain } from "./plain";
-import { declareWorkload, plainWorkloadKeys, relationProblems } from "./workload";
+import { assertUsable, declareWorkload, plainWorkloadKeys, relationProblems } from "./workload";
 
 /** Arguments that the part of a service or a job gets as they are. */
 export type WorkloadKey =
@@ -150,6 +150,7 @@ export class Service extends MeshComponent {
   constructor(resourceName: string, given: ServiceArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `Service "${resourceName}"`;
     assertPlain(title, given, plainWorkloadKeys);
+    assertUsable(title, given);
     super("omega:index:Service", resourceName, {}, inMesh(given.mesh, options));
     const { nameOverride: name = resourceName, ...args } = ownArguments(title, given);
     const relations = relationsOf(args.mesh);

@@ -11,7 +11,7 @@ import { defaultReplicas, type Replicas } from "../service/autoscaling";
 import { type ExternalDependencyArgs, filledContract } from "../service/contract-args";
 import { versionOfImage } from "../service/image-version";
 import { defaultPort } from "../service/ports";
-import type { ArgumentProblem } from "../shared/arguments";
+import { type ArgumentProblem, assertNoProblems } from "../shared/arguments";
 import { type Texts, unwrapped } from "../shared/inputs";
 import type { Declarations, Declared, DeclaredService } from "./declarations";
 import { clientOf, storeRefusal } from "./granted-stores";
@@ -63,6 +63,16 @@ export const plainWorkloadKeys = [
   "release",
   "objective",
 ] as const;
+
+/** JavaScript programs and casts get past the types, e.g. with `isProduction && cache`. */
+export function assertUsable(title: string, { uses = [] }: { uses?: unknown }): void {
+  if (!Array.isArray(uses)) return assertNoProblems(title, [{ path: "uses", reason: "must be a list: put it in [ ]" }]);
+  const isUsable = (used: unknown): boolean =>
+    typeof used === "object" && used !== null && ("targets" in used || "with" in used);
+  const reason = "is no service, database, cache or event stream: pass the component itself, or leave the entry out";
+  const problems = uses.flatMap((used, index) => (isUsable(used) ? [] : { path: `uses[${index}]`, reason }));
+  assertNoProblems(title, problems);
+}
 
 /** Each entry with its settings. */
 export const usesOf = ({ uses = [] }: Pick<WorkloadDeclaration, "uses">): AnyUse[] =>

@@ -1,0 +1,36 @@
+import { Job, Mesh, Service } from "../../../components";
+import { checkOf } from "../builder/next-update";
+
+const argsWith = (uses: unknown) => ({
+  mesh: new Mesh("mesh"),
+  image: "registry.example.com/app:1.0.0",
+  uses: uses as never,
+});
+
+/** It is caught in the program, so that the mesh's own work ends before the next test. */
+async function refusalOf(create: () => unknown): Promise<string> {
+  let refusal = "";
+  await checkOf(() => {
+    try {
+      create();
+    } catch (error) {
+      refusal = String(error);
+    }
+  });
+  return refusal;
+}
+
+describe.each([
+  ["Service", (uses: unknown) => new Service("web", argsWith(uses))],
+  ["Job", (uses: unknown) => new Job("web", { ...argsWith(uses), runs: "before-update" })],
+])("a %s", (kind, create) => {
+  test("names each entry of `uses` that is no component", async () => {
+    const refusal = await refusalOf(() => create([undefined, null, false, "cache", {}]));
+    expect(refusal).toContain(`${kind} "web" has invalid arguments`);
+    expect(refusal.match(/uses\[\d\]: is no service, database/g)).toHaveLength(5);
+  });
+
+  test("refuses `uses` that is no list", async () => {
+    expect(await refusalOf(() => create({}))).toContain("uses: must be a list");
+  });
+});
