@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { derived } from "../shared/inputs";
 import { disposableByDefault } from "../shared/protection";
 import type { StoreEndpoint } from "../shared/store-connection";
 import { ServiceEntry, VirtualService } from "./istio";
@@ -12,7 +13,7 @@ export interface ExternalStoreArgs {
    * with two addresses, of which each has only one of the ports.
    * @default none
    */
-  furtherPorts?: pulumi.Input<number>[];
+  furtherPorts?: pulumi.Input<pulumi.Input<number>[]>;
 }
 
 /**
@@ -34,11 +35,15 @@ export class ExternalStore extends pulumi.ComponentResource {
     super("omega:index:ExternalStore", name, {}, disposableByDefault(options));
     const { host, port, startsWithTls = false } = args.endpoint;
     const protocol = startsWithTls ? "TLS" : "TCP";
-    const further = (args.furtherPorts ?? []).map((number, index) => ({
-      number,
-      name: `tcp-${index + 1}`,
-      protocol: "TCP" as const,
-    }));
+    const portsOf = <Port>(first: Port, further: readonly Port[]) => [
+      { number: first, name: protocol.toLowerCase(), protocol },
+      ...further.map((number, index) => ({ number, name: `tcp-${index + 1}`, protocol: "TCP" })),
+    ];
+    const { furtherPorts = [] } = args;
+    // A plain list stays one, so that a preview shows each port that is known.
+    const ports = Array.isArray(furtherPorts)
+      ? portsOf(port, furtherPorts)
+      : derived({ port, furtherPorts }, (known) => portsOf(known.port, known.furtherPorts));
     const metadata = { name, namespace: args.namespace };
     const child = { parent: this };
     this.serviceEntry = new ServiceEntry(
@@ -47,7 +52,7 @@ export class ExternalStore extends pulumi.ComponentResource {
         metadata,
         spec: {
           hosts: [host],
-          ports: [{ number: port, name: protocol.toLowerCase(), protocol }, ...further],
+          ports,
           location: "MESH_EXTERNAL",
           resolution: "DNS",
           exportTo: ["."],

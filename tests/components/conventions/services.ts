@@ -201,10 +201,13 @@ export const serviceSamples = [
     },
     () => ({ protocol: omega.ExternalProtocol.Tcp, port: 25 }),
   ),
-  sample(omega.ExternalStore, (mark) => ({ namespace, endpoint: { host: mark("db.example.com"), port: mark(5432) } }), {
-    endpoint: { host: "db.example.com", port: 5432, startsWithTls: true },
-    furtherPorts: [5433],
-  }),
+  sample(
+    omega.ExternalStore,
+    (mark) => ({ namespace, endpoint: { host: mark("db.example.com"), port: mark(5432) }, furtherPorts: [5433] }),
+    {
+      endpoint: { host: "db.example.com", port: 5432, startsWithTls: true },
+    },
+  ),
   sample(
     omega.TcpBoundary,
     () => ({
@@ -329,6 +332,7 @@ export const serviceSamples = [
       kedaRoleArn: "arn:aws:iam::111122223333:role/keda",
       priorityClassName: "high",
       metrics: { gibibytes: 20 },
+      vitessSource: "https://files.example.com/vitess-operator",
     }),
     {
       ...{ gatewayApi: false, prometheus: false, certManager: false, metricsServer: false, keda: false },
@@ -341,7 +345,6 @@ export const serviceSamples = [
         cloudNativePg: true,
         barmanCloud: true,
         vitess: true,
-        vitessSource: "https://files.example.com/vitess-operator",
       },
     },
   ),
