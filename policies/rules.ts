@@ -111,9 +111,9 @@ export function judge(
     found
       .filter((violation) => !isDropped(violation, pack))
       .map((violation) => ({ ...violation, level: isEnforced(violation.since, pack) ? level : "advisory" }));
-  const byPolicy = configured.map(({ policy, settings: own }): Verdict[] => {
-    const { metadata, resource, stack } = policy;
-    const level = levelOf(config, metadata);
+  const leveled = configured.map((each) => ({ ...each, level: levelOf(config, each.policy.metadata, pack) }));
+  const byPolicy = leveled.map(({ policy, settings: own, level }): Verdict[] => {
+    const { resource, stack } = policy;
     if (level === "disabled") {
       return [];
     }
@@ -130,12 +130,11 @@ export function judge(
     return withLevel(withoutDuplicates(found), level);
   });
   const everything = (): Violation[] => [...byPolicy, ...Object.values(unreported())].flat();
-  const verdicts = policies.flatMap(({ metadata }, index) => {
+  const verdicts = leveled.flatMap(({ policy, level }, index) => {
     const own = byPolicy[index] ?? [];
-    return levelOf(config, metadata) === "advisory" ? withoutRepeats(own, metadata, everything) : own;
+    return level === "advisory" ? withoutRepeats(own, policy.metadata, everything) : own;
   });
-  const ofTable = configured.flatMap(({ policy: { metadata, table }, settings }): Verdict[] => {
-    const level = levelOf(config, metadata);
+  const ofTable = leveled.flatMap(({ policy: { table }, settings, level }): Verdict[] => {
     if (table === undefined || level === "disabled") return [];
     const rows = rowsOf(whole, { verdicts, ...unreported() }, config, productions);
     return withLevel(table({ rows, resources: whole }, settings, today, onExempt), level);
@@ -169,7 +168,8 @@ function rowsOf(
   config: PackConfig,
   productions: readonly Production[],
 ): WorkloadRow[] {
-  const running = policies.filter(({ metadata }) => levelOf(config, metadata) !== "disabled");
+  const pack = packSettingsIn(config);
+  const running = policies.filter(({ metadata }) => levelOf(config, metadata, pack) !== "disabled");
   const enabled = new Set(running.map(({ metadata }) => metadata.name));
   return workloadRows(stack, { config, productions, enabled, violations: verdicts, exempt, excused });
 }

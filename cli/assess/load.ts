@@ -88,9 +88,11 @@ export const defaultOf = (map: string, field: string): number =>
 /** Without these something isn't divided further, so they need no assumption. */
 const optional = ["regions", "services", "tenants", "transactions"];
 
+/** It compiles each schema once. */
+const ajv = new Ajv2020({ allErrors: true, useDefaults: true, strict: false });
+addFormats(ajv);
+
 function completed(given: unknown, section: string, where: string, errors: string[]): unknown {
-  const ajv = new Ajv2020({ allErrors: true, useDefaults: true, strict: false });
-  addFormats(ajv);
   const validate = ajv.compile(at(schema, `properties.config.properties.omega:${section}`) as object);
   const value: unknown = structuredClone(given);
   if (!validate(value))

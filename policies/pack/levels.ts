@@ -36,8 +36,8 @@ export function assertLevels(config: object, policies: readonly Policy[]): void 
 const wordsOf = (name: string): string[] => name.split(/[-:]/);
 
 /** A policy's level: its own, otherwise that of its family, of its severity, of `all`, or of the preset. */
-export const levelOf = (config: PackConfig, metadata: Metadata): Level =>
-  givenLevel(config, metadata) ?? presetLevel(metadata, packSettingsIn(config));
+export const levelOf = (config: PackConfig, metadata: Metadata, pack?: PackSettings): Level =>
+  givenLevel(config, metadata) ?? presetLevel(metadata, pack ?? packSettingsIn(config));
 
 function givenLevel(config: PackConfig, { name, family, severity }: Metadata): Level | undefined {
   const keys = [name, `family:${family}`, `severity:${severity}`, "all"];
@@ -52,9 +52,12 @@ function configuredLevel(config: PackConfig, key: string): Level | undefined {
   return typeof value === "object" ? value.enforcementLevel : value;
 }
 
+/** Always the same object, so that each policy parses its defaults once. */
+const noSettings = Object.freeze({});
+
 export function settingsOf(config: PackConfig, name: string): object {
   const value = config[name];
-  if (typeof value !== "object") return {};
+  if (typeof value !== "object") return noSettings;
   return Object.fromEntries(Object.entries(value).filter(([key]) => key !== "enforcementLevel"));
 }
 
