@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { Analyzer } from "@pulumi/pulumi/provider/experimental/analyzer";
 import { ComponentProvider } from "@pulumi/pulumi/provider/experimental/provider";
 import type ts from "typescript";
+import "../scripts/generate/sdk-types";
 import { components } from "./index";
 
 export const schemaPath = join(__dirname, "schema.json");
@@ -67,7 +68,7 @@ reader.analyzeComponent = function (node) {
   return component;
 };
 
-/** What other languages' SDKs are made from, read from the components' types. Takes half a minute. */
+/** What other languages' SDKs are made from, read from the components' types. */
 export async function providerSchema(): Promise<string> {
   const schema = await new ComponentProvider({ name: "omega", components, dirname: __dirname }).getSchema();
   // Other languages' programs name this type as it was released.

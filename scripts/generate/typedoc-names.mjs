@@ -1,5 +1,6 @@
 // A TypeDoc plug-in that keeps docs/reference/api.md short.
 import { Converter, PageEvent } from "typedoc";
+import "./sdk-types.js";
 
 /** @param {import("typedoc").Application} application */
 export function load({ converter, renderer }) {

@@ -14,7 +14,11 @@ const keysOf = ({ properties, items, anyOf = [] }: Schema): Record<string, Schem
   properties ?? (items === undefined ? Object.assign({}, ...anyOf.map(keysOf)) : keysOf(items));
 
 const entryPoint = join(projectRoot, "components/connected/index.ts");
-const program = ts.createProgram([entryPoint], { strict: true, module: ts.ModuleKind.NodeNext, types: [] });
+const options = { strict: true, module: ts.ModuleKind.NodeNext, lib: ["lib.es2023.d.ts"], types: [] };
+// The clouds' SDKs would take most of the time, and no key of a stack file stands in their types.
+const fileExists = (path: string) => !/@pulumi\/(aws|cloudflare)\//.test(path) && ts.sys.fileExists(path);
+const host = { ...ts.createCompilerHost(options), fileExists, jsDocParsingMode: ts.JSDocParsingMode.ParseNone };
+const program = ts.createProgram([entryPoint], options, host);
 const checker = program.getTypeChecker();
 const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(entryPoint)!)!);
 

@@ -9,7 +9,9 @@ const page = readFileSync(join(projectRoot, "docs/reference/api.md"), "utf8");
 test("docs/reference/api.md is what npm run api writes", () => {
   const folder = mkdtempSync(join(tmpdir(), "omega-api-"));
   try {
-    execFileSync("npm", ["run", "--silent", "api", "--", "--out", folder], { cwd: projectRoot });
+    // With the flags that tests/run.js gives to Node.
+    const typedoc = [...process.execArgv, "node_modules/.bin/typedoc", "--options", "scripts/generate/typedoc.json"];
+    execFileSync(process.execPath, [...typedoc, "--out", folder], { cwd: projectRoot });
     expect(page).toBe(readFileSync(join(folder, "api.md"), "utf8"));
   } finally {
     rmSync(folder, { recursive: true });
