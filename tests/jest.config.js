@@ -37,7 +37,8 @@ const shared = {
 const withoutEngines = {
   ...shared,
   moduleNameMapper: { ...shared.moduleNameMapper, "/debuggable$": "<rootDir>/tests/untraced-promises.js" },
-  setupFiles: ["<rootDir>/tests/examples-of-properties.js"],
+  testRunner: "<rootDir>/tests/quiet-runner.js",
+  setupFiles: ["<rootDir>/tests/examples-of-properties.js", "<rootDir>/tests/unlisted-links.js"],
 };
 
 module.exports = {

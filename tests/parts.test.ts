@@ -1,9 +1,8 @@
-import { execFileSync, spawnSync } from "node:child_process";
-import { join } from "node:path";
 import { allTools } from "../cli/rehearsal/environment";
 import { releases } from "../scripts/upgrades/releases";
 import { catalog } from "./harness/tools";
 import { allFiles, ciParts, filesOf, levels, longParts } from "./parts";
+import { sourceFiles } from "./source-files";
 import { partsCovering } from "./touched-parts";
 
 const parts = Object.values({ ...ciParts, ...longParts });
@@ -25,7 +24,7 @@ test("a level names only long parts, and hides none by its own name", () => {
 });
 
 test("each path of a long part leads to a file", () => {
-  const files = execFileSync("git", ["ls-files"], { cwd: join(__dirname, ".."), encoding: "utf8" }).split("\n");
+  const files = sourceFiles("**");
   const paths = Object.values(longParts).flatMap((part) => part.paths);
   expect(paths.filter((start) => !files.some((file) => file.startsWith(start)))).toEqual([]);
 });
@@ -44,12 +43,4 @@ test("each tool is installed before the tests of some part", () => {
   const installed = new Set(parts.flatMap(({ tools = [], nodeTools = [] }) => [...allTools, ...tools, ...nodeTools]));
   const ofBenchmarks = ["vegeta"];
   expect([...installed, ...ofBenchmarks].sort()).toEqual(Object.keys(catalog).sort());
-});
-
-test.each([
-  [["pod"], `There is no part "pod". The long parts are: ${Object.keys(longParts).join(", ")}.`],
-  [["long", "long/keda"], "A part runs whole. For some files: node tests/run.js e2e long/keda"],
-])("%j is refused before any tool is built", (argv, message) => {
-  const { status, stderr } = spawnSync(process.execPath, [join(__dirname, "run.js"), ...argv], { encoding: "utf8" });
-  expect([status, stderr]).toEqual([1, `${message}\n`]);
 });

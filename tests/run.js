@@ -15,6 +15,8 @@ const projects = { unit, slow: unit, thorough: unit, e2e: ["--maxWorkers=2"] };
 const youngSpace = "--max-semi-space-size=128";
 // With a worker on each core, the threads of V8's compiler and collector take a third of the time. These flags give them less to do.
 const fewerThreads = ["--no-turbo-inlining", "--single-threaded-gc"];
+// The loaded SDKs make each full collection expensive. These flags put off the first one, and keep the compiled code through all.
+const fewerCollections = ["--initial-old-space-size=1500", "--no-memory-reducer", "--no-flush-bytecode"];
 const slowestShown = 10;
 
 const [names = "unit,slow,engines,hello", ...further] = process.argv.slice(2);
@@ -68,7 +70,7 @@ function jest({ name, project, options, variables, isIsolated }, folder) {
   const argv = ["--selectProjects", project, "--json", `--outputFile=${file}`, ...own, ...further];
   // No test uses the machine's Docker.
   const ownBuilder = { OMEGA_BUILDER: "buildah", OMEGA_BUILDAH_DIR: join(folder, "buildah") };
-  const flags = project === "e2e" ? [youngSpace] : [youngSpace, ...fewerThreads];
+  const flags = project === "e2e" ? [youngSpace] : [youngSpace, ...fewerThreads, ...fewerCollections];
   const isolation = isIsolated && process.getuid() === 0 ? ["sh", join(__dirname, "isolated.sh")] : [];
   const [command, ...args] = [...isolation, process.execPath, ...flags, require.resolve("jest/bin/jest"), ...argv];
   const { signal, status } = spawnSync(command, args, {

@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
+import { longParts } from "./parts";
 
 test("a run whose tests are all skipped fails, and says what the machine lacks", () => {
   const argv = [join(__dirname, "run.js"), "e2e", "e2e/nodes/nodes", "--maxWorkers=1"];
@@ -12,4 +13,12 @@ test("a run whose tests are all skipped fails, and says what the machine lacks",
     "0 passed, 1 failed, 1 skipped",
   ]);
   expect(status).toBe(1);
+});
+
+test.each([
+  [["pod"], `There is no part "pod". The long parts are: ${Object.keys(longParts).join(", ")}.`],
+  [["long", "long/keda"], "A part runs whole. For some files: node tests/run.js e2e long/keda"],
+])("%j is refused before any tool is built", (argv, message) => {
+  const { status, stderr } = spawnSync(process.execPath, [join(__dirname, "run.js"), ...argv], { encoding: "utf8" });
+  expect([status, stderr]).toEqual([1, `${message}\n`]);
 });

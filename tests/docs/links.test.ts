@@ -33,6 +33,13 @@ function anchorsOf(path: string): string[] {
   );
 }
 
+const anchorsByPage = new Map<string, string[]>();
+
+function hasAnchor(path: string, anchor: string): boolean {
+  if (!anchorsByPage.has(path)) anchorsByPage.set(path, anchorsOf(path));
+  return anchorsByPage.get(path)!.includes(anchor);
+}
+
 function deadLinks(page: string): string[] {
   const links = [...withoutCode(read(page)).matchAll(/\]\(([^)\s]+)\)/g)].map(([, link = ""]) => link);
   return links.filter((link) => {
@@ -40,7 +47,7 @@ function deadLinks(page: string): string[] {
     const [path = "", anchor] = link.split("#");
     const file = path === "" ? page : join(dirname(page), path);
     if (!existsSync(join(projectRoot, file))) return true;
-    return anchor !== undefined && !(statSync(join(projectRoot, file)).isFile() && anchorsOf(file).includes(anchor));
+    return anchor !== undefined && !(statSync(join(projectRoot, file)).isFile() && hasAnchor(file, anchor));
   });
 }
 

@@ -1,10 +1,13 @@
 import { type PackConfig, policies } from "../../policies/rules";
 import { evaluate } from "./evaluate";
 import { mutant } from "./fixture";
+import { meshObjects } from "./mesh-fixture";
+import { workloads } from "./workload-fixture";
 
 const today = new Date("2030-06-30T23:59:59Z");
 const tomorrow = new Date("2030-07-01T00:00:00Z");
-const oneReplica = mutant("StatefulSet/orders", "spec.replicas", 1);
+const inCluster = [...workloads, ...meshObjects].filter(({ type }) => type.startsWith("kubernetes:"));
+const oneReplica = mutant("StatefulSet/orders", "spec.replicas", 1, inCluster);
 
 const exemption = { resource: "orders", reason: "moves in June", expires: "2030-06-30" };
 const exempting = (...exemptions: object[]): PackConfig => ({ "minimum-replicas": { exemptions } });

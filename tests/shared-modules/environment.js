@@ -1,5 +1,6 @@
 const vm = require("node:vm");
 const { TestEnvironment } = require("jest-environment-node");
+const compileOnceIn = require("./compile-once");
 
 let kept;
 
@@ -10,6 +11,13 @@ function restoreVariables(copy) {
 }
 
 class KeptEnvironment extends TestEnvironment {
+  constructor(...options) {
+    super(...options);
+    compileOnceIn(this.getVmContext());
+    // Each `expect` takes two stack traces, also when it passes. This is Node's own limit, and jest's is 100.
+    this.global.Error.stackTraceLimit = 10;
+  }
+
   async teardown() {
     this.moduleMocker.restoreAllMocks();
     this.fakeTimersModern.useRealTimers();

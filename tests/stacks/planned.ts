@@ -58,10 +58,13 @@ export const plannedFile = (
   outputsOf?: Parameters<typeof planProgram>[4],
 ): Promise<Plan> => quietly(() => planProgram(() => platform(projectRoot), stack, file, isPreview, outputsOf));
 
+export const emptyProject = join(__dirname, "no-stacks");
+
 /** The smallest stack with a feature, from its sections. It takes a fraction of a sample's time. */
 export function plannedSections(stack: string, sections: object, isPreview = true): Promise<Plan> {
   const config = Object.fromEntries(Object.entries(sections).map(([key, value]) => [`omega:${key}`, value]));
-  return plannedFile(stack, { config, secrets: [] }, isPreview);
+  const file = { config, secrets: [], directory: emptyProject };
+  return quietly(() => planProgram(() => platform(emptyProject), stack, file, isPreview));
 }
 
 const { stackTraceLimit } = Error;
@@ -69,7 +72,7 @@ const { warn } = console;
 
 /** Makes a plan quickly, and without the warnings that the sample's own stacks have. */
 export async function quietly<Result>(plan: () => Promise<Result>): Promise<Result> {
-  // Pulumi's SDK makes an error for each promise: with jest's 100 frames these take a third of a plan's time.
+  // Pulumi's SDK makes an error for each promise. Their stack traces would take much of a plan's time.
   Error.stackTraceLimit = 0;
   console.warn = () => undefined;
   try {

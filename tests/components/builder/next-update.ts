@@ -5,7 +5,6 @@ import { InvokeResponse } from "@pulumi/pulumi/proto/provider_pb";
 import type * as messages from "@pulumi/pulumi/proto/resource_pb";
 import { type Plan, planProgram, type PlannedResource } from "../../../cli/plan/plan";
 import { structOf } from "../../../cli/plan/quick-mocks";
-import { projectRoot } from "../../../cli/shared/paths";
 import * as classes from "../../../components";
 import { MeshComponent } from "../../../components/connected/member";
 import { unprefixedError } from "../../../components/connected/reporter";
@@ -13,7 +12,7 @@ import { reachedFrom } from "../../../components/shared/reached";
 import { rawValueOf } from "../../../components/updates/engine";
 import { waitsOf } from "../../../components/updates/waits";
 import { platform } from "../../../stacks";
-import { quietly } from "../../stacks/planned";
+import { emptyProject, quietly } from "../../stacks/planned";
 import { declare, sectionsOf, type Sketch } from "./front-ends";
 
 export const frontEnds = ["stack file", "program"] as const;
@@ -103,11 +102,11 @@ async function run(
       ofComponents[request.getUrn()] = request.getOutputs()!.toJavaScript();
       registerResourceOutputs(request, answer);
     };
-    return typeof source === "function" ? void (await source()) : platform(projectRoot);
+    return typeof source === "function" ? void (await source()) : platform(emptyProject);
   };
   const outputsOf = () => last?.outputs;
   const plan = await orRefusal(
-    quietly(() => planProgram(program, "dev", { config, secrets: [] }, isPreview, outputsOf)),
+    quietly(() => planProgram(program, "dev", { config, secrets: [], directory: emptyProject }, isPreview, outputsOf)),
   );
   const named = (name: string) => plan.resources.find((each) => each.name === name && !each.isComponent);
   const waits = await waitsByUrn(created);

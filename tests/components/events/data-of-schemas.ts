@@ -50,9 +50,17 @@ const formatted: Record<string, fc.Arbitrary<string>> = {
 function textOf({ enum: choices, pattern, format, minLength = 0, maxLength = Infinity }: DataSchema) {
   if (choices !== undefined) return fc.constantFrom(...choices);
   const fits = (text: string) => text.length >= minLength && text.length <= maxLength;
-  if (pattern !== undefined) return fc.stringMatching(new RegExp(pattern, "u")).filter(fits);
+  if (pattern !== undefined) return textMatching(pattern).filter(fits);
   const ofFormat = format === undefined ? undefined : formatted[format];
   return ofFormat?.filter(fits) ?? fc.string({ minLength, maxLength: Math.min(maxLength, minLength + 20) });
+}
+
+const byPattern = new Map<string, fc.Arbitrary<string>>();
+
+/** Each pattern is read once, because that takes longer than its examples. */
+function textMatching(pattern: string): fc.Arbitrary<string> {
+  if (!byPattern.has(pattern)) byPattern.set(pattern, fc.stringMatching(new RegExp(pattern, "u")));
+  return byPattern.get(pattern)!;
 }
 
 const ajv = new Ajv2020({ strict: true });

@@ -69,9 +69,9 @@ const filesWith = (pattern: RegExp, ...globs: string[]): string[] =>
   sourceFiles(...globs).filter((file) => pattern.test(readSource(file)));
 
 test("no unit test runs git on the sources", () => {
-  const gitOnSources = /\("git",[^;]*cwd: (project|package)Root/;
+  const gitOnSources = /\("git",[^;]*cwd: ((project|package)Root|join\(__dirname)/;
   expect(filesWith(gitOnSources, "tests/e2e/support.ts")).toHaveLength(1);
-  expect(filesWith(gitOnSources, "tests/**/*.test.ts", "!tests/e2e", "!tests/clone.test.ts")).toEqual([]);
+  expect(filesWith(gitOnSources, "tests/**/*.test.ts", "!tests/e2e", "!tests/clone.slow.test.ts")).toEqual([]);
 });
 
 test("no page or workflow has a command that differs on a Mac, or between versions of npm", () => {
