@@ -58,13 +58,15 @@ export const plannedFile = (
   outputsOf?: Parameters<typeof planProgram>[4],
 ): Promise<Plan> => quietly(() => planProgram(() => platform(projectRoot), stack, file, isPreview, outputsOf));
 
-export const emptyProject = join(__dirname, "no-stacks");
+/** Only a stack that inherits needs the samples beside it. */
+export const projectOf = (sections: object): string =>
+  "inherits" in sections ? projectRoot : join(__dirname, "no-stacks");
 
 /** The smallest stack with a feature, from its sections. It takes a fraction of a sample's time. */
 export function plannedSections(stack: string, sections: object, isPreview = true): Promise<Plan> {
   const config = Object.fromEntries(Object.entries(sections).map(([key, value]) => [`omega:${key}`, value]));
-  const file = { config, secrets: [], directory: emptyProject };
-  return quietly(() => planProgram(() => platform(emptyProject), stack, file, isPreview));
+  const file = { config, secrets: [], directory: projectOf(sections) };
+  return quietly(() => planProgram(() => platform(file.directory), stack, file, isPreview));
 }
 
 const { stackTraceLimit } = Error;

@@ -12,7 +12,7 @@ import { reachedFrom } from "../../../components/shared/reached";
 import { rawValueOf } from "../../../components/updates/engine";
 import { waitsOf } from "../../../components/updates/waits";
 import { platform } from "../../../stacks";
-import { emptyProject, quietly } from "../../stacks/planned";
+import { projectOf, quietly } from "../../stacks/planned";
 import { declare, sectionsOf, type Sketch } from "./front-ends";
 
 export const frontEnds = ["stack file", "program"] as const;
@@ -76,6 +76,7 @@ async function run(
 ): Promise<Update> {
   const { isPreview, warnings, mayBuild } = options;
   const sections = typeof source === "function" ? {} : source;
+  const directory = projectOf(sections);
   const config = Object.fromEntries(Object.entries(sections).map(([key, value]) => [`omega:${key}`, value]));
   const dependencies = new Map<string, string[]>();
   const ofComponents: Record<string, object> = {};
@@ -102,11 +103,11 @@ async function run(
       ofComponents[request.getUrn()] = request.getOutputs()!.toJavaScript();
       registerResourceOutputs(request, answer);
     };
-    return typeof source === "function" ? void (await source()) : platform(emptyProject);
+    return typeof source === "function" ? void (await source()) : platform(directory);
   };
   const outputsOf = () => last?.outputs;
   const plan = await orRefusal(
-    quietly(() => planProgram(program, "dev", { config, secrets: [], directory: emptyProject }, isPreview, outputsOf)),
+    quietly(() => planProgram(program, "dev", { config, secrets: [], directory }, isPreview, outputsOf)),
   );
   const named = (name: string) => plan.resources.find((each) => each.name === name && !each.isComponent);
   const waits = await waitsByUrn(created);
