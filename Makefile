@@ -74,11 +74,11 @@ kubectl env: node_modules
 generate: node_modules
 	npm run --silent generate
 
-# Types, lint, format and unit tests.
+# The source's types, lint, format and unit tests.
 test check: node_modules
 	npm run --silent check
 
-# Unit tests that plan many whole samples, or start many processes.
+# Unit tests that plan many whole samples, or start processes. Also the types of tests and examples, and lint with types.
 test-slow: node_modules
 	@node tests/run.js slow
 

@@ -14,7 +14,7 @@ function run(script, options, ...argv) {
 async function staticChecks() {
   const options = { stdio: ["ignore", "pipe", "pipe"], env: oneThread };
   return [
-    await run("types", options, "--singleThreaded"),
+    await run("quick-types", options, "--singleThreaded"),
     await run("quick-lint", options),
     await run("format", options),
   ];

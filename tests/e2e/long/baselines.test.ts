@@ -10,7 +10,7 @@ jest.setTimeout(1_200_000);
 /** The first release couldn't write a baseline. */
 const chosen = process.env.RELEASE ? [process.env.RELEASE] : releases.slice(1);
 
-/** Since 0.2.0 it inherits a job that older baselines lack. tests/upgrades/changed-values.test.ts shows that its upgrade is refused. */
+/** Since 0.2.0 it inherits a job that older baselines lack. tests/upgrades/changed-values.slow.test.ts shows that its upgrade is refused. */
 const withNewJob = "awkward/chain";
 
 test.each(chosen)(
