@@ -68,7 +68,7 @@ export const plainWorkloadKeys = [
 export function assertUsable(title: string, { uses = [] }: { uses?: unknown }): void {
   if (!Array.isArray(uses)) return assertNoProblems(title, [{ path: "uses", reason: "must be a list: put it in [ ]" }]);
   const isUsable = (used: unknown): boolean =>
-    typeof used === "object" && used !== null && ("targets" in used || "with" in used);
+    typeof used === "object" && used !== null && !Array.isArray(used) && ("targets" in used || "with" in used);
   const reason = "is no service, database, cache or event stream: pass the component itself, or leave the entry out";
   const problems = uses.flatMap((used, index) => (isUsable(used) ? [] : { path: `uses[${index}]`, reason }));
   assertNoProblems(title, problems);

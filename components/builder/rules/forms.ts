@@ -1,8 +1,13 @@
-/** Values that a stack file's schema refuses, and a program's types can't. Releases have left them to the cluster. */
+/** Values that a stack file's schema refuses, and that get past a program's types. Releases have left them to the cluster. */
 
+import type * as pulumi from "@pulumi/pulumi";
 import { imageReason, imageReference } from "../../kubernetes/image-reference";
 import { isDnsSubdomain } from "../../kubernetes/names";
 import { variableName } from "../../kubernetes/variable-name";
+import { Bulkhead, Protocol } from "../../mesh/bulkheads";
+import { Egress } from "../../service/egress";
+import { PodSecurityLevel } from "../../service/pod";
+import { Size } from "../../service/size";
 import { type ArgumentProblem, ifKnown, ifUnwrapped } from "../../shared/arguments";
 import type { DatabaseModel, Workload } from "../model";
 import { below, type Subject } from "./rule";
@@ -12,6 +17,7 @@ export function formWarnings({ model, source }: Subject): ArgumentProblem[] {
   const { workloads, databases, gateway } = model;
   return [
     ...workloads.flatMap((workload, index) => below(`workloads[${index}]`, containerProblems(workload))),
+    ...workloads.flatMap((workload, index) => below(`workloads[${index}]`, choiceProblems(workload))),
     ...databases.flatMap((database, index) => below(`databases[${index}]`, backupKeyProblems(database))),
     ...ifKnown(gateway?.acme?.email, emailProblems),
   ];
@@ -30,6 +36,21 @@ function containerProblems({ settings }: Workload): ArgumentProblem[] {
         ...secretNameProblems(`secrets[${index}].secretName`, secretName),
       ]),
     ),
+  ];
+}
+
+/** Programs often read these from their configuration, whose texts no compiler sees. */
+function choiceProblems({ settings, protocol, bulkhead }: Workload): ArgumentProblem[] {
+  const oneOf = (path: string, input: pulumi.Input<string | undefined>, choices: string[]): ArgumentProblem[] =>
+    ifKnown(input, (value) =>
+      value === undefined || choices.includes(value) ? [] : [{ path, reason: `must be one of ${choices.join(", ")}` }],
+    );
+  return [
+    ...oneOf("size", settings.size, Object.values(Size)),
+    ...oneOf("egress", settings.egress, Object.values(Egress)),
+    ...oneOf("podSecurity", settings.podSecurity, Object.values(PodSecurityLevel)),
+    ...oneOf("protocol", protocol, Object.values(Protocol)),
+    ...oneOf("bulkhead", bulkhead, Object.values(Bulkhead)),
   ];
 }
 

@@ -25,9 +25,9 @@ describe.each([
   ["Job", (uses: unknown) => new Job("web", { ...argsWith(uses), runs: "before-update" })],
 ])("a %s", (kind, create) => {
   test("names each entry of `uses` that is no component", async () => {
-    const refusal = await refusalOf(() => create([undefined, null, false, "cache", {}]));
+    const refusal = await refusalOf(() => create([undefined, null, false, "cache", {}, []]));
     expect(refusal).toContain(`${kind} "web" has invalid arguments`);
-    expect(refusal.match(/uses\[\d\]: is no service, database/g)).toHaveLength(5);
+    expect(refusal.match(/uses\[\d\]: is no service, database/g)).toHaveLength(6);
   });
 
   test("refuses `uses` that is no list", async () => {

@@ -178,6 +178,12 @@ export const refused: Row[] = [
 
 /** Released programs were accepted with these. So a stack file is refused, and a program gets a warning. */
 export const toleratedInPrograms: Row[] = [
+  ...["size", "egress", "podSecurity", "protocol", "bulkhead"].map((key): Row => [
+    `an unknown ${key}`,
+    web({ [key]: "huge" }),
+    inWeb(key),
+    "must be one of",
+  ]),
   ["a job's wait for nothing", job("once", { dependsOn: ["db"] }), inJob("dependsOn[0]"), "must be one of its stores"],
   ...["default", "kube-system", "istio-system", "cert-manager"].map((namespace): Row => [
     `the namespace ${namespace}`,
