@@ -340,7 +340,7 @@ export const serviceSamples = [
         chaosMesh: true,
         argoRollouts: true,
         strimzi: true,
-        strimziWatchedNamespaces: false,
+        strimziWatchedNamespaces: new Because("0.5.0 released it as a boolean, which programs may read"),
         dragonfly: true,
         cloudNativePg: true,
         barmanCloud: true,

@@ -127,7 +127,7 @@ export const storeSamples = [
       },
       tiers: { regionalSeconds: mark(600) },
     }),
-    { engine: omega.CacheEngine.Dragonfly, clientNamespaces, protectData: true, inMesh: true },
+    { engine: omega.CacheEngine.Dragonfly, clientNamespaces, protectData: true, inMesh: false },
     (mark) => ({
       engine: omega.CacheEngine.ElastiCache,
       placement: { ...placement(mark), identifier: mark("cache"), ecpuPerSecond: mark(5000), alarmTopicArn },
@@ -238,7 +238,7 @@ export const storeSamples = [
   sample(omega.EventAlerts, () => ({ bus: bus(), groups: ["mailer"], mirroredRegions: ["eu-west"], runbooksUrl }), {}),
   sample(omega.EventOperator, () => ({ bus: bus(), namespace: "kafka", subscriptions, image }), {
     subscriptions: ofPlan,
-    inMesh: true,
+    inMesh: false,
   }),
   sample(omega.RegistryTopics, () => ({ bus: bus(), namespace: "kafka" }), { protectData: false }),
   sample(omega.EventArchive, () => ({ expiryDays: 10, recovery }), {
