@@ -6,7 +6,7 @@ export const cloudNativePg: OperatorDefinition = {
   help: "Installs CloudNativePG, which database.engine postgres needs on other clusters than EKS. false: the cluster already has it",
   isUsual: false,
   chart: "cloudnative-pg",
-  version: "0.29.1",
+  version: "0.29.2",
   repository: "https://cloudnative-pg.github.io/charts",
   namespace: "cnpg-system",
   podSecurity: "restricted",
