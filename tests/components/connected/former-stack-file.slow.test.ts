@@ -7,13 +7,15 @@ import { declareProgram } from "./former-stack-file";
 import { objectDifferences } from "./objects";
 
 const image = "registry.example.com/web:1.0.0";
-const choices = { namespace: "dev", image };
+const template = (name: string) => readFileSync(join(projectRoot, "templates/service", name), "utf8");
+const defaultsVersion = parse(template("Pulumi.yaml")).config["omega:defaultsVersion"].value;
+const choices = { namespace: "dev", image, defaultsVersion };
 let ofFile: Update;
 
 beforeAll(async () => {
-  const template = readFileSync(join(projectRoot, "templates/service/Pulumi.dev.yaml"), "utf8");
-  const withImage = template.replace("build: ./app", `image: ${image}`);
-  ofFile = await updateOf(parse(withImage.replaceAll("omega:", "")).config);
+  const withImage = template("Pulumi.dev.yaml").replace("build: ./app", `image: ${image}`);
+  const { config } = parse(withImage.replaceAll("omega:", ""));
+  ofFile = await updateOf({ ...config, defaultsVersion });
 });
 
 test("a program with fromStackFile takes over every resource of the template, with the same inputs", async () => {
@@ -25,7 +27,7 @@ test("a program with fromStackFile takes over every resource of the template, wi
   expect(warnings).toBe("");
 });
 
-test("a keyspace that is renamed on the way gets the warning", async () => {
-  const { warnings } = await updateOf(() => declareProgram({ ...choices, keyspace: "notes" }), ofFile);
-  expect(warnings).toMatch(/Database "database": keyspaces.*"app"/);
+test("a keyspace that is renamed on the way is refused", async () => {
+  const update = updateOf(() => declareProgram({ ...choices, keyspace: "notes" }), ofFile);
+  await expect(update).rejects.toThrow(/Database "database": keyspaces.*"app"/);
 });

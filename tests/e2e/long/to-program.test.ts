@@ -21,11 +21,12 @@ const up = "npx omega-platform rehearse up --no-build";
   const volumes = () => project.kubectl("get", "pvc", "--all-namespaces", uids);
   const pods = () => project.kubectl("--namespace", namespace, "get", "pods", uids);
   let image: string;
+  let defaultsVersion: string;
 
   function writeProgram(choices: object = {}): void {
     const lines = [
       'import { declareProgram } from "./program";',
-      `const mesh = declareProgram(${JSON.stringify({ namespace, image, ...choices })});`,
+      `const mesh = declareProgram(${JSON.stringify({ namespace, image, defaultsVersion, ...choices })});`,
       "export const namespace = mesh.namespaceName;",
     ];
     project.write("index.ts", lines.join("\n"));
@@ -39,12 +40,10 @@ const up = "npx omega-platform rehearse up --no-build";
     await project.type(up);
     await sql("INSERT INTO notes (text) VALUES ('kept')");
     image = project.released("dev");
+    defaultsVersion = parse(project.read("Pulumi.yaml")).config["omega:defaultsVersion"].value;
 
     const program = readFileSync(join(projectRoot, "tests/components/connected/former-stack-file.ts"), "utf8");
-    // With other defaults than the stack file's, the pods would restart.
-    const version: string = parse(project.read("Pulumi.yaml")).config["omega:defaultsVersion"].value;
-    const withDefaults = program.replace("fromStackFile: true", `defaultsVersion: "${version}", fromStackFile: true`);
-    project.write("program.ts", withDefaults.replace("../../../components", "omega-platform"));
+    project.write("program.ts", program.replace("../../../components", "omega-platform"));
     project.write("Pulumi.dev.yaml", "");
     project.write("Pulumi.yaml", project.read("Pulumi.yaml").replace(/^config:[^]*/m, ""));
   });
