@@ -1,6 +1,8 @@
 import type { Dispatcher } from "undici";
 
 const loopbackHosts = ["127.0.0.1", "localhost", "[::1]"];
+/** undici refuses these kinds of proxy. A direct connection may still work. */
+const unsupportedProxy = /^socks(4a?|5h):/i;
 
 /**
  * Keeps the connections between Pulumi's engine and Node away from a proxy. Unlike Go's gRPC, Node's would send them to `https_proxy`
@@ -31,7 +33,7 @@ interface RequestOptions {
 /** `fetch` that follows HTTPS_PROXY, HTTP_PROXY and NO_PROXY on each version of Node. Loopback is always reached directly. */
 export async function fetchWithProxy(url: URL, options: RequestOptions): Promise<Response> {
   const proxy = proxyOfScheme(url);
-  if (proxy === "") return fetch(url, options);
+  if (proxy === "" || unsupportedProxy.test(proxy)) return fetch(url, options);
   if (!URL.canParse(proxy)) throw new Error("the proxy's variable must be a URL, e.g. HTTPS_PROXY=http://proxy:3128");
   const undici = await import("undici");
   const dispatcher: Dispatcher = loopbackHosts.includes(url.hostname)

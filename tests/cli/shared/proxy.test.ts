@@ -40,6 +40,12 @@ test.each([
   expect(tunnels).toEqual(["releases.invalid:80"]);
 });
 
+test.each(["socks5h", "socks4"])("a proxy with the scheme %s is ignored, as in 0.5.0", async (scheme) => {
+  process.env.HTTP_PROXY = `${scheme}://127.0.0.1:${portOf(proxy)}`;
+  const direct = jest.spyOn(globalThis, "fetch").mockResolvedValue(new Response("direct"));
+  expect(await get("http://releases.invalid/tool").finally(() => direct.mockRestore())).toBe("direct");
+});
+
 test("a host in NO_PROXY is reached directly", async () => {
   process.env.HTTP_PROXY = `http://127.0.0.1:${portOf(proxy)}`;
   // The origin's address, in a form that isn't known as loopback.
