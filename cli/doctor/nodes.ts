@@ -81,7 +81,9 @@ export const processors: Rule = ({ sections, images = [] }, read) =>
       return [{ level: "warning", reason }];
     }
     const fitting = { ...recordOf(build), platforms: [`linux/${others[0]}`] };
-    return error(`${built}, and the nodes have ${others.join(", ")}`, { [`${path}.build`]: fitting });
+    // No error, because nodes may emulate the other processor, as those of Docker Desktop do.
+    const reason = `${built}, and the nodes have ${others.join(", ")}`;
+    return [{ level: "warning", reason, set: { [`${path}.build`]: fitting } }];
   });
 
 /** The section that names the StorageClass of an object's volumes. Undefined for one of the user's program. */

@@ -119,9 +119,8 @@ test("an image must be built for the nodes' processor", async () => {
   const nodesWith = (...processors: string[]) => ({
     [paths.nodes]: list(...processors.map((each) => node(each, { "kubernetes.io/arch": each }))),
   });
-  expect(await mended(sections, nodesWith("arm64"))).toEqual({
-    "services[0].build": { context: "./app", dockerfile: "Dockerfile", platforms: ["linux/arm64"] },
-  });
+  const set = { "services[0].build": { context: "./app", dockerfile: "Dockerfile", platforms: ["linux/arm64"] } };
+  expect(await examined(sections, nodesWith("arm64"))).toMatchObject([{ level: "warning", set }]);
   expect(await examined(sections, nodesWith("amd64", "arm64"))).toEqual(one("warning", "some nodes have arm64"));
 });
 
