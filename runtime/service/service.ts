@@ -1,5 +1,12 @@
 import { randomUUID } from "node:crypto";
-import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from "node:http";
+import {
+  createServer,
+  type IncomingMessage,
+  maxHeaderSize,
+  type RequestListener,
+  type Server,
+  type ServerResponse,
+} from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type EventEnvelope, type EventHandler, type EventSchemas, type Log, readEventSchemas } from "../events";
 import { isRefusal, isUnsupported, reasonText } from "../events/broker-errors";
@@ -360,7 +367,7 @@ export class Service {
   }
 
   private async listen(port: number, listener: RequestListener): Promise<void> {
-    const server = createServer({ maxHeaderSize: mostHeaderBytes }, listener);
+    const server = createServer({ maxHeaderSize: Math.max(mostHeaderBytes, maxHeaderSize) }, listener);
     if (this.settings.streamPaths !== undefined) server.requestTimeout = streamUploadMilliseconds;
     this.servers.push(server);
     await new Promise<void>((resolve, reject) => {

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { request as httpRequest } from "node:http";
+import http, { request as httpRequest } from "node:http";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createService, type Listener, type Service } from "../../../runtime/service";
@@ -65,4 +65,10 @@ test("an upload that the listener doesn't read has the usual timeout", async () 
 test("it accepts the largest headers that a gateway can pass", async () => {
   const url = await start((_, response) => response.end());
   expect(await statusOf(url, { headers: { cookie: "x".repeat(96 * 1024) } })).toBe(200);
+});
+
+test("a higher --max-http-header-size still counts", async () => {
+  const flag = jest.spyOn(http, "maxHeaderSize", "get").mockReturnValue(256 * 1024);
+  const url = await start((_, response) => response.end()).finally(() => flag.mockRestore());
+  expect(await statusOf(url, { headers: { cookie: "x".repeat(200 * 1024) } })).toBe(200);
 });
