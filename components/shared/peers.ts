@@ -5,9 +5,18 @@
 export function needPeers(entry: string, packages: readonly string[]): void {
   const missing = packages.filter((name) => !isInstalled(name));
   if (missing.length === 0) return;
-  const error = new Error(`${entry} needs ${missing.join(", ")}: npm install ${missing.join(" ")}`);
-  error.stack = error.message;
+  const message = `${entry} needs ${missing.join(", ")}: npm install ${missing.join(" ")}`;
+  if (isInstalled("@pulumi/pulumi")) throw lateRunError(message);
+  const error = new Error(message);
+  error.stack = message;
   throw error;
+}
+
+/** Pulumi prints any other error as an unhandled exception. */
+function lateRunError(message: string): Error {
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- an import would fail without Pulumi's SDK
+  const { runError }: typeof import("./run-error") = require("./run-error");
+  return runError(message);
 }
 
 export function isInstalled(name: string): boolean {

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { ofSomeStacks } from "../../components/shared/peers";
+import { RunError } from "@pulumi/pulumi";
+import { ofSomeStacks, onDemand } from "../../components/shared/peers";
 import { projectRoot } from "../../cli/shared/paths";
 
 interface Manifest {
@@ -61,6 +62,12 @@ test.each([
   expect([...named.matchAll(/"([^"]+)"/g)].map(([, name]) => name)).toEqual(
     peers.filter((name) => !ofSomeStacks.some((sdk) => sdk === name)),
   );
+});
+
+test("a missing SDK is an error that Pulumi prints as a message, not as a crash", () => {
+  const use = () => Reflect.get(onDemand("@pulumi/missing"), "Provider");
+  expect(use).toThrow(RunError);
+  expect(use).toThrow("this stack needs @pulumi/missing: npm install @pulumi/missing");
 });
 
 /** Without the plain files: the manifest, and a bundle that holds its own dependencies. */
