@@ -10,6 +10,9 @@ export function chosenStack(given: string | undefined): string {
   const names = stackNames(projectRoot).filter((name) => name !== previewStack || !hasPreviews(projectRoot));
   const [only] = names;
   if (only !== undefined && names.length === 1) return only;
-  if (only === undefined) throw new UserError(`there is no stack file Pulumi.<stack>.yaml in ${projectRoot}`);
+  if (only === undefined) {
+    const fix = 'create one, e.g. Pulumi.dev.yaml with the line "config: {}"';
+    throw new UserError(`there is no stack file Pulumi.<stack>.yaml in ${projectRoot}; ${fix}`);
+  }
   throw new UserError(`which stack? ${option("stack", `<${names.join(", ")}>`)}`);
 }

@@ -51,5 +51,6 @@ function commandsToType(stack: string): string {
     `# Set these variables again after a change of Pulumi.${stack}.yaml or of an image's source. Then, in ${projectRoot}:`,
     `#   pulumi preview --stack ${stack}`,
     `#   pulumi up --stack ${stack} --policy-pack ${relative(projectRoot, policyPack)}${configured}`,
+    "# Setting them again drops what pulumi config set wrote. To keep a secret, use rehearse config set.",
   ].join("\n");
 }
