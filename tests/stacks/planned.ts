@@ -56,8 +56,7 @@ export const plannedFile = (
   file: StackFile,
   isPreview = true,
   outputsOf?: Parameters<typeof planProgram>[4],
-): Promise<Plan> =>
-  quietly(() => planProgram(() => platform(file.directory ?? projectRoot), stack, file, isPreview, outputsOf));
+): Promise<Plan> => quietly(() => planProgram(() => platform(projectRoot), stack, file, isPreview, outputsOf));
 
 /** Only a stack that inherits needs the samples beside it. */
 export const projectOf = (sections: object): string =>
@@ -66,7 +65,8 @@ export const projectOf = (sections: object): string =>
 /** The smallest stack with a feature, from its sections. It takes a fraction of a sample's time. */
 export function plannedSections(stack: string, sections: object, isPreview = true): Promise<Plan> {
   const config = Object.fromEntries(Object.entries(sections).map(([key, value]) => [`omega:${key}`, value]));
-  return plannedFile(stack, { config, secrets: [], directory: projectOf(sections) }, isPreview);
+  const file = { config, secrets: [], directory: projectOf(sections) };
+  return quietly(() => planProgram(() => platform(file.directory), stack, file, isPreview));
 }
 
 const { stackTraceLimit } = Error;
