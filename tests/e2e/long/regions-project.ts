@@ -14,7 +14,7 @@ export function reducedProduction(): ProjectCopy {
   const project = new ProjectCopy();
   const file = join(project.root, "Pulumi.prod.yaml");
   const config = standaloneConfig("prod");
-  const left = ["events", "database", "eventArchive", "sagas", "entities", "observability", "cache"];
+  const left = ["events", "database", "eventArchive", "sagas", "entities", "observability", "cache", "patches"];
   const ofStores = ["database", "cache", "owns", "publishes", "consumes", "consumerLag", "release"];
   const without = (section: Section, keys: string[]) =>
     Object.fromEntries(Object.entries(section).filter(([key]) => !keys.includes(key.replace("omega:", ""))));
