@@ -67,8 +67,25 @@ export interface Broker extends Pick<PublicBroker, "metadata" | "produce" | "off
 interface Connection {
   socket?: { destroy(): void };
   requestQueue: { pending: unknown[]; scheduleCheckPendingRequests: () => void };
+  connect: () => Promise<unknown>;
   rejectRequests(error: Error): void;
   disconnect(): Promise<unknown>;
+}
+
+/**
+ * kafkajs opens a socket for each request that finds the connection closed, and remembers only the last one. The others would keep
+ * the process running after SIGTERM.
+ *
+ * @param closing forbids further sockets
+ */
+function limitToOneSocket(connection: Connection, closing: AbortSignal): void {
+  const connect = connection.connect.bind(connection);
+  let connecting: Promise<unknown> | undefined;
+  connection.connect = async () => {
+    closing.throwIfAborted();
+    connecting ??= connect().finally(() => (connecting = undefined));
+    return connecting;
+  };
 }
 
 /** It isn't connected yet. */
@@ -80,9 +97,13 @@ export function brokerAt(address: Address, config: KafkaConfig, logger: Logger):
     const schedule = queue.scheduleCheckPendingRequests.bind(queue);
     queue.scheduleCheckPendingRequests = () => (queue.pending.length > 0 ? schedule() : undefined);
   }
+  const closing = new AbortController();
+  for (const connection of connections) limitToOneSocket(connection, closing.signal);
   const close = (): void => {
+    const error = new Error("The connection was closed.");
+    closing.abort(error);
     for (const connection of connections) {
-      connection.rejectRequests(new Error("The connection was closed."));
+      connection.rejectRequests(error);
       connection.socket?.destroy();
       void connection.disconnect();
     }

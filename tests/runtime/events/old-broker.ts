@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { createServer, type TLSSocket } from "node:tls";
 // @ts-expect-error It has no types.
@@ -67,6 +68,19 @@ export class OldBroker {
   async stop(): Promise<void> {
     for (const socket of this.sockets) socket.destroy();
     await new Promise((resolve) => this.server.close(resolve));
+  }
+
+  /** How many it has accepted. */
+  get connections(): number {
+    return this.sockets.length;
+  }
+
+  /** As after `connections.max.idle.ms`. Returns when the client has noticed. */
+  async closeFirstConnection(): Promise<void> {
+    const [socket] = this.sockets;
+    if (socket === undefined) throw new Error("No client has connected.");
+    socket.end();
+    await once(socket, "close");
   }
 
   private get port(): number {
