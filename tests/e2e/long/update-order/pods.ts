@@ -4,7 +4,7 @@ import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 
 interface ContainerState {
-  terminated?: { exitCode: number };
+  terminated?: { exitCode: number; reason?: string };
 }
 
 interface ContainerStatus {
@@ -27,8 +27,9 @@ export function isReady({ metadata, status }: Pod): boolean {
 /** Undefined unless a container has restarted or has exited with an error. */
 export function crashOf({ status }: Pod): string | undefined {
   for (const { name, restartCount, state, lastState } of status.containerStatuses ?? []) {
-    const exitCode = (lastState.terminated ?? state.terminated)?.exitCode ?? 0;
-    if (exitCode !== 0 || restartCount > 0) return `${name} exited with ${exitCode}, restarts: ${restartCount}`;
+    const { exitCode = 0, reason = "no reason" } = lastState.terminated ?? state.terminated ?? {};
+    if (exitCode === 0 && restartCount === 0) continue;
+    return `${name} exited with ${exitCode} (${reason}), restarts: ${restartCount}`;
   }
   return undefined;
 }
