@@ -4,6 +4,7 @@ import { DataNamespace } from "../data/data-namespace";
 import type { AuroraConnection } from "../database/aurora/aurora-cluster";
 import { buildAurora } from "../database/aurora/on-aws";
 import { type BucketKey, unusualPort } from "../database/backups";
+import { DatabaseEngine } from "../database/capabilities";
 import type { ShardedDatabaseArgs } from "../database/database-args";
 import type { DatabaseClient, Keyspace } from "../database/engine";
 import { engineFacts } from "../database/engines";
@@ -19,6 +20,7 @@ import type { RegionCloud } from "../foundation/region-cloud";
 import { Bulkhead } from "../mesh/bulkheads";
 import { addressesWithout, linkLocal } from "../service/network-policy";
 import { ClusterSecret } from "../shared/cluster-secret";
+import { images } from "../shared/images";
 import { disposable } from "../shared/protection";
 import type { StoreConnection } from "../shared/store-connection";
 import { type DatabaseModel, type DatabaseUser, namespacesElsewhere, storeClients } from "./model";
@@ -93,6 +95,7 @@ export function buildDatabase(database: DatabaseModel, site: StoreSite): RegionD
   const namespace = new DataNamespace(database.namespace, namespaceArgs, inCluster(placement, place));
   const users = new Map(database.users.map((user) => [user.name, user]));
   const clients = storeClients(model).filter((client) => users.has(client.name));
+  const hasCurrentVitess = shape.engine === DatabaseEngine.Vitess && model.defaults.currentVitess;
   const common: ShardedDatabaseArgs = {
     ...shape,
     clients: [...shape.clients, ...(database.formerClients ?? []).map(withoutPool)],
@@ -103,6 +106,7 @@ export function buildDatabase(database: DatabaseModel, site: StoreSite): RegionD
     isMonitored: operators.isMonitored,
     priorityClassName: criticalPriority(model),
     runbooksUrl,
+    image: hasCurrentVitess ? images.vitess : shape.image,
     issuer: authority.reference,
     vitess: shape.vitess && reachBucket(name, shape.vitess, bucketKey, namespace),
   };

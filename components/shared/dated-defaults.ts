@@ -141,6 +141,12 @@ export const datedDefaults = {
     key: "database.vitess.backups.deleteExpired",
     effect: "A new Vitess deletes its expired backups.",
   }),
+  currentVitess: row<boolean>({
+    since: "0.6.0",
+    before: false,
+    value: true,
+    effect: "Vitess is 24.0.5 or later, with fixes for SQL injection. A deployed Vitess restarts.",
+  }),
   vitessOperator: row<boolean>({
     since: "0.6.0",
     before: false,

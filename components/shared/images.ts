@@ -24,5 +24,7 @@ export const images = {
   rateLimiter: "docker.io/envoyproxy/ratelimit:3fb70258",
   schemaRegistry: "quay.io/apicurio/apicurio-registry:3.3.3",
   valkey: "docker.io/valkey/valkey:9.0.8-alpine3.24",
-  vitess: "docker.io/vitess/lite:v24.0.4",
+  vitess: "docker.io/vitess/lite:v24.0.5",
+  /** For the defaults before 0.6.0. Don't raise it: later versions refuse statements that this one accepts. */
+  formerVitess: "docker.io/vitess/lite:v24.0.4",
 };

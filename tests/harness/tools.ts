@@ -10,7 +10,7 @@ import {
   kubernetesProgram,
   pulumi,
   pythonVersion,
-  vitessVersion,
+  vitessProgram,
 } from "../../cli/rehearsal/toolchain/catalog";
 import { condaProgram } from "../../cli/rehearsal/toolchain/conda";
 import { debianPackages } from "../../cli/rehearsal/toolchain/debian";
@@ -184,9 +184,9 @@ export const catalog = {
     program: "bin/weed",
     diskMegabytes: 200,
   },
-  vtorc: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/vtorc", 40),
+  vtorc: vitessProgram("vtorc", 40),
   // The restore drill runs these two.
-  mysqlctld: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/mysqlctld", 37),
+  mysqlctld: vitessProgram("mysqlctld", 37),
   "mysql-client": {
     version: ofRehearsals.mysqld.version,
     sources: [condaProgram("mysql-client", ["bin/mysql", "lib"])],

@@ -76,8 +76,8 @@ export function pulumi(program: string, module: string, folder: string, changes?
 export const istioVersion = "0.0.0-20260827124520-eed52ebb66ad";
 // renovate: datasource=go depName=github.com/cert-manager/cert-manager
 export const certManagerVersion = "1.21.2";
-/** That of the stacks' image. Its release 24.0.4 is the Go module 0.24.4. */
-export const vitessVersion = images.vitess.replace(/^.*:v(\d+)\.0\./, "0.$1.");
+/** That of the stacks' image. Its release 24.0.5 is the Go module 0.24.5. */
+const vitessVersion = images.vitess.replace(/^.*:v(\d+)\.0\./, "0.$1.");
 const cloudNativePg = "github.com/cloudnative-pg/cloudnative-pg";
 // renovate: datasource=go depName=github.com/cloudnative-pg/cloudnative-pg
 const cloudNativePgVersion = "1.30.2";
@@ -92,6 +92,11 @@ const collectorContrib = "github.com/open-telemetry/opentelemetry-collector-cont
 
 export function fromModule(version: string, module: string, folder: string, diskMegabytes: number): Tool {
   return { version, sources: [goProgram(module, { package: folder })], diskMegabytes };
+}
+
+export function vitessProgram(name: string, diskMegabytes: number): Tool {
+  const source = goProgram("vitess.io/vitess", { package: `go/cmd/${name}`, toolchain: "go1.27.3" });
+  return { version: vitessVersion, sources: [source], diskMegabytes };
 }
 
 export function charts(version: string, module: string, folder: string): Tool {
@@ -304,10 +309,10 @@ export const catalog = {
     files: true,
     diskMegabytes: 101,
   },
-  vtgate: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/vtgate", 67),
-  vtctld: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/vtctld", 75),
-  vttablet: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/vttablet", 98),
-  vtctldclient: fromModule(vitessVersion, "vitess.io/vitess", "go/cmd/vtctldclient", 65),
+  vtgate: vitessProgram("vtgate", 67),
+  vtctld: vitessProgram("vtctld", 75),
+  vttablet: vitessProgram("vttablet", 98),
+  vtctldclient: vitessProgram("vtctldclient", 65),
   // Vitess' tablets store their rows in it.
   mysqld: {
     version: "8.4.2",

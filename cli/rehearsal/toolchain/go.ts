@@ -17,6 +17,8 @@ export interface GoProgram {
   stagingVersion?: string;
   /** Copies the module's own `replace` lines. Lines that point into its repository need a version from here. */
   replacements?: Readonly<Record<string, string>>;
+  /** For a module that needs a newer Go than the others, such as `go1.27.3`. The go command downloads it. */
+  toolchain?: string;
   /** Build tags, separated by commas. */
   tags?: string;
   /** Changes of the module's files, to leave out what isn't needed: for each path, texts and what replaces them. */
@@ -65,7 +67,15 @@ export function goProgram(module: string, program: GoProgram = {}): Source {
     recipe: { module, program },
     cachesMegabytes,
     whyUnavailable: () => missingOnPath("go"),
-    make: (work) => build(module, program, work),
+    make: (work) => build(module, program, withToolchain(work, program.toolchain)),
+  };
+}
+
+function withToolchain(work: Work, GOTOOLCHAIN: string | undefined): Work {
+  if (GOTOOLCHAIN === undefined) return work;
+  return {
+    ...work,
+    run: (file, parameters, environment, take) => work.run(file, parameters, { ...environment, GOTOOLCHAIN }, take),
   };
 }
 

@@ -33,7 +33,7 @@ export const vitessDefinition: EngineDefinition<{ vitess?: VitessSettings; takes
     ];
   },
   requires: () => ["issuer"],
-  create: (name, { vitess, issuer, image = images.vitess, ...args }, options) => {
+  create: (name, { vitess, issuer, image = images.formerVitess, ...args }, options) => {
     if (vitess === undefined || issuer === undefined) return undefined;
     const settings = applyDefaults(vitessDefaults, vitess);
     const zones = derived(settings.zones, (known) => known);

@@ -1,5 +1,6 @@
 import { defaultsHint } from "../../../cli/plan/defaults-hint";
 import * as classes from "../../../components";
+import { images } from "../../../components/shared/images";
 import { sectionsOf, type Sketch } from "./front-ends";
 import { frontEnds, sketchUpdate, type Update, updateOf } from "./next-update";
 
@@ -30,6 +31,11 @@ function switchedOn(update: Update): string[] {
   return switches.filter((name) => effects[name]);
 }
 
+function vitessImages({ resources }: Update): string[] {
+  const objects = JSON.stringify(resources.map(({ props }) => props));
+  return [...new Set(objects.match(/docker\.io\/vitess\/lite:[\w.]+/g))];
+}
+
 const warnedOf = ({ warnings }: Update): string[] => switches.filter((name) => warnings.includes(name));
 
 describe.each(frontEnds)("in a %s", (frontEnd) => {
@@ -55,6 +61,12 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
       expect(switchedOn(each)).toEqual(switches);
       expect(warnedOf(each)).toEqual([]);
     }
+  });
+
+  test("only the version updates Vitess, with all its Jobs, also where it is deployed", async () => {
+    expect(vitessImages(old)).toEqual(["docker.io/vitess/lite:v24.0.4"]);
+    expect(vitessImages(fresh)).toEqual([images.vitess]);
+    expect(vitessImages(await update(latest, old))).toEqual([images.vitess]);
   });
 
   test("a key that is set wins", async () => {

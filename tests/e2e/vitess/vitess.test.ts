@@ -41,6 +41,16 @@ async function rowsIn(shard: string, query: string): Promise<RowDataPacket[]> {
   return server.query(query);
 }
 
+test.each([
+  ["sql_mode", "ANSI"],
+  ["sql_mode", "IGNORE_SPACE"],
+  ["sql_mode", "HIGH_NOT_PRECEDENCE"],
+  ["character_set_client", "gbk"],
+  ["character_set_client", "sjis"],
+])("a session can't set %s to %s, as the manual says", async (variable, value) => {
+  await expect(order.query(`SET ${variable} = ?`, [value])).rejects.toThrow(value);
+});
+
 test("a primary exports the series that the alerts are tested with", async () => {
   const series = Object.keys(healthy).filter((each) => /^vttablet_.+vttablet-a"/.test(each) && !each.includes('"80-"'));
   expect(series).toHaveLength(5);

@@ -49,6 +49,14 @@ test("only modules required at exactly v0.0.0 are staged in their requirer", () 
   expect(stagingModules(upstreamGoMod)).toEqual(["k8s.io/api", "k8s.io/kubelet"]);
 });
 
+test.each(["go1.27.3", undefined])("each call of a build has the program's toolchain: %s", async (toolchain) => {
+  writeFileSync(join(sandbox.root, "go.mod"), upstreamGoMod);
+  const calls: Call[] = [];
+  await goProgram("example.org/tool", { toolchain, replacements: {} }).make(workIn(sandbox.root, sandbox.root, calls));
+  const toolchains = calls.map(({ environment }) => environment?.GOTOOLCHAIN);
+  expect(new Set(toolchains)).toEqual(new Set([toolchain]));
+});
+
 test("a program is built in a module that requires it and replaces what upstream stages", async () => {
   writeFileSync(join(sandbox.root, "go.mod"), upstreamGoMod);
   const calls: Call[] = [];
