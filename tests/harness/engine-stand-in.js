@@ -29,6 +29,13 @@ function inspect() {
   return engine === "podman" ? JSON.stringify(published) : `127.0.0.1\t${port}`;
 }
 
+/** With any variable for a proxy, kind asks for the subnets, and adds them to the nodes' NO_PROXY. */
+function network() {
+  if (argv[1] !== "inspect") return "kind";
+  const subnet = "172.18.0.0/16";
+  return engine === "podman" ? JSON.stringify([{ subnets: [{ subnet }] }]) : subnet;
+}
+
 function exec() {
   const [node, program] = operands;
   if (read(node, "state") !== "running") throw new Error(`container ${node} is not running`);
@@ -50,7 +57,7 @@ const commands = {
       ...{ CgroupDriver: "systemd", CgroupVersion: "2" },
       host: { cgroupVersion: "v2", cgroupControllers: ["cpu", "memory", "pids"], security: { rootless: true } },
     }),
-  network: () => "kind",
+  network,
   volume: () => (argv[1] === "create" ? "volume" : undefined),
   ps: () => {
     const cluster = valueOf(argv, "label=io.x-k8s.kind.cluster=");
