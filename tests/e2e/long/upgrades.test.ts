@@ -130,7 +130,8 @@ describe.each(starts)("%s as %s made it", (stack, release) => {
 
   test("doesn't change any more after that", async () => {
     const output = await succeeded(project.update({ stack }));
-    expect(output.match(/nothing changes/g)).toHaveLength(stacks.length);
+    // A failure shows the output, which names what changed.
+    expect(output).toMatch(new RegExp(`(nothing changes.*){${stacks.length}}`, "s"));
   });
 
   if (stack === "dev" && release === releases.at(-1)) {
