@@ -124,7 +124,11 @@ describe.each(starts)("%s as %s made it", (stack, release) => {
   });
 
   test("is updated by this one, and all that holds data stays", async () => {
-    await succeeded(project.update({ stack }));
+    const output = await succeeded(project.update({ stack }));
+    // The simulated Aurora of 0.5.0 and earlier has other host names. An updated cluster gets today's, so the sidecars of a region that
+    // forwards writes keep the old host for one update.
+    const keepsOldHost = /^prod-eu-west .*the old rules of Sidecar/m.test(output);
+    if (keepsOldHost) await succeeded(project.update({ stack: "prod-eu-west" }));
     expect(data()).toEqual(expect.arrayContaining(before));
   });
 
