@@ -47,6 +47,7 @@ export const encryptedListeners = definePolicy<object>({
     ...checkPlainListeners(resources),
     ...publicGateways(resources).flatMap((gateway) =>
       list(at(gateway.props, "spec", "listeners")).flatMap((listener, index): Finding[] => {
+        if (isRemoved(gateway, listener)) return [];
         const isPlain = at(listener, "protocol") === "HTTP" && onlyRedirects(gateway, listener, resources) === false;
         const reason = "is HTTP, and not all of its routes redirect to HTTPS";
         return isPlain ? [{ resource: gateway, path: `spec.listeners[${index}].protocol`, reason }] : [];
@@ -63,6 +64,13 @@ function publicGateways(resources: readonly Resource[]): Resource[] {
     );
     return !types.includes("ClusterIP") && !types.includes(unknown);
   });
+}
+
+/** The dry run of an object's first update can't remove fields, so its outputs still have a listener that the program has dropped. */
+function isRemoved({ declared }: Resource, listener: Value): boolean {
+  const listeners = declared && at(declared.props, "spec", "listeners");
+  if (!Array.isArray(listeners)) return false;
+  return listeners.every((each) => equal(at(each, "name"), at(listener, "name")) === false);
 }
 
 /** HTTP depends on the routes, so the rule for the stack checks it. Other protocols, such as HBONE, have no setting for encryption. */

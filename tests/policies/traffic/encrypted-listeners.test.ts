@@ -1,3 +1,4 @@
+import { judge } from "../../../policies/rules";
 import { type Stack, tables, unknown } from "../cases";
 import { object } from "../reliability-fixture";
 import { testReworded } from "../reworded";
@@ -41,6 +42,32 @@ const current: typeof old = [
   ["tls.example.com/certificate-version", "1"],
 ];
 for (const [key, value] of current) listeners.accepts(`the option ${key}: ${value}`, gateway({ [key]: value }));
+
+describe("an HTTP listener in a gateway's outputs", () => {
+  const secure = { name: "https", protocol: "HTTPS", tls: { certificateRefs: [{ name: "shop" }] } };
+  const insecure = { name: "http", protocol: "HTTP" };
+  const withListeners = (given: unknown) => [
+    object("gateway.networking.k8s.io/v1:Gateway", "shop", { spec: { listeners: given } }),
+  ];
+  const outputs = withListeners([secure, insecure]);
+  const reportedPaths = (declared: unknown) => {
+    const { verdicts } = judge(withListeners(declared), {}, new Date(), { outputs });
+    return verdicts.filter(({ policy }) => policy === "encrypted-listeners").map(({ path }) => path);
+  };
+
+  test("passes if the program has removed it", () => {
+    expect(reportedPaths([secure])).toEqual([]);
+  });
+
+  test.each([
+    ["it at another position", [insecure, secure]],
+    ["a listener with an unknown name", [secure, { ...insecure, name: unknown }]],
+    ["an unknown listener", [secure, unknown]],
+    ["unknown listeners", unknown],
+  ])("is reported if the program has %s", (_, declared) => {
+    expect(reportedPaths(declared)).toEqual(["spec.listeners[1].protocol"]);
+  });
+});
 
 const plain = (istio: string): Stack => [
   object("networking.istio.io/v1:Gateway", "shop", {
