@@ -26,7 +26,8 @@ export interface Observation {
 }
 
 /** How to let an update delete resources with data. */
-export const deletable = "To delete it, set omega:allowDataDeletion: true in the stack file";
+export const deletable =
+  "To delete it, set omega:allowDataDeletion: true in the stack file (with the classes, protectData: false)";
 
 /** Names for operations, if the engine's own word doesn't fit. */
 export type Verbs = Partial<Record<OpType, string>>;

@@ -56,6 +56,7 @@ test("that protected data is not deleted is said with the way to do so on purpos
     expect.stringContaining("Secret shop-registry: holds data, and is not deleted."),
   ]);
   expect(observation.errors[0]).toContain("omega:allowDataDeletion: true");
+  expect(observation.errors[0]).toContain("protectData: false");
 });
 
 test("for a volume, the way to keep it after a rename comes first", () => {
