@@ -42,9 +42,15 @@ export function meshTests(shop: RunningShop): void {
     };
     await shop.kubectl(
       ...["-n", "shop", "run", "impostor", `--image=${image}`, "--labels=app.kubernetes.io/name=order"],
+      // On two cores the shop requests nearly all CPU. This pod has no priority, so a sidecar's usual 100m may fit on no node.
+      "--annotations=sidecar.istio.io/proxyCPU=10m",
       `--overrides=${JSON.stringify({ spec })}`,
     );
-    await shop.kubectl("-n", "shop", "wait", "--for=condition=ContainersReady", "pod/impostor", "--timeout=300s");
+    try {
+      await shop.kubectl("-n", "shop", "wait", "--for=condition=ContainersReady", "pod/impostor", "--timeout=300s");
+    } catch (cause) {
+      throw new Error(await shop.kubectl("-n", "shop", "describe", "pod/impostor"), { cause });
+    }
     const url = "http://cart:8080/carts/nobodys";
     expect(await askFrom("impostor", url)).toBe("403 RBAC: access denied\n");
     await shop.kubectl("-n", "shop", "delete", "pod", "impostor", "--now");
