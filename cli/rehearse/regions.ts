@@ -107,11 +107,13 @@ function run(command: string, flags: RunFlags, stacks: string[]): Promise<StackR
 }
 
 /** Lists the results at the end, where they are easy to find. Exit code 1 if one failed. */
-function conclude(command: string, runs: StackRun[]): void {
+export function conclude(command: string, runs: StackRun[]): void {
   const lines = runs.map(({ stack, succeeded, error }) =>
     succeeded ? `  ${stack}: done` : `  ${stack}: ${error.replaceAll("\n", "\n    ")}`,
   );
   console.log(["", `${command}:`, ...lines].join("\n"));
   const failed = runs.filter(({ succeeded }) => !succeeded).map(({ stack }) => stack);
-  if (failed.length > 0) throw new UserError(`${command} failed for ${failed.join(", ")}; the others are done`);
+  if (failed.length === 0) return;
+  const others = failed.length < runs.length ? "; the others are done" : "";
+  throw new UserError(`${command} failed for ${failed.join(", ")}${others}`);
 }
