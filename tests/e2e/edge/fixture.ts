@@ -6,7 +6,7 @@ import {
   type ServerResponse,
 } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Readable } from "node:stream";
+import type { Duplex, Readable } from "node:stream";
 import { Miniflare, type RequestInit, type Response } from "miniflare";
 import type { EdgeSettings } from "../../../components/edge/worker/bindings";
 import { bundleWorker, workerModules } from "../../../components/edge/worker/bundle";
@@ -36,6 +36,8 @@ export class Region {
   readonly seen: IncomingMessage[] = [];
   handler: Handler = (_, response) => response.end("ok");
   private server: Server | undefined;
+  /** `closeAllConnections` leaves WebSockets open, and `close` waits for them. */
+  private readonly upgraded = new Set<Duplex>();
   private port = 0;
 
   constructor(readonly name: string) {}
@@ -48,6 +50,7 @@ export class Region {
       this.handler(request, response);
     });
     this.server.on("upgrade", echo);
+    this.server.on("upgrade", (_, socket) => this.upgraded.add(socket));
     await new Promise<void>((resolve) => this.server?.listen(this.port, "127.0.0.1", resolve));
     ({ port: this.port } = this.server.address() as AddressInfo);
   }
@@ -56,6 +59,8 @@ export class Region {
   async kill(): Promise<void> {
     const { server } = this;
     server?.closeAllConnections();
+    for (const socket of this.upgraded) socket.destroy();
+    this.upgraded.clear();
     await new Promise<void>((resolve) => (server?.listening === true ? server.close(() => resolve()) : resolve()));
   }
 

@@ -166,8 +166,8 @@ describe("where only one region takes writes", () => {
       headers: { upgrade: "websocket" },
     });
     expect(answer.headers.get("server-timing")).toContain("region;desc=us-east");
+    // The socket stays open, so that stopping the regions has to end it.
     answer.webSocket?.accept();
-    answer.webSocket?.close();
   });
 
   test("a slow read of the primary isn't overtaken, but reads go on when the writer fails or hangs", async () => {
