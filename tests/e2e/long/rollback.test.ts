@@ -15,6 +15,11 @@ jest.setTimeout(900_000);
 
 const stack = "week";
 const replicas = 3;
+/**
+ * After its startup probe, a busy kubelet can report a pod as ready and then briefly as not ready (kubernetes/kubernetes#103717).
+ * Without this wait, an old pod is already stopping by then.
+ */
+const minReadySeconds = 5;
 const project = new ProjectCopy();
 const cluster = join(project.rehearsal, "control-planes", realCluster);
 const crash = ["./podinfo", "--no-such-flag"];
@@ -23,7 +28,7 @@ const crash = ["./podinfo", "--no-such-flag"];
 function update(version: string, service: object = {}, migration: object = {}) {
   const web = {
     ...{ name: "web", image: "ghcr.io/stefanprodan/podinfo:6.7.1", port: 9898, health: { path: "/readyz" } },
-    ...{ replicas, rolloutSeconds: 90, resources: { cpu: "20m", memory: "64Mi" } },
+    ...{ replicas, minReadySeconds, rolloutSeconds: 90, resources: { cpu: "20m", memory: "64Mi" } },
     ...{ configuration: { PODINFO_UI_MESSAGE: version }, ...service },
   };
   const migrate = {
