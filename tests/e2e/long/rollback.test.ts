@@ -27,9 +27,16 @@ const crash = ["./podinfo", "--no-such-flag"];
 /** Its version is the message that podinfo answers with. The migration has the same variables, so each version runs it. */
 function update(version: string, service: object = {}, migration: object = {}) {
   const web = {
-    ...{ name: "web", image: "ghcr.io/stefanprodan/podinfo:6.7.1", port: 9898, health: { path: "/readyz" } },
-    ...{ replicas, minReadySeconds, rolloutSeconds: 90, resources: { cpu: "20m", memory: "64Mi" } },
-    ...{ configuration: { PODINFO_UI_MESSAGE: version }, ...service },
+    name: "web",
+    image: "ghcr.io/stefanprodan/podinfo:6.7.1",
+    port: 9898,
+    health: { path: "/readyz" },
+    replicas,
+    minReadySeconds,
+    rolloutSeconds: 90,
+    resources: { cpu: "20m", memory: "64Mi" },
+    configuration: { PODINFO_UI_MESSAGE: version },
+    ...service,
   };
   const migrate = {
     name: "migrate",
