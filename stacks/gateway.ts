@@ -9,6 +9,7 @@ import type { ConfigurationError } from "./configuration/configuration-error";
 import { isServing } from "./configuration/job-sections";
 import type { StackSettings } from "./configuration/platform-config";
 import type { GatewaySection, PlatformSections, RegionSection, Workload } from "./schema";
+import { tenantArgs } from "./tenancy/tenants";
 
 /** Also the name of its ServiceAccount, which services admit. */
 export const gatewayName = defaultGatewayName;
@@ -133,6 +134,7 @@ export function routePlaces(services: readonly RoutedService[]): Places {
 export function gatewayModel(section: GatewaySection, config: StackSettings, region: RegionSection): GatewayModel {
   const { edge } = config;
   const { cidrBlock } = region;
+  const { tenants, domain } = tenantArgs(config);
   return {
     settings: {
       ...gatewayArgs(section),
@@ -143,6 +145,7 @@ export function gatewayModel(section: GatewaySection, config: StackSettings, reg
       edgeHost: edge && originHost(region.name, edge.zone),
       loadBalancer: checkedFrom(cidrBlock, section.loadBalancer),
     },
+    tenancy: { tenants, tenantDomain: domain },
     acme: section.acme,
     cloudflareToken: config.secrets.acmeCloudflareToken,
     rateLimits: section.rateLimits,

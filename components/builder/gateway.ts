@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { CertificateIssuer } from "../certificates/certificate-issuer";
-import { isWithin } from "../gateway/authentication";
+import { isWithin } from "../gateway/places";
 import { CounterStore } from "../gateway/counter-store";
 import { Gateway } from "../gateway/gateway";
 import type { GatewayArgs, GatewayGuest, LoadBalancer } from "../gateway/gateway-args";
@@ -55,6 +55,7 @@ export function buildGateway(
   const rateLimiter = createRateLimiter(rateLimits, prefix, limiter, cache);
   const args = {
     ...settings,
+    ...(settings.tenants === undefined ? gateway.tenancy : {}),
     hosts: withEdgeHost(settings),
     namespace: namespace.namespaceName,
     issuer: issuer?.reference,

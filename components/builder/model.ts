@@ -305,6 +305,8 @@ export interface GatewayModel {
     rawPaths?: string[];
     namespace: string;
   };
+  /** The tenants of the stack file or of the edge, which check them. Those in `settings` take their place. */
+  tenancy?: Pick<GatewayArgs, "tenants" | "tenantDomain">;
   acme?: AcmeAuthority;
   /** Value for the Secret that `acme.cloudflareToken` names. @default somebody else creates it */
   cloudflareToken?: pulumi.Input<string>;

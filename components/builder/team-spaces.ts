@@ -3,7 +3,7 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { TeamSpace } from "../foundation/team-space";
-import { isWithin } from "../gateway/authentication";
+import { isWithin } from "../gateway/places";
 import { withEdgeHost } from "./gateway";
 import type { RegionModel } from "./model";
 import type { ServicesNamespace } from "./namespaces";

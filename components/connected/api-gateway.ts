@@ -17,6 +17,7 @@ import type { WithLiterals } from "../shared/literals";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import { ownArguments } from "./own-arguments";
+import type { GatewayTenant } from "../gateway/tenants";
 import { present } from "./present";
 import { inMesh, nameProblems, relationsOf } from "./relations";
 import type { Service } from "./service";
@@ -47,6 +48,8 @@ export interface ApiGatewayArgs
   rawPaths?: string[];
   /** Which tokens are valid. Required unless all routes are public. */
   authentication?: DeepInput<TokenAuthentication>;
+  /** Tenants that tokens may name. A token of another tenant gets 403. @default those of this program's `Edge`, otherwise any */
+  tenants?: GatewayTenant[];
   /**
    * A public CA for its certificate. Behind an `Edge` it needs this or `certificateSecretName`.
    * @default a private CA, which clients must be told to trust
@@ -132,7 +135,7 @@ export class ApiGateway extends MeshComponent {
     assertPlain(
       title,
       given,
-      ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds"],
+      ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds", "tenants"],
       ["routes.cors.origins"],
     );
     assertServices(title, given);
@@ -150,6 +153,7 @@ export class ApiGateway extends MeshComponent {
         ...relations.needsIstio("mesh"),
         ...locationProblems(args),
         ...backendProblems(args),
+        ...tenantProblems(args),
       ],
     });
     relations.gateway = { resource: this, resourceName: name, model, namespace, routes };
@@ -204,6 +208,7 @@ function gatewayModel(args: ApiGatewayArgs, namespace: string): GatewayModel {
   const cloudflareToken = acme?.cloudflareToken;
   return {
     settings: { ...settings, namespace, sources, edgeHost, loadBalancer },
+    tenancy: { tenants: relations.edge?.tenants },
     acme: acme && { ...acme, cloudflareToken: cloudflareToken === undefined ? undefined : tokenSecret },
     cloudflareToken,
     rateLimits,
@@ -228,6 +233,11 @@ function locationProblems(args: ApiGatewayArgs): ArgumentProblem[] {
   }
   const reason = "is missing: the edge needs it to find the nearest region for each visitor";
   return locationOf(args) === undefined ? [{ path: "behindEdge.location", reason }] : [];
+}
+
+function tenantProblems({ mesh, tenants }: ApiGatewayArgs): ArgumentProblem[] {
+  if (tenants === undefined || relationsOf(mesh).edge === undefined) return [];
+  return [{ path: "tenants", reason: "must be left out: the gateway takes them from its Edge, so list them there" }];
 }
 
 export function backendProblems({ mesh, routes }: Pick<ApiGatewayArgs, "mesh" | "routes">): ArgumentProblem[] {

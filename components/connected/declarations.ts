@@ -11,6 +11,7 @@ import type {
   Workload,
 } from "../builder/model";
 import type { GatewayRoute } from "../gateway/routes";
+import type { GatewayTenant } from "../gateway/tenants";
 import type { AnyUse, DatabaseUse, EventUse } from "./uses";
 import { type AwsArgs, type AwsModel, type AwsRegion, foundationDefaults } from "../builder/aws/settings";
 import type { RegionOfStore } from "../builder/aws/stores";
@@ -100,8 +101,8 @@ export class Declarations {
   cache?: DeclaredStore<CacheModel>;
   events?: DeclaredStore<EventsModel>;
   gateway?: DeclaredPart<GatewayModel> & { namespace: string; routes: GatewayRoute[] };
-  /** With the host at which it reaches the gateway. */
-  edge?: DeclaredPart<EdgeModel> & { originHost: string };
+  /** With the host at which it reaches the gateway, and the tenants that both let in. */
+  edge?: DeclaredPart<EdgeModel> & { originHost: string; tenants?: GatewayTenant[] };
   /** At the gateway of the platform that the mesh joins. */
   routes?: Declared & { routes: GatewayRoute[]; hosts?: DeepInput<string[]> };
   readonly teams: DeclaredTeam[] = [];

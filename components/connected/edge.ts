@@ -149,6 +149,7 @@ function beforeGateway(resource: Edge, name: string, args: EdgeArgs): EdgeOutput
     resourceName: name,
     model: () => edgeModel(args, served(), { protectData, prefix: namespace }),
     originHost: originHost(region, args.zone),
+    tenants: args.tenants,
   };
   return (pick) => output(({ edge }) => pick(present(edge)));
 }

@@ -68,9 +68,14 @@ export interface HttpRouteRule {
   name: string;
   matches: {
     path: { type: "PathPrefix"; value: string };
-    headers?: { name: string; value: string }[];
+    headers?: { type?: "Exact" | "RegularExpression"; name: string; value: string }[];
   }[];
   filters?: (RouteFilter | { type: "CORS"; cors: CorsFilter })[];
+  timeouts: { request: string };
+}
+
+/** A rule that leads to services, or redirects. */
+export interface ServingRule extends HttpRouteRule {
   backendRefs: { name: string; port: number; weight: number }[];
   timeouts: { request: string; backendRequest: string };
 }

@@ -7,6 +7,7 @@ import type { TokenAuthentication } from "./authentication";
 import type { RequestLimits } from "./limits";
 import type { GatewayPreviews } from "./previews";
 import type { GatewayRoute, RouteAccess } from "./routes";
+import type { GatewayTenant } from "./tenants";
 
 export interface GatewayArgs {
   /** Name of a mesh namespace with nothing else in it. */
@@ -43,6 +44,10 @@ export interface GatewayArgs {
   previews?: GatewayPreviews;
   /** Which tokens are valid. Required unless all routes are public. */
   authentication?: DeepInput<TokenAuthentication>;
+  /** Tenants that tokens may name. A token of another tenant gets 403. @default any tenant, with the tier that its token names */
+  tenants?: GatewayTenant[];
+  /** Domain in which each tenant has the host `<id>.<domain>`, at which other tenants' tokens get 403. @default none */
+  tenantDomain?: string;
   /** true: a request without a token gets 401 with WWW-Authenticate on a route that needs one. @default false: it gets 403 */
   asksForTokens?: boolean;
   /** true: a public route that covers /healthz gets visitors' requests for it. @default false: the gateway answers them */

@@ -2,12 +2,14 @@ import { isIPv4, isIPv6 } from "node:net";
 import { autoscalingBounds, replicaProblems } from "../service/autoscaling";
 import { drainBounds } from "../service/pod";
 import { type ArgumentProblem, boundsProblems, ifKnown, ifUnwrapped, wholeNumberProblems } from "../shared/arguments";
-import { isWithin, type TokenAuthentication } from "./authentication";
+import type { TokenAuthentication } from "./authentication";
 import type { GatewayArgs } from "./gateway-args";
 import { internet, isOpen } from "./internet";
 import { requestLimitBounds } from "./limits";
+import { isWithin } from "./places";
 import { previewProblems } from "./previews";
 import { isHost, isLabel, Problems, routeProblems } from "./route-problems";
+import { gatewayTenantProblems } from "./tenants";
 
 export const maxGatewayReplicas = 1000;
 export const proxyBounds = [0, 10] as const;
@@ -63,6 +65,7 @@ export function gatewayProblems(
   });
   problems.found.push(
     ...ifKnown(args.rawPaths ?? [], (paths) => rawPathProblems(paths, args)),
+    ...gatewayTenantProblems(args.tenants),
     ...boundsProblems("limits.", limits ?? {}, requestLimitBounds),
     ...wholeNumberProblems("trustedProxies", args.trustedProxies, ...proxyBounds),
     ...wholeNumberProblems("drainSeconds", args.drainSeconds, ...drainBounds),

@@ -2,10 +2,10 @@ import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { Caller } from "../mesh/routing";
 import { checked } from "../shared/arguments";
+import { createAccessPolicies, createTokenCheck } from "./access-policies";
 import type { GatewayArgs } from "./gateway-args";
 import { gatewayProblems } from "./gateway-problems";
 import {
-  createAccess,
   createCertificate,
   createClientAuthority,
   createListeners,
@@ -65,7 +65,10 @@ export class Gateway extends pulumi.ComponentResource {
     const { deployment, service } = makeWorkload(name, gateway, gateway.child);
     const { secretName, certificate } = createCertificate(gateway);
     const authority = createClientAuthority(gateway);
-    const guards = [...createAccess(gateway), ...createRequestFilters(gateway), ...createServiceFilters(gateway)];
+    const tokenCheck = createTokenCheck(gateway);
+    const filters = createRequestFilters(gateway, tokenCheck);
+    const policies = createAccessPolicies(gateway, filters);
+    const guards = [...tokenCheck, ...filters, ...policies, ...createServiceFilters(gateway)];
     const dependsOn = [...certificate, ...guards];
     this.gateway = createListeners(gateway, { service, secretName, authority, dependsOn });
     this.routes = createRoutes(gateway, this.gateway);

@@ -1,5 +1,7 @@
 /** Request headers with the tenant. The gateway sets them from the token's claims, and removes those that a client sent. */
 export const tenantHeader = "x-omega-tenant";
+/** The claim sub of the verified token. */
+export const userHeader = "x-omega-user";
 /** Tier of the tenant, e.g. pro. */
 export const tierHeader = "x-omega-tier";
 /** Issuer of the verified token, at a gateway with previews. It tells a preview that the request had a token. */
@@ -16,13 +18,21 @@ export const edgeKeyHeader = "x-omega-edge-key";
 export const consistencyHeader = "x-omega-consistency";
 /** Request header by which a caller asks for a version of a path. */
 export const versionHeader = "x-api-version";
-/** Headers in which a proxy describes the original request. A visitor could fake another host, path or address in them. */
+/** Headers in which a proxy describes the original request. A visitor could fake another host, path, address or user in them. */
 export const proxyHeaders = [
   "forwarded",
   "x-forwarded-host",
   "x-forwarded-server",
   "x-forwarded-prefix",
   "x-forwarded-scheme",
+  "x-forwarded-port",
+  "x-forwarded-ssl",
+  "x-forwarded-uri",
+  "x-forwarded-method",
+  "x-forwarded-user",
+  "x-forwarded-preferred-username",
+  "x-forwarded-email",
+  "x-forwarded-groups",
   "x-original-url",
   "x-original-host",
   "x-rewrite-url",

@@ -1,8 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type DeepInput, derived, type InputSpec } from "../shared/inputs";
-import type { KubernetesHttpRouteArgs } from "./gateway-api";
+import { accessRules } from "./access-rules";
+import type { HttpRouteRule, KubernetesHttpRouteArgs } from "./gateway-api";
 import { filtersForIstio } from "./prefixes";
-import { type GatewayRoute, httpRouteRules, isStream, type RouteHosts } from "./routes";
+import { type GatewayRoute, httpRouteRules, isStream, type RouteAccess, type RouteHosts } from "./routes";
 import { streamAnnotation } from "./streams";
 
 /** Name of the gateway's listener for HTTPS. */
@@ -16,17 +17,33 @@ export interface GatewayReference {
   hosts: DeepInput<string[]>;
 }
 
-/**
- * @param routeHosts among all routes of its stack
- * @param services namespace of the route's services
- */
-export function httpRoute(
-  route: GatewayRoute,
-  routeHosts: RouteHosts,
-  services: pulumi.Input<string>,
-  { gatewayName, namespace, hosts }: GatewayReference,
-  sectionName = listenerName,
-): InputSpec<KubernetesHttpRouteArgs> {
+/** What all routes of a stack have in common. */
+export interface RouteTable {
+  gateway: GatewayReference;
+  /** @default the listener for HTTPS */
+  sectionName?: string;
+  /** Namespace of the routes' services. */
+  services: pulumi.Input<string>;
+  /** Whether that namespace is one of the gateway's `guests`. @default false */
+  isGuest?: boolean;
+  routeHosts: RouteHosts;
+  /** The routes, and the paths that the stack grants to guests. */
+  neighbours: readonly RouteAccess[];
+}
+
+/** The Gateway API's limit for an HTTPRoute. */
+const mostRules = 16;
+
+function rulesOf(route: GatewayRoute, neighbours: readonly RouteAccess[], guest?: string): HttpRouteRule[] {
+  const serving = httpRouteRules({ ...route, filters: filtersForIstio(route) });
+  const all = [...serving, ...accessRules(route, neighbours, guest)];
+  // Pools for 15 tiers leave no room. The gateway then judges the route by its grant.
+  return all.length > mostRules ? serving : all;
+}
+
+export function httpRoute(route: GatewayRoute, table: RouteTable): InputSpec<KubernetesHttpRouteArgs> {
+  const { services, routeHosts, neighbours, isGuest = false, sectionName = listenerName } = table;
+  const { gatewayName, namespace, hosts } = table.gateway;
   return {
     metadata: {
       name: `${gatewayName}-${route.name}`,
@@ -36,7 +53,7 @@ export function httpRoute(
     spec: {
       parentRefs: [{ name: gatewayName, namespace, sectionName }],
       hostnames: derived(hosts, (all) => routeHosts(route, all)),
-      rules: httpRouteRules({ ...route, filters: filtersForIstio(route) }),
+      rules: derived(isGuest ? services : undefined, (guest) => rulesOf(route, neighbours, guest)),
     },
   };
 }

@@ -1,7 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { AuthorizationRule } from "../mesh/istio";
 import { isPending } from "../shared/inputs";
-import { hostsOf } from "./authentication";
 
 /** Value of a gateway's `sources` that admits everybody. It is a word, so that no typing error in a CIDR opens a gateway. */
 export const internet = "internet";
@@ -20,6 +19,4 @@ export const plainListenerName = "http";
 export const openAnnotation = { "omega-policies/open": "the gateway's sources are the internet" };
 
 /** Plain HTTP is open to everybody, because it only redirects, and answers the CA that issues the certificate. */
-export const plainRule = (hosts: readonly string[]): AuthorizationRule => ({
-  to: [{ operation: { hosts: hosts.flatMap(hostsOf), ports: [String(plainPort)], paths: ["/*"] } }],
-});
+export const plainRule: AuthorizationRule = { to: [{ operation: { ports: [String(plainPort)], paths: ["/*"] } }] };

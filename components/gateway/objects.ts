@@ -1,31 +1,24 @@
 import * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { Certificate, serverCertificateSpec } from "../certificates/certificates";
-import {
-  AuthorizationPolicy,
-  type AuthorizationRule,
-  EnvoyFilter,
-  type EnvoyPatch,
-  RequestAuthentication,
-  type TargetReference,
-} from "../mesh/istio";
+import { EnvoyFilter, type EnvoyPatch } from "../mesh/istio";
 import { derived, picked, unwrapped } from "../shared/inputs";
 import { disposable } from "../shared/protection";
-import { isWithin, jwtRule, protectedRules, publicRules } from "./authentication";
+import { accessPatches } from "./access-filters";
+import { credentialPatches } from "./credentials";
 import { edgeTenantPatch, hostRoutingPatches, visitorsHostPatch } from "./edge-patches";
-import { chosenRoutePatches, exposedOf, fallThroughRules } from "./fall-through";
-import { foreignCredentialPatches } from "./foreign-credentials";
 import { KubernetesGateway, KubernetesHttpRoute, type ObjectReference, type RedirectRule } from "./gateway-api";
 import type { GatewayArgs } from "./gateway-args";
 import { httpRoute, listenerName } from "./http-route";
-import { isOpen, plainListenerName, plainRule } from "./internet";
+import { isOpen, plainListenerName } from "./internet";
 import { limitPatches, serviceHeadersPatch } from "./limits";
+import { isWithin } from "./places";
 import { strippingPatches } from "./prefixes";
 import { previewHosts, previewLabel, previewListenerName } from "./previews";
 import { defaultGatewayName, gatewayPodLabels, proxiesBefore } from "./proxy";
-import { corsPatches, isDeniedBy, isNotAllowed, missingTokenPatch } from "./refusals";
+import { corsPatches, isNotAllowed, missingTokenPatch } from "./refusals";
 import { healthPatch, healthPath, readPatches, refusalPatch, requestPatches } from "./requests";
-import { hostsAmong, namedHosts, retryPatch, type RouteAccess } from "./routes";
+import { namedHosts, retryPatch, type RouteAccess, routedHostsAmong } from "./routes";
 import { serviceStreamPatches, streamPatches } from "./streams";
 
 /** A gateway's arguments with their defaults, and what its objects have in common. */
@@ -41,7 +34,6 @@ export function gatewayObjects(name: string, args: GatewayArgs, parent: pulumi.R
     limits,
     guests,
     guestNamespaces: guests.map((guest) => guest.namespace),
-    exposed: exposedOf(args.routes, guests),
     metadata,
     /** Metadata of one of several objects of a kind. */
     named: (suffix: string) => ({ ...metadata, name: `${gatewayName}-${suffix}` }),
@@ -77,68 +69,6 @@ const withGuestRoutes = ({ routes, guests }: GatewayObjects): RouteAccess[] => [
   ...guests.flatMap((guest) => guest.routes),
 ];
 
-const targetsOf = (name: string): TargetReference[] => [{ group: "gateway.networking.k8s.io", kind: "Gateway", name }];
-
-const fallThroughSuffix = "fall-through";
-
-function createFallThroughPolicy(gateway: GatewayObjects): pulumi.Resource[] {
-  const { name, gatewayName, hosts, routesNamespace, exposed, named, child } = gateway;
-  if (exposed === undefined) return [];
-  const rules = derived([hosts, routesNamespace], (known) => fallThroughRules(exposed, ...known));
-  const spec = { targetRefs: targetsOf(gatewayName), action: "DENY" as const, rules };
-  const policy = { metadata: named(fallThroughSuffix), spec };
-  return [new AuthorizationPolicy(`${name}-${fallThroughSuffix}`, policy, { ...child, ...disposable })];
-}
-
-/** Rules of access. The namespace denies all requests that match none of them. */
-export function createAccess(gateway: GatewayObjects): pulumi.Resource[] {
-  const { name, gatewayName, hosts, authentication, previews, named, child } = gateway;
-  const routes = withGuestRoutes(gateway);
-  const targetRefs = targetsOf(gatewayName);
-  // Only the routes decide whether there are rules.
-  const allow = (
-    suffix: string,
-    rulesOf: (hosts: string[], issuer: string) => AuthorizationRule[],
-    issuer: pulumi.Input<string> = "",
-  ) =>
-    rulesOf(["example.com"], "").length === 0
-      ? []
-      : [
-          new AuthorizationPolicy(
-            `${name}-${suffix}`,
-            {
-              metadata: named(suffix),
-              spec: { targetRefs, action: "ALLOW", rules: derived([hosts, issuer], (known) => rulesOf(...known)) },
-            },
-            { ...child, ...disposable },
-          ),
-        ];
-  const open = allow("public", (all) => [
-    ...publicRules(routes, all),
-    ...(isOpen(gateway.sources) ? [plainRule(all)] : []),
-    // Each preview asks for tokens itself.
-    ...previewHosts(previews).map((host) => ({ to: [{ operation: { hosts: [host, `${host}:443`], paths: ["/*"] } }] })),
-  ]);
-  if (authentication === undefined) return open;
-  return [
-    new RequestAuthentication(
-      `${name}-tokens`,
-      {
-        metadata: named("tokens"),
-        spec: { targetRefs, jwtRules: [derived(authentication, (known) => jwtRule(known, previews !== undefined))] },
-      },
-      { ...child, ...disposable },
-    ),
-    ...allow(
-      "protected",
-      (all, issuer) => protectedRules(routes, all, issuer),
-      derived(authentication, ({ issuer }) => issuer),
-    ),
-    ...open,
-    ...createFallThroughPolicy(gateway),
-  ];
-}
-
 /**
  * `istioctl analyze` warns of a relative patch without a priority, because its target may not exist yet. Ours is the router, which
  * always does. A priority would change the order of our filters and users' own.
@@ -154,38 +84,41 @@ function healthPatches(gateway: GatewayObjects): EnvoyPatch[] {
   return passes && gateway.edgeHost === undefined ? [] : [healthPatch(passes)];
 }
 
-/** What the gateway's own proxies check and change in each request. */
-export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[] {
+/**
+ * What the gateway's own proxies check and change in each request.
+ *
+ * @param dependsOn the check of tokens, after which some filters are inserted
+ */
+export function createRequestFilters(gateway: GatewayObjects, dependsOn: pulumi.Resource[]): pulumi.Resource[] {
   const { name, gatewayName, routes, named, child } = gateway;
   const trustsEdge = gateway.clientAuthority !== undefined;
   const asksForTokens = gateway.asksForTokens === true && gateway.authentication !== undefined;
-  const lacksToken = `(${isNotAllowed}) || ${isDeniedBy(named(fallThroughSuffix).name)}`;
+  const hasGuests = gateway.guests.length > 0 || gateway.previews !== undefined;
+  const declared = picked(gateway, "routes", "guests", "previews", "tenants", "tenantDomain");
+  const inputs = picked(gateway, "authentication", "rawPaths", "hosts", "edgeHost", "routesNamespace");
   // The stack of a guest may name any host.
   const routedHosts = gateway.guests.length > 0 ? gateway.hosts : namedHosts(routes);
   const filter = (suffix: string, priority: number, configPatches: pulumi.Input<EnvoyPatch[]>) => {
     const spec = { workloadSelector: { labels: gatewayPodLabels(gatewayName) }, configPatches, priority };
     const metadata = priority === 0 ? { ...named(suffix), annotations: withoutPriorityWarning } : named(suffix);
-    return new EnvoyFilter(`${name}-${suffix}`, { metadata, spec }, { ...child, ...disposable });
+    return new EnvoyFilter(`${name}-${suffix}`, { metadata, spec }, { ...child, ...disposable, dependsOn });
   };
   return [
     filter(
       "requests",
       0,
-      derived(
-        { ...picked(gateway, "authentication", "rawPaths", "edgeHost"), routedHosts, proxies: proxiesBefore(gateway) },
-        (known) => [
-          ...(gateway.exposed === undefined ? [] : chosenRoutePatches()),
-          ...foreignCredentialPatches(known.authentication),
-          ...requestPatches(trustsEdge, known.proxies > 0, known.rawPaths),
-          ...healthPatches(gateway),
-          retryPatch(),
-          ...readPatches(routes),
-          ...routes.flatMap(strippingPatches),
-          ...(asksForTokens ? [missingTokenPatch("GATEWAY", lacksToken)] : []),
-          ...corsPatches(withGuestRoutes(gateway)),
-          ...hostRoutingPatches(known.edgeHost, known.routedHosts, withGuestRoutes(gateway)),
-        ],
-      ),
+      derived({ ...inputs, routedHosts, proxies: proxiesBefore(gateway) }, (known) => [
+        ...accessPatches({ ...declared, ...known }),
+        ...credentialPatches(known.authentication),
+        ...requestPatches(trustsEdge, known.proxies > 0, known.rawPaths),
+        ...healthPatches(gateway),
+        retryPatch(),
+        ...readPatches(routes),
+        ...routes.flatMap(strippingPatches),
+        ...(asksForTokens ? [missingTokenPatch("GATEWAY", isNotAllowed)] : []),
+        ...corsPatches(routes, hasGuests),
+        ...hostRoutingPatches(known.edgeHost, known.routedHosts, withGuestRoutes(gateway)),
+      ]),
     ),
     // This comes last, right before the router, so that a request that another filter refuses isn't read to its end.
     filter(
@@ -194,7 +127,7 @@ export function createRequestFilters(gateway: GatewayObjects): pulumi.Resource[]
       derived(picked(gateway, "limits", "edgeHost", "hosts"), ({ limits, edgeHost, hosts }) => [
         ...(trustsEdge ? [edgeTenantPatch()] : []),
         ...limitPatches(limits, routes),
-        ...streamPatches(routes, limits, gateway.guests.length > 0 || gateway.previews !== undefined),
+        ...streamPatches(routes, limits, hasGuests),
         ...(edgeHost === undefined ? [] : [visitorsHostPatch(edgeHost, trustsEdge ? undefined : hosts)]),
         refusalPatch(),
       ]),
@@ -334,10 +267,15 @@ export function createRoutes(
     };
     new KubernetesHttpRoute(`${name}-to-https`, { metadata: named("to-https"), spec }, { ...options, ...disposable });
   }
-  const routeHosts = hostsAmong(routes);
+  const table = {
+    gateway: { gatewayName, namespace, hosts },
+    services: routesNamespace,
+    routeHosts: routedHostsAmong(routes),
+    neighbours: withGuestRoutes(gateway),
+  };
   return Object.fromEntries(
     routes.map((route) => {
-      const args = httpRoute(route, routeHosts, routesNamespace, { gatewayName, namespace, hosts });
+      const args = httpRoute(route, table);
       return [route.name, new KubernetesHttpRoute(`${name}-route-${route.name}`, args, { ...options, ...disposable })];
     }),
   );

@@ -1,9 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { AuthorizationPolicy, EnvoyFilter } from "../mesh/istio";
 import { disposable } from "../shared/protection";
-import { operationsOf } from "./authentication";
-import { exposedOf } from "./fall-through";
-import { rewriteOf, withRequestHeader } from "./filters";
+import { withRequestHeader } from "./filters";
 import { KubernetesHttpRoute } from "./gateway-api";
 import { issuerHeader } from "./headers";
 import { type GatewayReference, httpRoute } from "./http-route";
@@ -12,7 +10,7 @@ import { previewListenerName } from "./previews";
 import { isDeniedBy, missingTokenPatch } from "./refusals";
 import { type GatewayRoute, hostsAmong } from "./routes";
 
-/** After a rewrite or a fall-through, a service's proxy can't tell by host and path that a request needs a token. Its route sets this header instead. */
+/** A protected route sets it, because a service's proxy doesn't know which route a request took. */
 const tokenMark = { name: "x-omega-needs-token", value: "true" };
 
 export interface PreviewRoutesArgs {
@@ -26,8 +24,8 @@ export interface PreviewRoutesArgs {
 }
 
 /**
- * A preview's routes at a gateway with `previews`. All objects are in the preview's namespace. The gateway verifies tokens, but
- * doesn't know which routes need one: the services' proxies refuse requests that came without.
+ * A preview's routes at a gateway with `previews`. All objects are in the preview's namespace. The gateway decides by their access rules.
+ * A gateway before 0.6.1 doesn't, so the services' proxies refuse requests without a token too.
  */
 export class PreviewRoutes extends pulumi.ComponentResource {
   constructor(
@@ -46,20 +44,17 @@ export class PreviewRoutes extends pulumi.ComponentResource {
       named,
       child,
     });
-    const exposed = new Set(exposedOf(routes)?.routes);
-    const needsMark = (route: GatewayRoute): boolean =>
-      exposed.has(route) || (route.isPublic !== true && rewriteOf(route) !== undefined);
-    const operations = operationsOf(routes, gateway.hosts, ({ isPublic }) => isPublic !== true);
-    if (operations.length > 0) {
+    const needsMark = ({ isPublic }: GatewayRoute): boolean => isPublic !== true;
+    if (routes.some(needsMark)) {
       const rule = {
         from: [{ source: { namespaces: [gateway.namespace] } }],
-        to: operations.map((operation) => ({ operation })),
-        when: [{ key: `request.headers[${issuerHeader}]`, notValues: ["*"] }],
+        when: [
+          { key: `request.headers[${issuerHeader}]`, notValues: ["*"] },
+          { key: `request.headers[${tokenMark.name}]`, values: ["*"] },
+        ],
       };
-      const isMarked = { key: `request.headers[${tokenMark.name}]`, values: ["*"] };
-      const rules = routes.some(needsMark) ? [rule, { from: rule.from, when: [...rule.when, isMarked] }] : [rule];
-      const policy = { metadata: named("tokens"), spec: { action: "DENY" as const, rules } };
-      guards.push(new AuthorizationPolicy(`${name}-tokens`, policy, { ...child, ...disposable }));
+      const policy = { metadata: named("needs-token"), spec: { action: "DENY" as const, rules: [rule] } };
+      guards.push(new AuthorizationPolicy(`${name}-needs-token`, policy, { ...child, ...disposable }));
       if (asksForTokens) {
         const configPatches = [missingTokenPatch("SIDECAR_INBOUND", isDeniedBy(policy.metadata.name))];
         const filter = { metadata: named("missing-token"), spec: { configPatches } };
@@ -67,9 +62,10 @@ export class PreviewRoutes extends pulumi.ComponentResource {
       }
     }
     const routeHosts = hostsAmong(routes);
+    const table = { gateway, sectionName: previewListenerName, services: namespace, routeHosts, neighbours: routes };
     for (const route of routes) {
       const marked = needsMark(route) ? { ...route, filters: withRequestHeader(route, tokenMark) } : route;
-      const args = httpRoute(marked, routeHosts, namespace, gateway, previewListenerName);
+      const args = httpRoute(marked, table);
       new KubernetesHttpRoute(`${name}-route-${route.name}`, args, { ...child, ...disposable, dependsOn: guards });
     }
     this.registerOutputs({});

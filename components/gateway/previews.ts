@@ -2,7 +2,7 @@
 
 import type * as pulumi from "@pulumi/pulumi";
 import type { ArgumentProblem } from "../shared/arguments";
-import { isHostOf } from "./authentication";
+import { isHostOf } from "./places";
 import { isHost } from "./route-problems";
 
 export interface GatewayPreviews {
@@ -29,7 +29,7 @@ export function previewProblems(
   if (previews === undefined) return [];
   const { domain, certificateSecretName } = previews;
   const wildcard = `*.${domain}`;
-  // The gateway asks for no token at a preview's host.
+  // A preview decides itself who may call its hosts.
   const shared = hosts.find((host) => isHostOf(host, wildcard) || isHostOf(wildcard, host));
   const reasons = {
     domain: !isHost(wildcard)

@@ -23,6 +23,8 @@ export function tierLimits(given: Readonly<Record<string, number>> = {}, ownTier
   return Object.entries(rates).map(([tier, requestsPerMinute]) => ({ tier, requestsPerMinute }));
 }
 
+export const isTierName = (tier: string): boolean => /^[A-Za-z0-9][\w.-]*$/.test(tier);
+
 export const rateBounds = [1, 10_000_000] as const;
 
 export function rateLimitProblems(
@@ -30,7 +32,7 @@ export function rateLimitProblems(
   backstopRequestsPerSecond?: number,
 ): ArgumentProblem[] {
   const names = Object.keys(given)
-    .filter((tier) => !/^[A-Za-z0-9][\w.-]*$/.test(tier))
+    .filter((tier) => !isTierName(tier))
     .map((tier) => ({
       path: `requestsPerMinute.${tier}`,
       reason: "must begin with a letter or digit, and have only letters, digits, dots, dashes and underscores",

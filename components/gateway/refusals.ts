@@ -8,10 +8,12 @@ import type { RouteAccess } from "./routes";
 
 /**
  * Istio's CORS filter comes after the checks of tokens, so their refusals lack its headers: https://github.com/istio/istio/issues/29425.
- * An earlier filter with the same name reads the same settings of each route.
+ * An earlier filter with the same name reads the same settings of each route. It also answers preflights, which have no token.
+ *
+ * @param hasGuests whether other stacks have routes, whose settings it doesn't know
  */
-export function corsPatches(routes: readonly RouteAccess[]): EnvoyPatch[] {
-  if (routes.every(({ cors }) => cors === undefined)) return [];
+export function corsPatches(routes: readonly RouteAccess[], hasGuests: boolean): EnvoyPatch[] {
+  if (!hasGuests && routes.every(({ cors }) => cors === undefined)) return [];
   const typed_config = { "@type": "type.googleapis.com/envoy.extensions.filters.http.cors.v3.Cors" };
   return [firstFilter({ name: "envoy.filters.http.cors", typed_config })];
 }
@@ -27,7 +29,7 @@ export const isNotAllowed = [
 export const isDeniedBy = (policy: string): string => `response.code_details.contains('-policy[${policy}]')`;
 
 /**
- * RFC 6750, 3.1. Apply it after `foreignCredentialPatches`, whose refusal says more.
+ * RFC 6750, 3.1. Apply it after `credentialPatches`, whose refusal says more.
  *
  * @param lacksToken which refusals become 401, in CEL
  */

@@ -6,12 +6,20 @@ import { platformPrefix, proxyHeaders } from "./headers";
 import { encodedSlash, neverInPaths, parameters, pathRefusal, rawPrefix, traversal } from "./paths";
 import { type GatewayRoute, routePatches } from "./routes";
 
+/** Services see the path that decided on access. An Istio before 1.31 ignores the same settings in `proxyConfiguration`. */
+const normalizationPatch = (hasRawPaths: boolean): EnvoyPatch =>
+  connectionManagerPatch("GATEWAY", {
+    normalize_path: true,
+    merge_slashes: true,
+    // Envoy redirects before it has chosen a route.
+    path_with_escaped_slashes_action: hasRawPaths ? "KEEP_UNCHANGED" : "UNESCAPE_AND_REDIRECT",
+    common_http_protocol_options: { headers_with_underscores_action: "DROP_HEADER" },
+  });
+
 /** Routes before all others, which answer 400 to ambiguous paths. */
 function pathPatches(rawPaths: readonly string[]): EnvoyPatch[] {
   if (rawPaths.length === 0) return [refusedPaths("ambiguous-path", [parameters, neverInPaths])];
   return [
-    // Otherwise Envoy redirects to the path with decoded slashes, before it has chosen a route.
-    connectionManagerPatch("GATEWAY", { path_with_escaped_slashes_action: "KEEP_UNCHANGED" }),
     refusedPaths("ambiguous-path", [traversal, neverInPaths]),
     refusedPaths("ambiguous-path.outside-raw", [parameters, encodedSlash], rawPaths),
   ];
@@ -140,6 +148,7 @@ export function requestPatches(
   const isOfPlatform = { remove_on_match: { key_matcher: { prefix: platformPrefix, ignore_case: true } } };
   return [
     ...pathPatches(rawPaths),
+    normalizationPatch(rawPaths.length > 0),
     firstFilter({
       name: scriptFilter,
       typed_config: {

@@ -3,7 +3,7 @@ import { type ArgumentProblem, boundsProblems, ifKnown, wholeNumberProblems } fr
 import { append } from "../shared/grouping";
 import type { Plain } from "../shared/inputs";
 import { dnsLabel } from "../kubernetes/names";
-import { isHostOf } from "./authentication";
+import { isHostOf } from "./places";
 import { filterProblems } from "./filter-problems";
 import {
   backendWeight,
@@ -16,6 +16,7 @@ import {
   type RouteBackend,
   routeBounds,
   hostsAmong,
+  mostHosts,
 } from "./routes";
 import { versionHeader } from "./headers";
 
@@ -93,8 +94,8 @@ function checkRoute(problems: Problems, route: GatewayRoute, path: string, hosts
     problems.add(`${path}.hosts[${position}]`, `"${host}" must be one of the gateway's hosts`);
   });
   const answered = (route.hosts ?? hosts).length;
-  if (answered > 16 || route.hosts?.length === 0) {
-    problems.add(`${path}.hosts`, `are ${answered}, must be from 1 to 16`);
+  if (answered > mostHosts || route.hosts?.length === 0) {
+    problems.add(`${path}.hosts`, `are ${answered}, must be from 1 to ${mostHosts}`);
   }
   problems.found.push(...boundsProblems(`${path}.`, route, routeBounds));
   const { hedgeMilliseconds, timeoutMilliseconds = defaultRouteTimeoutMilliseconds } = route;
@@ -181,7 +182,7 @@ function checkCors(problems: Problems, cors: CrossOriginAccess, path: string): v
 
 /**
  * Reports two routes with the same host, path and version. Versions of one path must all be public or all protected, and have the
- * same CORS, because only host and path decide on access, and no header.
+ * same CORS, because a caller chooses the version.
  */
 function checkAgainstEarlier(problems: Problems, [index, route, own]: Numbered, ofPath: readonly Numbered[]): void {
   for (const [position, earlier, hosts] of ofPath) {

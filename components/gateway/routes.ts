@@ -3,8 +3,9 @@ import { unreached } from "../mesh/call-policy";
 import type { EnvoyPatch } from "../mesh/istio";
 import { defaultPort } from "../service/ports";
 import { redirects, type RouteFilter } from "./filters";
-import type { CorsFilter, HttpRouteRule } from "./gateway-api";
+import type { CorsFilter, ServingRule } from "./gateway-api";
 import { tierHeader, versionHeader } from "./headers";
+import { isHostOf } from "./places";
 
 /** How the gateway carries a route's requests. */
 export enum RouteKind {
@@ -140,6 +141,23 @@ export function hostsAmong(routes: readonly RoutePlace[]): RouteHosts {
   return (route, hosts) => route.hosts ?? hosts.filter((host) => !taken.has(keyOf(route, host)));
 }
 
+/** The Gateway API's limit for an HTTPRoute. */
+export const mostHosts = 16;
+
+/** The same for Envoy, which gives a host that any route names none of the routes of its wildcard. So routes without hosts name it too. */
+export function routedHostsAmong(routes: readonly RoutePlace[]): RouteHosts {
+  const routeHosts = hostsAmong(routes);
+  const named = namedHosts(routes).sort();
+  return (route, hosts) => {
+    const own = routeHosts(route, hosts);
+    const belowWildcards = named.filter((host) => !hosts.includes(host));
+    if (route.hosts !== undefined || belowWildcards.length === 0) return own;
+    const taken = namedHosts(routes.filter(({ path }) => path === route.path));
+    const further = belowWildcards.filter((host) => !taken.some((pattern) => isHostOf(host, pattern)));
+    return [...own, ...further].slice(0, mostHosts);
+  };
+}
+
 /** Backends for all tenants, and for single tiers. */
 export const allBackends = ({ backends, tierBackends = [] }: Pick<GatewayRoute, "backends" | "tierBackends">) => [
   ...backends,
@@ -165,7 +183,7 @@ export function routePatches({ name, tierBackends = [] }: GatewayRoute, value: p
  * verified the token, so the tier's header is the token's. Both timeouts have the same value: the Gateway API's standard channel
  * has no retry policy, and then Istio uses the timeout of a try for all tries together.
  */
-export function httpRouteRules(route: GatewayRoute): HttpRouteRule[] {
+export function httpRouteRules(route: GatewayRoute): ServingRule[] {
   const { name, path, version, backends, tierBackends = [], cors } = route;
   const timeout = isStream(route)
     ? `${streamHours}h`
@@ -174,7 +192,7 @@ export function httpRouteRules(route: GatewayRoute): HttpRouteRule[] {
     ...(cors === undefined ? [] : [{ type: "CORS" as const, cors: corsFilter(cors) }]),
     ...(route.filters ?? []),
   ];
-  const rule = (to: RouteBackend[], tier?: string): HttpRouteRule => {
+  const rule = (to: RouteBackend[], tier?: string): ServingRule => {
     const headers = [
       ...(version === undefined ? [] : [{ name: versionHeader, value: version }]),
       ...(tier === undefined ? [] : [{ name: tierHeader, value: tier }]),

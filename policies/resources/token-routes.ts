@@ -17,11 +17,24 @@ export const routeRules = perList((resources): RouteRule[] =>
     const gateways = list(at(route.props, "spec", "parentRefs")).map((parent) => policiesOf(parent, route, resources));
     return valuesAt(route.props, "spec.rules[]").map((rule): RouteRule => {
       const isGuarded = (policies: Resource[]): boolean =>
-        pathsOf(rule.value).every((path) => needsToken(path, policies));
+        pathsOf(rule.value).every((path) => needsToken(path, policies, accessOf(route)));
       return { ...rule, route, needsToken: gateways.length > 0 && gateways.every(isGuarded) };
     });
   }),
 );
+
+/** Routes of the platform's gateway name their access in their last rule. Its policies read the access by this key. */
+const accessKey = "experimental.envoy.filters.http.lua.access[route]";
+
+function accessOf(route: Resource): string | undefined {
+  const name = textOf(at(list(at(route.props, "spec", "rules")).at(-1), "name"));
+  if (!name.includes(".access.")) return undefined;
+  return name.endsWith(".public") ? "public" : "token";
+}
+
+const isForAccess = (rule: Value, access: string | undefined): boolean =>
+  access === undefined ||
+  list(at(rule, "when")).every((each) => at(each, "key") !== accessKey || list(at(each, "values")).includes(access));
 
 /** A path of each match. That of a regular expression is unknown. */
 function pathsOf(rule: Value): Value[] {
@@ -48,14 +61,16 @@ function policiesOf(parent: Value, route: Resource, resources: readonly Resource
   });
 }
 
-function needsToken(path: Value, policies: readonly Resource[]): boolean {
+function needsToken(path: Value, policies: readonly Resource[], access: string | undefined): boolean {
   if (typeof path !== "string" || policies.some(({ props }) => hasUnknown(at(props, "spec")))) return false;
   const rulesOf = (action: string): Value[] =>
     policies.filter((policy) => actionOf(policy) === action).flatMap(({ props }) => list(at(props, "spec", "rules")));
   const isDenied = rulesOf("DENY").some(
     (rule) => hasInEachSource(rule, "notRequestPrincipals") && operationsAt(rule, path).some(isForAllReads),
   );
-  const allowing = rulesOf("ALLOW").filter((rule) => operationsAt(rule, path).some(hasReads));
+  const allowing = rulesOf("ALLOW")
+    .filter((rule) => isForAccess(rule, access))
+    .filter((rule) => operationsAt(rule, path).some(hasReads));
   return isDenied || (allowing.length > 0 && allowing.every((rule) => hasInEachSource(rule, "requestPrincipals")));
 }
 

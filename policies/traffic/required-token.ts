@@ -63,7 +63,7 @@ function checkAuthentication(
     );
 }
 
-/** The platform's gateway names the chosen route in a header, and denies only requests that fall through to certain routes. */
+/** The gateway of 0.6.0 names the chosen route in a header, and denies only requests that fall through to certain routes. */
 function isForSomeRoutes(policy: Resource): boolean {
   const conditions = list(at(policy.props, "spec", "rules")).flatMap((rule) => list(at(rule, "when")));
   return conditions.some((condition) => at(condition, "key") === "request.headers[x-omega-route]");

@@ -6,7 +6,6 @@ import type { Gateway } from "../../gateway/gateway";
 import { allBackends, type GatewayRoute } from "../../gateway/routes";
 import { disposable } from "../../shared/protection";
 import { kindOf, listAt, type StoredResource, textAt } from "../../shared/stored-state";
-import { waitingFor } from "../../updates/waits";
 import type { History } from "../history/history";
 import type { RegionModel } from "../model";
 
@@ -33,26 +32,20 @@ function storedRoutes(gateway: string, history: History): Map<string, StoredReso
 
 /**
  * For the children of the gateway of this name. A route gets requests at once, so it waits for its services and for the gateway's path
- * to them. On a running gateway the rules of access wait for new routes' services too, or they would open a path of another service.
+ * to them.
  */
 export function afterBackends(
   gateway: string,
   { routes }: RegionModel,
   services: ReadonlyMap<string, pulumi.Resource>,
-  history: History,
 ): pulumi.ResourceTransformation {
   const componentsOf = (route: GatewayRoute): pulumi.Resource[] =>
     backendsOf(route).flatMap((name) => services.get(name) ?? []);
   const byName = new Map(routes.map((route) => [`${gateway}-route-${route.name}`, route]));
-  const stored = storedRoutes(gateway, history);
-  const ofNewRoutes = stored.size === 0 ? [] : routes.filter(({ name }) => !stored.has(name)).flatMap(componentsOf);
   const paths: pulumi.Resource[] = [];
   return ({ resource, type, name, props, opts }) => {
     const kind = kindOf(type);
     if (kind === "NetworkPolicy") paths.push(resource);
-    if (kind === "AuthorizationPolicy" && ofNewRoutes.length > 0) {
-      return { props, opts: waitingFor({ resource, opts }, ofNewRoutes) };
-    }
     const route = kind === "HTTPRoute" ? byName.get(name) : undefined;
     if (route === undefined) return undefined;
     const dependsOn = [...componentsOf(route), ...paths];

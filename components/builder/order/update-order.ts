@@ -96,7 +96,7 @@ export class UpdateOrder {
 
   /** For the children of the gateway of this name. */
   forGateway(name: string, services: ReadonlyMap<string, pulumi.Resource>): pulumi.ResourceTransformation {
-    return afterBackends(name, this.model, services, this.history);
+    return afterBackends(name, this.model, services);
   }
 
   afterGateway(name: string, gateway: Gateway): void {

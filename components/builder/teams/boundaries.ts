@@ -1,7 +1,7 @@
 /** What a region may give its teams, and what it may take back. */
 
 import * as pulumi from "@pulumi/pulumi";
-import { isHostOf, isWithin } from "../../gateway/authentication";
+import { isHostOf, isWithin } from "../../gateway/places";
 import type { Bulkhead } from "../../mesh/bulkheads";
 import type { ArgumentProblem } from "../../shared/arguments";
 import { isSameStack } from "../../shared/other-stacks";

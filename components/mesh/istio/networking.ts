@@ -192,7 +192,7 @@ export interface EnvoyFilterArgs {
 export interface EnvoyPatch {
   applyTo: "HTTP_FILTER" | "HTTP_ROUTE" | "VIRTUAL_HOST" | "NETWORK_FILTER" | "CLUSTER" | "ROUTE_CONFIGURATION";
   match?: pulumi.Inputs;
-  patch: { operation: "INSERT_BEFORE" | "INSERT_FIRST" | "MERGE" | "ADD"; value: pulumi.Inputs };
+  patch: { operation: "INSERT_BEFORE" | "INSERT_AFTER" | "INSERT_FIRST" | "MERGE" | "ADD"; value: pulumi.Inputs };
 }
 
 /** The API server accepts any patch. Only Envoy notices a wrong one, and keeps its old listener. */

@@ -47,9 +47,9 @@ test("in a preview, a rewritten request still needs its token", async () => {
   const resources = await resourcesOf(() => void new PreviewRoutes("routes", { namespace: "pr-1", gateway, routes }));
   const set = [{ name: "x-own" }, { name: "x-omega-needs-token" }];
   expect(objectsOf(resources, "HTTPRoute")[0]?.spec).toMatchObject({
-    rules: [{ filters: [{ type: "URLRewrite" }, { requestHeaderModifier: { set } }] }],
+    rules: [{ filters: [{ type: "URLRewrite" }, { requestHeaderModifier: { set } }] }, { name: "api.access.token" }],
   });
-  expect(objectsOf(resources, "AuthorizationPolicy")[0]).toHaveProperty("spec.rules.1", {
+  expect(objectsOf(resources, "AuthorizationPolicy")[0]).toHaveProperty("spec.rules.0", {
     from: [{ source: { namespaces: ["gateway"] } }],
     when: [
       { key: "request.headers[x-omega-issuer]", notValues: ["*"] },

@@ -64,6 +64,7 @@ test("a route goes to its services by their weights, in its own time, and for it
             backendRefs: [{ name: "catalog", port: 8080, weight: 100 }],
             matches: [{ path: { type: "PathPrefix", value: "/catalog" } }],
           },
+          { name: "catalog.access.public" },
         ],
       },
     },
@@ -79,6 +80,7 @@ test("a route goes to its services by their weights, in its own time, and for it
             matches: [{ headers: [{ name: "x-api-version", value: "2" }], path: { value: "/orders" } }],
             timeouts: { request: "2s500ms", backendRequest: "2s500ms" },
           },
+          { name: "order.access.token" },
         ],
       },
     },
@@ -86,7 +88,6 @@ test("a route goes to its services by their weights, in its own time, and for it
 });
 
 test("a route that isn't public takes tokens of the issuer only, and services learn tenant and tier from them", async () => {
-  const paths = (name: string) => ({ hosts: ["api.example.com", "api.example.com:*"], paths: [name, `${name}/*`] });
   expect(await made()).toMatchObject({
     "AuthorizationPolicy/gateway-protected": {
       spec: {
@@ -94,14 +95,13 @@ test("a route that isn't public takes tokens of the issuer only, and services le
         rules: [
           {
             from: [{ source: { requestPrincipals: ["https://login.example.com/*"] } }],
-            to: [{ operation: paths("/orders") }],
+            when: [{ values: ["token"] }],
           },
         ],
       },
     },
     "AuthorizationPolicy/gateway-public": {
-      // A browser asks for leave without a token.
-      spec: { rules: [{ to: [{ operation: paths("/catalog") }] }, { to: [{ operation: { methods: ["OPTIONS"] } }] }] },
+      spec: { rules: [{ when: [{ values: ["public"] }] }] },
     },
     "RequestAuthentication/gateway-tokens": {
       spec: {

@@ -135,6 +135,10 @@ function bootstrapOf(
       },
     },
     admin: { address: address(adminPort) },
+    // As in istio-agent's bootstrap.
+    layered_runtime: {
+      layers: [{ name: "global config", static_layer: { "re2.max_program_size.error_level": 32_768 } }],
+    },
     dynamic_resources: {
       ads_config: {
         api_type: "GRPC",

@@ -1,4 +1,3 @@
-import { fallThroughRules } from "../../../components/gateway/fall-through";
 import { evaluate } from "../evaluate";
 import { mutant, resource, without } from "../fixture";
 import { authorization, object } from "../protection-fixture";
@@ -48,9 +47,13 @@ test("a condition on the token's claims asks for one", () => {
   expect(evaluate(narrow)).toEqual([]);
 });
 
-test("the gateway's DENY policy for some routes doesn't excuse a rule that allows a whole host", () => {
-  const exposed = { routes: [{ name: "admin", path: "/", backends: [] }], guests: [], hosts: [] };
-  const forSomeRoutes = mutant("AuthorizationPolicy/require-token", rules, fallThroughRules(exposed, [], "shop"));
+test("0.6.0's DENY policy for some routes doesn't excuse a rule that allows a whole host", () => {
+  const denied = {
+    from: [{ source: { notRequestPrincipals: ["*"] } }],
+    to: [{ operation: { hosts: ["*"] } }],
+    when: [{ key: "request.headers[x-omega-route]", values: ["admin.*"] }],
+  };
+  const forSomeRoutes = mutant("AuthorizationPolicy/require-token", rules, [denied]);
   expect(reports(forSomeRoutes, "required-token")).toEqual([`AuthorizationPolicy/shop-hosts ${rules}[0]`]);
 });
 

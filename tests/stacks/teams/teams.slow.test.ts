@@ -65,15 +65,9 @@ test("a call between teams passes both network policies, and the called service'
 });
 
 test("the gateway lets in what the region gives a team, with a token or without", () => {
-  const operation = (path: string) => ({
-    operation: { hosts: ["api.example.com", "api.example.com:*"], paths: [path, `${path}/*`] },
-  });
-  expect(specOf("town", "AuthorizationPolicy", "gateway-public")).toMatchObject({
-    rules: [{ to: [operation("/products")] }],
-  });
-  expect(specOf("town", "AuthorizationPolicy", "gateway-protected")).toMatchObject({
-    rules: [{ to: [operation("/orders")] }],
-  });
+  const filters = JSON.stringify(specOf("town", "EnvoyFilter", "gateway-requests")).replaceAll('\\"', "");
+  expect(filters).toContain("{[namespace]=shop-assortment,[path]=/products,[access]=public,[host]=api.example.com}");
+  expect(filters).toContain("{[namespace]=shop-ordering,[path]=/orders,[access]=token,[host]=api.example.com}");
   expect(specOf("town-ordering", "HTTPRoute", "gateway-order-orders")).toMatchObject({
     parentRefs: [{ name: "gateway", namespace: "gateway", sectionName: "https" }],
   });

@@ -1,3 +1,6 @@
+-- Before the token is verified: leaves Envoy only an Authorization header that every parser reads alike.
+-- Envoy's Lua has decoders neither for base64 nor for JSON.
+
 local alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 local digits = {}
 for index = 1, #alphabet do digits[alphabet:byte(index)] = index - 1 end
@@ -17,7 +20,7 @@ local function names_issuer(credentials)
     for written in decoded(payload):gmatch('"iss"%s*:%s*"([^"]*)"') do
       -- With other escapes than that of a slash, Istio compares the names.
       local name = written:gsub("\\/", "/")
-      if name == issuer or name:find("\\") then return true end
+      if name == settings.issuer or name:find("\\") then return true end
     end
   end
   return false
@@ -26,8 +29,17 @@ end
 function envoy_on_request(request)
   local headers = request:headers()
   local credentials = headers:get("authorization")
-  if credentials and credentials:find("Bearer ", 1, true) and not names_issuer(credentials) then
+  if not credentials then return end
+  local scheme, token = credentials:match("^(%a+) +([%w_=-]+%.[%w_=-]+%.[%w_-]+=*)$")
+  local is_one_token = scheme ~= nil and scheme:lower() == "bearer"
+  -- Envoy would take what follows this word, anywhere in the header.
+  if not is_one_token and not credentials:find("Bearer ", 1, true) then return end
+  if not settings.forwards_token and not names_issuer(credentials) then
     headers:replace("x-omega-credentials", credentials)
     headers:remove("authorization")
+  elseif is_one_token then
+    headers:replace("authorization", "Bearer " .. token)
+  else
+    refuse(request, "401", "Authorization must be Bearer and exactly one JWT.", "invalid_token")
   end
 end

@@ -1,21 +1,20 @@
 /**
+ * Envoy finds a token anywhere in Authorization, so these patches refuse a header that has more than the token.
+ *
  * Istio refuses every bearer token that isn't the issuer's, on all routes. These patches hide such a token while access is decided,
  * so its request counts as one without a token: it reaches only public routes, whose services get the header back.
+ * `Tokens.isForeign` is the same rule at the edge.
  */
 
 import { beforeRouter, connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
-import { sourceText } from "../shared/script-files";
 import type { TokenAuthentication } from "./authentication";
 import { firstFilter } from "./first-filter";
+import { luaFilter } from "./lua";
 import { addHeaders, hasStatus, refusalHeaders } from "./requests";
 
 /** The Lua script sets it. No caller can send it, because it has the platform's prefix. */
 const hiddenHeader = "x-omega-credentials";
-
-/** `Tokens.isForeign` is the same rule at the edge. Envoy's Lua has decoders neither for base64 nor for JSON. */
-const hidingScript = (issuer: string): string =>
-  `local issuer = ${JSON.stringify(issuer)}\n${sourceText("gateway/foreign-credentials.lua").trimEnd()}`;
 
 const httpType = "type.googleapis.com/envoy.extensions.filters.http";
 
@@ -41,18 +40,14 @@ const asInvalidToken = {
 };
 
 /** Apply them before `requestPatches`, whose filters then run earlier. */
-export function foreignCredentialPatches(authentication: TokenAuthentication | undefined): EnvoyPatch[] {
+export function credentialPatches(authentication: TokenAuthentication | undefined): EnvoyPatch[] {
+  if (authentication === undefined) return [];
+  const { issuer, forwardsToken = false } = authentication;
+  const reading = firstFilter(luaFilter("credentials", { issuer, forwards_token: forwardsToken }));
   // Services that get tokens may rely on the gateway having verified them.
-  if (authentication === undefined || authentication.forwardsToken === true) return [];
-  const hiding = {
-    name: "envoy.filters.http.lua.foreign_credentials",
-    typed_config: {
-      "@type": `${httpType}.lua.v3.Lua`,
-      default_source_code: { inline_string: hidingScript(authentication.issuer) },
-    },
-  };
+  if (forwardsToken) return [reading];
   return [
-    firstFilter(hiding),
+    reading,
     beforeRouter("GATEWAY", restoring),
     connectionManagerPatch("GATEWAY", { local_reply_config: { mappers: [asInvalidToken] } }),
   ];

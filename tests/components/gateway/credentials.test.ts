@@ -1,4 +1,4 @@
-import { foreignCredentialPatches } from "../../../components/gateway/foreign-credentials";
+import { credentialPatches } from "../../../components/gateway/credentials";
 import { gatewayProblems } from "../../../components/gateway/gateway-problems";
 import { tokensOf } from "../../../components/builder/edge";
 
@@ -13,7 +13,8 @@ test("foreign tokens pass on public routes, unless services get verified tokens"
   const forwarding = { ...authentication, forwardsToken: true };
   expect(tokensOf(authentication, routes).publicPaths).toEqual(["/open"]);
   expect(tokensOf(forwarding, routes).publicPaths).toEqual([]);
-  expect(foreignCredentialPatches(forwarding)).toEqual([]);
+  expect(JSON.stringify(credentialPatches(authentication))).toContain("header_mutation.foreign_credentials");
+  expect(JSON.stringify(credentialPatches(forwarding))).not.toContain("header_mutation.foreign_credentials");
 });
 
 test("a raw path may have no route below it", () => {

@@ -1,0 +1,86 @@
+/** The filters between the check of a token and the AuthorizationPolicies. They find the caller, and what the chosen route asks of it. */
+
+import type * as pulumi from "@pulumi/pulumi";
+import { beforeRouter } from "../mesh/envoy-filters";
+import type { EnvoyPatch } from "../mesh/istio";
+import { type Access, accessOf } from "./access-rules";
+import type { TokenAuthentication } from "./authentication";
+import { afterTokenCheck, firstFilter } from "./first-filter";
+import type { GatewayArgs, GatewayGuest } from "./gateway-args";
+import { luaFilter } from "./lua";
+import { previewHosts } from "./previews";
+import { addHeaders } from "./requests";
+import { hostsAmong, type RouteAccess } from "./routes";
+import { tenantList } from "./tenants";
+
+export interface AccessSettings extends Pick<GatewayArgs, "routes" | "previews" | "tenants" | "tenantDomain"> {
+  hosts: string[];
+  edgeHost?: string;
+  routesNamespace: string;
+  guests: GatewayGuest[];
+  authentication?: TokenAuthentication;
+}
+
+type Grant = { namespace: string; host: string; path: string; access: Access; route?: string };
+
+function grantsOf(namespace: string, routes: (RouteAccess & { name?: string })[], hosts: string[]): Grant[] {
+  const routeHosts = hostsAmong(routes);
+  return routes.flatMap((route) => {
+    const grant = { namespace, path: route.path, access: accessOf(route), route: route.name };
+    return routeHosts(route, hosts).map((host) => ({ ...grant, host }));
+  });
+}
+
+const isWildcard = ({ host }: Grant): number => Number(host.startsWith("*"));
+
+/** The router takes the most specific host, and there the longest path. */
+const inRoutersOrder = (one: Grant, other: Grant): number =>
+  isWildcard(one) - isWildcard(other) ||
+  other.host.length - one.host.length ||
+  other.path.length - one.path.length ||
+  JSON.stringify(one).localeCompare(JSON.stringify(other), "en");
+
+function allGrants({ routesNamespace, routes, guests, hosts }: AccessSettings): Grant[] {
+  const ofGuests = guests.flatMap((guest) => grantsOf(guest.namespace, guest.routes, hosts));
+  // A guest names its routes itself.
+  const unnamed = ofGuests.map((grant) => ({ ...grant, route: undefined }));
+  return [...grantsOf(routesNamespace, routes, hosts), ...unnamed].sort(inRoutersOrder);
+}
+
+/** Begins with the chosen route's name, and ends with its service's host. A script can see the service only in a header. */
+const routeHeader = "x-omega-route";
+
+const mutation = (name: string, request_mutations: object[]): pulumi.Inputs => ({
+  name: `envoy.filters.http.header_mutation.${name}`,
+  typed_config: {
+    "@type": "type.googleapis.com/envoy.extensions.filters.http.header_mutation.v3.HeaderMutation",
+    mutations: { request_mutations },
+  },
+});
+
+/** Apply them before all other patches, whose filters then run earlier. */
+export function accessPatches(settings: AccessSettings): EnvoyPatch[] {
+  const { authentication, edgeHost: edge_host, routesNamespace: routes_namespace } = settings;
+  const [preview_hosts] = previewHosts(settings.previews);
+  const guests = Object.fromEntries(settings.guests.map(({ namespace }) => [namespace, true]));
+  const [append] = addHeaders({ [routeHeader]: "%ROUTE_NAME%.%UPSTREAM_CLUSTER_RAW%" }, "OVERWRITE_IF_EXISTS_OR_ADD");
+  const caller = {
+    edge_host,
+    preview_hosts,
+    issuer: authentication?.issuer,
+    forwards_token: authentication?.forwardsToken === true,
+    tenant_domain: settings.tenantDomain,
+    tenants: tenantList(settings.tenants ?? []),
+  };
+  const filters = [
+    luaFilter("caller", caller),
+    mutation("set_route", [{ append }]),
+    luaFilter("lookup", { edge_host, guests }, ["routes"]),
+    luaFilter("access", { preview_hosts, guests, routes_namespace, grants: allGrants(settings) }, ["routes", "grants"]),
+  ];
+  const inserted = authentication === undefined ? firstFilter : afterTokenCheck;
+  return [
+    ...filters.reverse().map(inserted),
+    beforeRouter("GATEWAY", mutation("remove_route", [{ remove: routeHeader }])),
+  ];
+}

@@ -1,0 +1,69 @@
+-- After the token is verified: sets user, tenant and tier, and refuses tenants that may not call.
+
+local tenants = {}
+local tenants_by_host = {}
+for entry in settings.tenants:gmatch("[^|]+") do
+  local id, tier, state, hosts = entry:match("^(%S+) (%S+) (%S+)(.*)$")
+  local tenant = { id = id, tier = tier, is_suspended = state == "off" }
+  tenants[id] = tenant
+  for host in hosts:gmatch("%S+") do tenants_by_host[host] = tenant end
+  if settings.tenant_domain then tenants_by_host[id .. "." .. settings.tenant_domain] = tenant end
+end
+local lists_tenants = next(tenants) ~= nil
+
+-- Servers trim a header's value, which would make two names one.
+local function fits_header(text)
+  return text ~= "" and not text:find("%c") and text:sub(1, 1) ~= " " and text:sub(-1) ~= " "
+end
+
+-- Whether a service could find a token in these credentials.
+local function may_hold_token(credentials)
+  return credentials:lower():find("bearer%s") or credentials:find("%.[^.]*%.")
+end
+
+local function set_user(request, claims)
+  local headers = request:headers()
+  if claims.iss ~= settings.issuer or claims.sub == nil then
+    -- A preview's sidecars take this header as proof of a user.
+    headers:remove("x-omega-issuer")
+  elseif fits_header(claims.sub) then
+    headers:replace("x-omega-user", claims.sub)
+  else
+    refuse(request, "401", "The token's sub is empty, or has a control character or an outer space.", "invalid_token")
+  end
+end
+
+local function set_tenant(request, host, claims)
+  local headers = request:headers()
+  local named = headers:get("x-omega-tenant")
+  local of_token = named and tenants[named]
+  local of_host = tenants_by_host[visitors_host(headers, host)]
+  local tenant = of_host or of_token
+  -- A preview may list further tenants.
+  if named and not of_token and lists_tenants and not is_preview(host) then
+    refuse(request, "403", "The token's tenant isn't one of the declared tenants.")
+  elseif claims and of_host and of_host ~= of_token then
+    refuse(request, "403", "The token isn't of this host's tenant.")
+  elseif tenant and tenant.is_suspended then
+    refuse(request, "403", "This tenant is suspended.")
+  elseif of_token then
+    headers:replace("x-omega-tier", of_token.tier)
+  end
+end
+
+function envoy_on_request(request)
+  local headers = request:headers()
+  local host = host_of(headers:get(":authority"))
+  if not host then refuse(request, "400", "Host must be a host name, with or without a port number.") end
+  local claims = verified_claims(request)
+  if claims then
+    set_user(request, claims)
+  elseif settings.forwards_token and may_hold_token(headers:get("authorization") or "") then
+    -- Istio skips other schemes than Bearer, and all preflights.
+    refuse(request, "401", "With forwardsToken, a token must be verified. Send it as Bearer.", "invalid_token")
+  end
+  set_tenant(request, host, claims)
+  -- Envoy goes on after a script has failed. So each script works only with a header that the one before sets last.
+  headers:replace("x-omega-access-owner", "-")
+  choose_route(request)
+end
