@@ -24,6 +24,7 @@ function withoutLimits(objects: MeshObject[]): MeshObject[] {
 const contenders: Record<string, () => MeshObject[]> = {
   platform: () => plannedObjects(),
   istio: () => withoutLimits(plannedObjects()),
+  "0.6.0": () => plannedObjects("3cc27a64"),
   "0.5.0": () => plannedObjects("98244575"),
 };
 
