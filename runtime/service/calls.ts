@@ -18,6 +18,12 @@ export interface CallOptions extends Omit<RequestInit, "signal"> {
 /** Header by which the mesh finds a call's pool. */
 export const bulkheadHeader = "x-omega-bulkhead";
 
+/** Header in which the gateway and calling services name the user. */
+export const userHeader = "x-omega-user";
+
+/** `Headers` refuses other characters, and drops spaces at the ends, which would name another user. */
+const headerValue = /^(?! )[ -~\x80-\xff]+(?<! )$/;
+
 /** Header by which the edge and calling services ask for reads from the writer. */
 export const consistencyHeader = "x-omega-consistency";
 
@@ -146,9 +152,9 @@ export class ServiceCalls {
 const fallbackLabels = ({ service, bulkhead: name }: CallSettings, url: string | undefined): string =>
   `dependency="${service}",bulkhead="${name}",fallback="${url === undefined ? "code" : new URL(url).host}"`;
 
-/** Headers by which the called service and its mesh proxy know the tenant and the request. */
+/** Headers by which the called service and its mesh proxy know the user, the tenant and the request. */
 function passedOn(
-  { tenant, tier, correlationId, chaos, consistency, span }: InnerScope,
+  { verifiedUser = "", tenant, tier, correlationId, chaos, consistency, span }: InnerScope,
   call: CallSettings,
 ): Record<string, string> {
   if (call.isExternal) return {};
@@ -157,6 +163,7 @@ function passedOn(
     [bulkheadHeader]: call.bulkhead,
     "x-correlation-id": correlationId,
     ...(traceparent === undefined ? {} : { traceparent }),
+    ...(headerValue.test(verifiedUser) ? { [userHeader]: verifiedUser } : {}),
     ...(tenant === undefined ? {} : { "x-omega-tenant": tenant }),
     ...(tier === undefined ? {} : { "x-omega-tier": tier }),
     ...(chaos === undefined ? {} : { "x-omega-chaos": chaos }),

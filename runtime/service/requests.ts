@@ -5,7 +5,7 @@ import { SpanKind } from "@opentelemetry/api";
 import { BulkheadRejectedError, TaskCancelledError } from "cockatiel";
 import type { Log } from "../events";
 import { Slots } from "../events/slots";
-import { bulkheadHeader, consistencyHeader } from "./calls";
+import { bulkheadHeader, consistencyHeader, userHeader } from "./calls";
 import { CallerGoneError, ServiceError } from "./errors";
 import { isOutage } from "./outages";
 import { failSpan, areSpansSeen, type InnerScope, type RequestState, startSpan, withScopeOf, withSpan } from "./scope";
@@ -16,7 +16,7 @@ export type Listener = (request: IncomingMessage, response: ServerResponse) => u
 
 export interface RequestOptions {
   settings: Pick<ServiceSettings, "name" | "bulkhead" | "accepts" | "streamPaths">;
-  /** Finds the user of a request, if the service knows it. */
+  /** Finds the user of a request, in place of the gateway's header. */
   userOf: ((request: IncomingMessage) => string | undefined) | undefined;
   log: Log;
 }
@@ -214,18 +214,20 @@ const signalOnDemand: PropertyDescriptor = {
 };
 
 /** What a request says of itself. It is read at once, because a listener may change the headers. */
-type Caller = Pick<InnerScope, "tenant" | "tier" | "chaos" | "consistency" | "user" | "bulkhead"> &
+type Caller = Pick<InnerScope, "tenant" | "tier" | "chaos" | "consistency" | "user" | "verifiedUser" | "bulkhead"> &
   Record<"correlationId" | "traceparent", string | undefined>;
 
 function callerOf(request: IncomingMessage, { settings, userOf }: RequestOptions): Caller {
   const { headers } = request;
   const wanted = textOf(headers[bulkheadHeader]);
+  const verifiedUser = textOf(headers[userHeader]);
   return {
     tenant: textOf(headers["x-omega-tenant"]),
     tier: textOf(headers["x-omega-tier"]),
     chaos: textOf(headers["x-omega-chaos"]),
     consistency: headers[consistencyHeader] === "strong" ? "strong" : undefined,
-    user: userOf?.(request),
+    user: userOf === undefined ? verifiedUser : userOf(request),
+    verifiedUser,
     bulkhead: wanted !== undefined && Object.hasOwn(settings.accepts, wanted) ? wanted : settings.bulkhead,
     correlationId: textOf(headers["x-correlation-id"]),
     traceparent: textOf(headers.traceparent),
@@ -233,13 +235,14 @@ function callerOf(request: IncomingMessage, { settings, userOf }: RequestOptions
 }
 
 function scopeOf(caller: Caller, exchange: Exchange): InnerScope {
-  const { tenant, tier, chaos, consistency, user, bulkhead, correlationId = "", traceparent } = caller;
+  const { tenant, tier, chaos, consistency, user, verifiedUser, bulkhead, correlationId = "", traceparent } = caller;
   const scope = {
     tenant,
     tier,
     chaos,
     consistency,
     user,
+    verifiedUser,
     bulkhead,
     correlationId: correlation.test(correlationId) ? correlationId : (traceparent?.split("-")[1] ?? randomUUID()),
     span: undefined,

@@ -21,6 +21,7 @@ import { messageOf } from "./errors";
 export interface Scope {
   tenant?: string;
   tier?: string;
+  /** The claim `sub` of the token that the gateway verified, unless the service has `userOf`. Undefined without a token. */
   user?: string;
   /** Class of the work. */
   bulkhead: string;
@@ -40,6 +41,8 @@ export interface RequestState {
 
 /** A scope with data that only the library uses. */
 export interface InnerScope extends Scope {
+  /** The user that calls pass on. Never one from `userOf` or from an event, which nobody may have verified. */
+  verifiedUser?: string;
   span?: Span;
   request?: RequestState | undefined;
   /** Name of an experiment, by which the mesh recognises its requests. */

@@ -45,7 +45,7 @@ export interface ServiceOptions {
   checks?: Readonly<Record<string, () => Promise<void>>>;
   /** The service's own part of healing, e.g. reading its files again. Called while a dependency fails. */
   reload?: () => Promise<void>;
-  /** Finds the user of a request, for flags and audits. */
+  /** Finds the user of a request for `context`, flags and audits. Calls don't pass it on. Default: the one that the gateway verified. */
   userOf?: (request: IncomingMessage) => string | undefined;
   /** Whether the circuit breakers of calls learn their thresholds, starting from the stack file's. Default false. */
   adaptiveBreakers?: boolean;
@@ -198,7 +198,7 @@ export class Service {
     work: () => Promise<Result>,
   ): Promise<Result> {
     const own = { bulkhead: this.settings.bulkhead, correlationId: randomUUID(), signal: neverAborted };
-    return withScope({ ...own, ...scope, request: currentScope()?.request }, work);
+    return withScope({ ...own, ...scope, verifiedUser: scope.user, request: currentScope()?.request }, work);
   }
 
   /**

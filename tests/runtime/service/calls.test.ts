@@ -126,6 +126,19 @@ test("the called service learns whose work it is, and somebody else's learns not
   expect(platform.filter((name) => name in (seen[1] ?? {}))).toEqual([]);
 });
 
+test.each([
+  [{ verifiedUser: "auth0|ann" }, false, "auth0|ann"],
+  [{ verifiedUser: "ann" }, true, "nobody"],
+  [{ user: "ann" }, false, "nobody"],
+  [{ verifiedUser: "ann " }, false, "nobody"],
+  [{ verifiedUser: "李" }, false, "nobody"],
+])("a call with %j (external: %s) is made for %s", async (scope, isExternal, user) => {
+  const url = await servers.start((request, response) => response.end(request.headers["x-omega-user"] ?? "nobody"));
+  const calls = new ServiceCalls("cart", [callTo([url], { isExternal })]);
+  const answer = await calls.call(scopeOf(scope), "catalog", "/");
+  expect(await answer.text()).toBe(user);
+});
+
 test("a request for strong consistency passes on to the called service, and none is made up", async () => {
   const seen: unknown[] = [];
   const url = await servers.start((request, response) => {

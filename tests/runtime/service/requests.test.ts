@@ -168,6 +168,22 @@ test("a scope that is first read after the answer has the headers as they came, 
   expect(seen).toEqual(["acme", traceparent, true]);
 });
 
+test("the user is the gateway's, and what userOf finds never counts as verified", async () => {
+  const listener: Listener = (_, response) => response.end(`${currentScope()?.user} ${currentScope()?.verifiedUser}`);
+  const settings = { name: "order", bulkhead: "standard", accepts: { standard: limits } };
+  const plain = await servers.start(boundedListener(listener, { settings, userOf: undefined, log: () => undefined }));
+  const withUserOf = await start(listener);
+  expect(await answerOf(plain, { "x-omega-user": "auth0|ann" })).toEqual([200, "auth0|ann auth0|ann"]);
+  expect(await answerOf(plain, { "x-omega-user": "" })).toEqual([200, "undefined undefined"]);
+  expect(await answerOf(withUserOf, { "x-omega-user": "ann", "x-user": "bob" })).toEqual([200, "bob ann"]);
+  expect(await answerOf(withUserOf, { "x-user": "bob" })).toEqual([200, "bob undefined"]);
+});
+
+test.each(["org_9ybAb", "72f988bf-86f1-41af-91ab-2d7cd011db47"])("a provider's id %s is a tenant", async (tenant) => {
+  const url = await start((_, response) => response.end(currentScope()?.tenant));
+  expect(await answerOf(url, { "x-omega-tenant": tenant })).toEqual([200, tenant]);
+});
+
 test("a logged context doesn't show the request", async () => {
   const url = await start((_, response) => response.end(inspect(currentScope(), { depth: null, showHidden: true })));
   const text = await (await fetch(url, { headers: { authorization: "Bearer made-up" } })).text();
