@@ -23,6 +23,7 @@ import type { Reporter } from "./reporter";
 import { variableWarnings } from "./rules/variables";
 import type { Site } from "./site";
 import type { RegionStores } from "./stores";
+import { buildUserFilter } from "./teams/user-filter";
 import { isBeforeUpdate, JobOrder, scheduleOf, waitSecondsFor } from "./job-order";
 
 /** What only a stack file gives its workloads. */
@@ -128,6 +129,7 @@ function buildService(service: Workload, site: WorkloadSite, dependsOn: pulumi.R
   const drainSeconds = serviceDrainSeconds(service, calls, model);
   const lag = consumerLag && stores.events?.lagOf(name);
   const place = placement.ofWorkload(name);
+  const userFilter = buildUserFilter(service, site);
   return new AgenticService(
     place.name,
     {
@@ -143,7 +145,7 @@ function buildService(service: Workload, site: WorkloadSite, dependsOn: pulumi.R
       consumerLag: lag && { ...lag, ...consumerLag },
       protectData: model.protectData,
     },
-    inCluster(placement, place, [...dependsOn, ...before]),
+    inCluster(placement, place, [...dependsOn, ...before, ...userFilter]),
   );
 }
 

@@ -1,0 +1,73 @@
+/** Another team may call a service, but not in the name of a user. The called service's own proxy sees to that. */
+
+import * as pulumi from "@pulumi/pulumi";
+import { userHeader } from "../../gateway/headers";
+import { Protocol } from "../../mesh/bulkheads";
+import { beforeRouter } from "../../mesh/envoy-filters";
+import { EnvoyFilter, type EnvoyPatch } from "../../mesh/istio";
+import { disposable, disposableByDefault } from "../../shared/protection";
+import type { RegionModel, Workload } from "../model";
+import { inCluster } from "../placement";
+import type { Site } from "../site";
+import { teamNamespace } from "./parties";
+
+interface UserFilterArgs {
+  service: string;
+  namespace: pulumi.Input<string>;
+  /** Namespaces whose calls keep their user. */
+  trusted: string[];
+}
+
+class UserFilter extends pulumi.ComponentResource {
+  constructor(name: string, { service, namespace, trusted }: UserFilterArgs, options: pulumi.ComponentResourceOptions) {
+    super("omega:index:UserFilter", name, {}, disposableByDefault(options));
+    const labels = { "app.kubernetes.io/name": service };
+    const metadata = { name: `${service}.user`, namespace, labels };
+    const spec = { workloadSelector: { labels }, configPatches: [userPatch(trusted)], priority: 10 };
+    new EnvoyFilter(`${name}-filter`, { metadata, spec }, { parent: this, ...disposable });
+    this.registerOutputs({});
+  }
+}
+
+/** Only a service that another team calls gets one. */
+export function buildUserFilter(service: Workload, { model, placement, namespaces }: Site): pulumi.Resource[] {
+  const { name, protocol, foreignCallers = [] } = service;
+  const calling = foreignCallers.flatMap(({ namespace }) => (typeof namespace === "string" ? namespace : []));
+  if (calling.length === 0 || protocol === Protocol.Tcp || !model.inMesh) return [];
+  const ofTeams = namespacesOfTeams(model);
+  const ofRegion = calling.filter((namespace) => !ofTeams.includes(namespace));
+  if (ofRegion.length === calling.length) return [];
+  const ofStack = model.workloads.map(({ namespace }) => namespace);
+  const trusted = new Set([model.gatewayNamespace ?? [], ofStack, ofRegion].flat().sort());
+  const home = namespaces.of(name);
+  const args = { service: name, namespace: home.namespaceName, trusted: [...trusted] };
+  const place = placement.ofWorkload(name);
+  return [new UserFilter(`${place.name}-user`, args, inCluster(placement, place, [home]))];
+}
+
+function namespacesOfTeams({ joined, teams = [], namespace }: RegionModel): string[] {
+  if (joined === undefined) return teams.map(({ name }) => teamNamespace(namespace, name));
+  return Object.values(joined.platform.teams).map((grant) => grant.namespace);
+}
+
+/** Removes the user unless the caller's certificate is of one of these namespaces. Many servers read an underscore as a dash. */
+function userPatch(trusted: readonly string[]): EnvoyPatch {
+  const entries = trusted.map((namespace) => `["${namespace}"] = true`).join(", ");
+  const script = `local trusted = { ${entries} }
+
+function envoy_on_request(handle)
+  local tls = handle:streamInfo():downstreamSslConnection()
+  local identity = tls and tls:uriSanPeerCertificate()[1] or ""
+  if trusted[identity:match("^spiffe://[^/]+/ns/([^/]+)/")] then return end
+  for _, name in ipairs({ "${userHeader}", "x_omega_user", "x-omega_user", "x_omega-user" }) do
+    handle:headers():remove(name)
+  end
+end`;
+  return beforeRouter("SIDECAR_INBOUND", {
+    name: "envoy.filters.http.lua.user",
+    typed_config: {
+      "@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua",
+      default_source_code: { inline_string: script },
+    },
+  });
+}
