@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { Bulkhead, bulkheads, podPriority, priorityClassName } from "../mesh/bulkheads";
 import { dedicatedNodesKey } from "../service/isolation";
 import type { DeepInput, Plain } from "../shared/inputs";
+import { isDeletion, isOf, isPrivate, text, trafficValidations, type Validation } from "./team-traffic-guard";
 
 /** Hosts and a path that a team's routes may answer. */
 export interface RoutePlace {
@@ -45,18 +46,6 @@ export function outrankingPrefixes(given: readonly Bulkhead[]): string[] {
   return ["system-", ...bulkheads.filter((each) => podPriority(each) > highest).map(priorityClassName)];
 }
 
-interface Validation {
-  expression: string;
-  message: string;
-}
-
-const isDeletion = 'request.operation == "DELETE"';
-
-const isOf = (resource: string) => `request.resource.resource == "${resource}"`;
-
-/** Written as JSON, a text is one of CEL too. */
-const text = JSON.stringify;
-
 /**
  * What a team's stack can't do in its own namespace, in CEL: open what is closed by default, answer for others at the gateway, route
  * others' requests, outrank others' pods, or run on their nodes.
@@ -72,10 +61,12 @@ export function guardValidations(limits: Plain<TeamLimits>): Validation[] {
       ...(except.length === 0 ? [] : [`!${below(except)}`]),
       `object.spec.hostnames.all(h, h in ${text(hosts)})`,
     ].join(" && ");
+  // An empty list stands for all hosts, or all paths.
   const mayAnswer =
     routes.length === 0
       ? "false"
-      : "has(object.spec.hostnames) && object.spec.rules.all(r, has(r.matches) && " +
+      : "has(object.spec.hostnames) && size(object.spec.hostnames) > 0 && " +
+        "object.spec.rules.all(r, has(r.matches) && size(r.matches) > 0 && " +
         `r.matches.all(m, has(m.path) && m.path.type == "PathPrefix" && (${routes.map((route) => `(${within(route)})`).join(" || ")})))`;
   const hasOwnLabel = `has(r.labels) && "namespace" in r.labels && r.labels["namespace"] == ${text(namespace)}`;
   const ownSeries = {
@@ -102,7 +93,7 @@ export function guardValidations(limits: Plain<TeamLimits>): Validation[] {
       message: "gateways must be [mesh]: only HTTPRoutes answer requests from outside",
     },
     {
-      expression: `${isDeletion} || !(${isOf("serviceentries")}) || (has(object.spec.exportTo) && object.spec.exportTo.all(n, n == "."))`,
+      expression: `${isDeletion} || !(${isOf("serviceentries")}) || (${isPrivate})`,
       message: 'exportTo must be ["."]: other namespaces have their own entries',
     },
     {
@@ -111,6 +102,7 @@ export function guardValidations(limits: Plain<TeamLimits>): Validation[] {
     },
     ...(restricted ? [ownSeries] : []),
     ...podValidations(limits),
+    ...trafficValidations(namespace),
   ];
 }
 
