@@ -3,7 +3,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 interface Session {
   token: string;
-  customer: string;
 }
 
 /** Number of customers who order at the same time. */
@@ -14,7 +13,7 @@ const patienceMilliseconds = 60_000;
 async function main([address = "http://127.0.0.1:4000", wanted = "100"]: string[]): Promise<void> {
   const count = Number(wanted);
   if (!Number.isInteger(count) || count < 1) throw new Error("Usage: npx tsx examples/shop/load.ts <address> <orders>");
-  const { token, customer } = (await (await fetch(`${address}/platform/session`)).json()) as Session;
+  const { token } = (await (await fetch(`${address}/platform/session`)).json()) as Session;
   const ask = (path: string, method = "GET", body?: object, key = randomUUID()) =>
     fetch(address + path, {
       ...{ method, headers: { authorization: `Bearer ${token}`, "idempotency-key": key } },
@@ -28,7 +27,7 @@ async function main([address = "http://127.0.0.1:4000", wanted = "100"]: string[
     const { id: productId } = products[randomInt(products.length)] ?? { id: "" };
     const filled = await ask(`/carts/${cartId}`, "PUT", { items: [{ productId, quantity: 1 }] });
     if (!filled.ok) return refusal(filled);
-    const placed = await ask("/orders", "POST", { cartId, customerId: customer }, id);
+    const placed = await ask("/orders", "POST", { cartId }, id);
     if (!placed.ok) return refusal(placed);
     for (const deadline = Date.now() + patienceMilliseconds; Date.now() < deadline; await sleep(500)) {
       const answer = await ask(`/orders/${id}`);

@@ -31,7 +31,7 @@ export function answerBy(routes: Routes) {
       status = 200,
       headers = {},
       body,
-    } = await route({ id, body: await bodyOf(request), headers: request.headers });
+    } = await route({ id: decoded(id), body: await bodyOf(request), headers: request.headers });
     response.writeHead(status, { "content-type": "application/json", ...headers }).end(JSON.stringify(body));
   };
 }
@@ -41,6 +41,14 @@ export function parsed<Schema extends z.ZodType>(schema: Schema, value: unknown)
   const result = schema.safeParse(value);
   if (result.success) return result.data;
   throw new ServiceError(400, z.prettifyError(result.error));
+}
+
+function decoded(segment: string): string {
+  try {
+    return decodeURIComponent(segment);
+  } catch {
+    throw new ServiceError(400, "The path has a wrong escape.");
+  }
 }
 
 async function bodyOf(request: IncomingMessage): Promise<unknown> {

@@ -4,7 +4,12 @@ import { join, relative } from "node:path";
 import { buildSync } from "esbuild";
 import { projectRoot } from "../../cli/shared/paths";
 
-const commits: Record<string, string> = { "0.2.0": "d5e7cdf", "0.3.0": "e4d1193", "0.5.0": "98244575" };
+const commits: Record<string, string> = {
+  "0.2.0": "d5e7cdf",
+  "0.3.0": "e4d1193",
+  "0.5.0": "98244575",
+  "0.6.0": "3cc27a64",
+};
 
 /** The working tree's library for services, or that of a release. */
 export type Library = "current" | "0.2.0" | "0.3.0";
@@ -12,17 +17,17 @@ export type Library = "current" | "0.2.0" | "0.3.0";
 /** Inside the project, so that the bundles find its packages. */
 const folder = join(projectRoot, ".rehearsal/libraries");
 
-/** The folder with the sources of a `Library`, or of a commit's library. */
-export function sourceOf(library: string): string {
-  if (library === "current") return join(projectRoot, "runtime");
+/** The folder with the sources of a `Library`, or of a commit's library, or with another part of its tree. */
+export function sourceOf(library: string, part = "runtime"): string {
+  if (library === "current") return join(projectRoot, part);
   const release = commits[library] ?? library;
   const unpacked = join(folder, release);
-  if (!existsSync(join(unpacked, "runtime"))) {
+  if (!existsSync(join(unpacked, part))) {
     mkdirSync(unpacked, { recursive: true });
-    const input = execFileSync("git", ["archive", release, "runtime"], { cwd: projectRoot, maxBuffer: Infinity });
+    const input = execFileSync("git", ["archive", release, part], { cwd: projectRoot, maxBuffer: Infinity });
     execFileSync("tar", ["-x"], { cwd: unpacked, input });
   }
-  return join(unpacked, "runtime");
+  return join(unpacked, part);
 }
 
 /**

@@ -1,5 +1,7 @@
+import { createHash } from "node:crypto";
 import { createService, ServiceError } from "omega-platform/runtime";
 import { z } from "zod";
+import { forCustomer } from "../customers";
 import { type Item, type Money, schemas, totalOf } from "../items";
 import { answerBy, parsed } from "../routes";
 
@@ -23,6 +25,12 @@ const service = createService({ schemas });
 
 const cartOf = (items: Item[]): Cart => ({ items, total: totalOf(items) });
 
+/** Customers choose their carts' ids. Two who choose the same one still have a cart each. */
+const keyOf = (customer: string, id: string): string =>
+  createHash("sha256")
+    .update(JSON.stringify([customer, id]))
+    .digest("hex");
+
 /** Adds the present price, which the catalog has. */
 async function priced({ productId, quantity }: z.output<typeof wanted>["items"][number]): Promise<Item> {
   const response = await service.call("catalog", `/products/${encodeURIComponent(productId)}`);
@@ -33,19 +41,20 @@ async function priced({ productId, quantity }: z.output<typeof wanted>["items"][
 
 void service.start(
   answerBy({
-    "GET /carts/:id": async ({ id }) => {
-      const cart = await service.entities.get<Cart>("cart", id);
+    "GET /carts/:id": forCustomer(service, async (customer, { id }) => {
+      const cart = await service.entities.get<Cart>("cart", keyOf(customer, id));
       return { body: { id, ...(cart?.data ?? cartOf([])) } };
-    },
-    "PUT /carts/:id": async ({ id, body }) => {
+    }),
+    "PUT /carts/:id": forCustomer(service, async (customer, { id, body }) => {
+      const key = keyOf(customer, id);
       const cart = cartOf(await Promise.all(parsed(wanted, body).items.map(priced)));
       await service.transaction(async () => {
-        const isThere = (await service.entities.get("cart", id)) !== undefined;
+        const isThere = (await service.entities.get("cart", key)) !== undefined;
         await (isThere
-          ? service.entities.update<Cart>("cart", id, () => cart)
-          : service.entities.create("cart", cart, id));
+          ? service.entities.update<Cart>("cart", key, () => cart)
+          : service.entities.create("cart", cart, key));
       });
       return { body: { id, ...cart } };
-    },
+    }),
   }),
 );

@@ -132,7 +132,7 @@ function order() {
 /** However often it is sent, always with the same id: the shop takes and charges it once. */
 async function send(id, items) {
   await ask(`/carts/${id}`, { method: "PUT", body: { items } });
-  const body = { cartId: id, customerId: session.customer };
+  const body = { cartId: id };
   const { status, answer } = await ask("/orders", { method: "POST", headers: { "idempotency-key": id }, body });
   return status === 202 ? { status: "queued" } : answer;
 }

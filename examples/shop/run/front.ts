@@ -72,7 +72,8 @@ export class Front {
       return void response.end(readFileSync(page));
     }
     if (path === "/platform/session") {
-      return json(response, 200, this.session(new URLSearchParams(query).get("tenant") ?? undefined));
+      const { tenant, customer } = Object.fromEntries(new URLSearchParams(query));
+      return json(response, 200, this.session(tenant, customer));
     }
     if (path === "/platform/state") return json(response, 200, await this.state());
     const [, killed] = /^\/platform\/services\/([a-z0-9-]+)\/kill$/.exec(path) ?? [];
@@ -99,10 +100,9 @@ export class Front {
   }
 
   /** @param tenant by default the stack's first one */
-  private session(tenant = this.shop.stack.tenants[0]?.id) {
+  private session(tenant = this.shop.stack.tenants[0]?.id, customer = "customer-1") {
     if (tenant === undefined) throw new Error("The stack has no tenant: the shop needs omega:tenants.");
     const tier = this.shop.stack.tenants.find(({ id }) => id === tenant)?.tier ?? "free";
-    const customer = "customer-1";
     return { customer, tenant, token: this.signIn.token(customer, tenant, tier) };
   }
 

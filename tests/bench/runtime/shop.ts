@@ -4,10 +4,9 @@ import { randomUUID } from "node:crypto";
 import { Agent, request } from "node:http";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { shopFolder } from "../../../examples/shop/run/project";
 import { freePort } from "../../../cli/rehearsal/shared/ports";
 import { databaseSettings, databaseVariables } from "../../e2e/runtime/database-settings";
-import { bundleWith, type Library } from "../../harness/libraries";
+import { bundleWith, type Library, sourceOf } from "../../harness/libraries";
 import type { Bed } from "./bed";
 import type { Counts } from "./meter";
 import { shopSchemas } from "./shop-plan";
@@ -16,7 +15,14 @@ const agent = new Agent({ keepAlive: true });
 
 export const ask = (port: number | undefined, method: string, path: string, body?: object) =>
   new Promise<{ status: number; text: string }>((resolve) => {
-    const options = { host: "127.0.0.1", port, method, path, agent, headers: { "x-omega-tenant": "acme" } };
+    const options = {
+      host: "127.0.0.1",
+      port,
+      method,
+      path,
+      agent,
+      headers: { "x-omega-tenant": "acme", "x-omega-user": "ann" },
+    };
     const sent = request(options, (answer) => {
       let text = "";
       answer.on("data", (chunk) => (text += chunk)).on("end", () => resolve({ status: answer.statusCode ?? 0, text }));
@@ -46,6 +52,8 @@ export async function runShop(
   const ports = new Map<string, number>();
   for (const name of bed.shop.variables.keys()) ports.set(name, await freePort());
   const tenants = bed.place.file("shop/tenants.json", '["acme", "globex"]');
+  // Today's shop needs a library that knows the user. That of 0.6.0 doesn't, and takes `customerId` from the body.
+  const shopFolder = sourceOf(library === "current" ? library : "0.6.0", "examples/shop");
   const environments = [...bed.shop.variables].map(([name, given]) => {
     const { healthPort: _, flagsUrl: __, telemetryUrl: ___, ...settings } = JSON.parse(given.OMEGA_SERVICE ?? "");
     if (hasAllEvents) delete settings.unpublishedEvents;

@@ -86,7 +86,7 @@ describe("while us-east writes", () => {
     }
   });
 
-  test("a visitor reads their own cart and order while all replicas are behind, and others read the replica", async () => {
+  test("a visitor reads their own cart and order while all replicas are behind, and other browsers read the replica", async () => {
     await bed.keyspaces.shop.holdingBack(async () => {
       for (const centre of bed.centres) {
         const visitor = await customer(centre);
@@ -94,7 +94,7 @@ describe("while us-east writes", () => {
         expect(await visitor.read(cart)).toMatchObject({ status: 200, body: { items: cups } });
         const { id } = await visitor.order();
         expect(await visitor.read(`/orders/${id}`)).toMatchObject({ status: 200, body: { id, items: cups } });
-        const other = new Visitor(centre, receipts);
+        const other = visitor.inAnotherBrowser();
         expect(await other.read(cart)).toMatchObject({ status: 200, body: { items: [] } });
       }
       // Nor do handlers need a replica.

@@ -16,14 +16,14 @@ interface Sent {
 /** Orders as the shop's page does: by HTTP, at the shop's one address. */
 export class Customer {
   private token = "";
-  private name = "";
 
   constructor(private readonly address: string) {}
 
   /** @param tenant by default the stack's first one */
-  async signIn(tenant?: string): Promise<this> {
-    const session = await fetch(`${this.address}/platform/session${tenant === undefined ? "" : `?tenant=${tenant}`}`);
-    ({ token: this.token, customer: this.name } = (await session.json()) as { token: string; customer: string });
+  async signIn(tenant?: string, customer = "customer-1"): Promise<this> {
+    const query = new URLSearchParams({ customer, ...(tenant === undefined ? {} : { tenant }) });
+    const session = await fetch(`${this.address}/platform/session?${query.toString()}`);
+    ({ token: this.token } = (await session.json()) as { token: string });
     return this;
   }
 
@@ -60,7 +60,7 @@ export class Customer {
   }
 
   submit(cartId: string, id: string = randomUUID()) {
-    const body = { cartId, customerId: this.name };
+    const body = { cartId };
     return this.ask<OrderAnswer>("/orders", { method: "POST", headers: { "idempotency-key": id }, body });
   }
 

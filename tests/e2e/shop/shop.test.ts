@@ -88,8 +88,8 @@ function inPods(): void {
 
   test.each([
     ["no JSON", "{", "JSON"],
-    ["no cart", { customerId: "customer-1" }, "cartId"],
-    ["a cart that is empty", { cartId: "nobodys", customerId: "customer-1" }, "is empty"],
+    ["no cart", {}, "cartId"],
+    ["a cart that is empty", { cartId: "nobodys" }, "is empty"],
   ])("an order with %s is refused with the reason", async (_, body, reason) => {
     const { status, answer } = await customer.ask<{ error: string }>("/orders", { method: "POST", body });
     expect([status, answer.error]).toEqual([400, expect.stringContaining(reason)]);
@@ -117,6 +117,13 @@ function inPods(): void {
     const answers = await Promise.all([1, 2, 3].map(() => customer.submit(cart, id)));
     expect([...answers, await customer.submit(cart, id)].filter(({ status }) => status === 201)).toHaveLength(1);
     await customer.until(id, "dispatched");
+  });
+
+  test("a customer doesn't get another's order by naming them in a header", async () => {
+    const { id } = await customer.order({ cup: 1 });
+    const other = await new Customer(shop.address).signIn(undefined, "customer-2");
+    const { status } = await other.ask(`/orders/${id}`, { headers: { "x-omega-user": "customer-1" } });
+    expect(status).toBe(404);
   });
 
   test("one tenant's payment doesn't pay another tenant's order with the same id", async () => {

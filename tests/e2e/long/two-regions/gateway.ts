@@ -3,19 +3,15 @@ import { once } from "node:events";
 import { Agent, type IncomingMessage, request as send } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { type Request, Response } from "miniflare";
-import { proxyHeaders, tenantHeader, tierHeader } from "../../../../components/gateway/headers";
+import { proxyHeaders, tenantHeader, tierHeader, userHeader } from "../../../../components/gateway/headers";
 import { TokenIssuer } from "../../../../examples/shop/run/tokens";
 import type { Planned } from "./planned";
 
 interface Rule {
+  name?: string;
   matches?: { path: { value: string } }[];
   backendRefs?: { name: string }[];
   timeouts?: { request: string };
-}
-
-interface Policy {
-  metadata: { name: string };
-  spec: { rules: { to: { operation: { paths: string[] } }[] }[] };
 }
 
 /** In place of the sample's identity provider. */
@@ -23,12 +19,19 @@ export const issuer = new TokenIssuer("https://id.shop.example");
 
 const [jwk] = (JSON.parse(issuer.jwks) as { keys: [JsonWebKey] }).keys;
 const publicKey = createPublicKey({ key: jwk, format: "jwk" });
-const notPassed = ["authorization", "connection", "transfer-encoding", tenantHeader, tierHeader, ...proxyHeaders];
+const notPassed = [
+  "authorization",
+  "connection",
+  "transfer-encoding",
+  tenantHeader,
+  tierHeader,
+  userHeader,
+  ...proxyHeaders,
+];
 
 /** Stands in for a region's gateway and mesh: the planned routes, their timeouts, and the check of tokens. It repeats no request. */
 export class Gateway {
-  private readonly rules: Rule[];
-  private readonly publicPaths: string[];
+  private readonly rules: (Rule & { isPublic: boolean })[];
   /** Gives up a connection before Node's server does, after five seconds. */
   private readonly agent = new Agent({ keepAlive: true, timeout: 2_000 });
 
@@ -37,11 +40,12 @@ export class Gateway {
     planned: Planned,
     private readonly ports: ReadonlyMap<string, number>,
   ) {
-    this.rules = planned.all<{ spec: { rules: Rule[] } }>("HTTPRoute").flatMap(({ spec }) => spec.rules);
-    const policy = planned
-      .all<Policy>("AuthorizationPolicy")
-      .find(({ metadata }) => metadata.name === "gateway-public");
-    this.publicPaths = (policy?.spec.rules ?? []).flatMap(({ to }) => to.flatMap(({ operation }) => operation.paths));
+    this.rules = planned.all<{ spec: { rules: Rule[] } }>("HTTPRoute").flatMap(({ spec: { rules } }) => {
+      // A route's last rule says its access.
+      const isPublic = rules.at(-1)?.name?.endsWith(".access.public") === true;
+      const serving = rules.filter(({ backendRefs = [] }) => backendRefs.length > 0);
+      return serving.map((rule) => ({ ...rule, isPublic }));
+    });
   }
 
   async answer(request: Request, body: Buffer): Promise<Response> {
@@ -50,9 +54,10 @@ export class Gateway {
     const rule = this.rules.find(({ matches = [] }) => matches.some(({ path }) => covers(path.value)));
     const port = this.ports.get(rule?.backendRefs?.[0]?.name ?? "");
     if (rule === undefined || port === undefined) return new Response(null, { status: 404 });
-    const isAllowed = this.publicPaths.some(covers) || isSigned(request.headers.get("authorization") ?? "");
-    if (!isAllowed) return new Response("RBAC: access denied", { status: 403 });
+    const user = verifiedUser(request.headers.get("authorization") ?? "");
+    if (!rule.isPublic && user === undefined) return new Response("RBAC: access denied", { status: 403 });
     const headers = Object.fromEntries([...request.headers].filter(([name]) => !notPassed.includes(name)));
+    if (user !== undefined) headers[userHeader] = user;
     const signal = AbortSignal.timeout(1_000 * Number.parseFloat(rule.timeouts?.request ?? ""));
     const { method } = request;
     const sent = send({ host: "127.0.0.1", port, path: pathname + search, method, headers, signal, agent: this.agent });
@@ -66,10 +71,12 @@ export class Gateway {
   }
 }
 
-function isSigned(authorization: string): boolean {
-  const [header, claims, signature = ""] = authorization.replace("Bearer ", "").split(".");
+function verifiedUser(authorization: string): string | undefined {
+  const [header, claims = "", signature = ""] = authorization.replace("Bearer ", "").split(".");
   const key = { key: publicKey, dsaEncoding: "ieee-p1363" as const };
-  return (
-    signature !== "" && verify("sha256", Buffer.from(`${header}.${claims}`), key, Buffer.from(signature, "base64url"))
-  );
+  const isSigned =
+    signature !== "" && verify("sha256", Buffer.from(`${header}.${claims}`), key, Buffer.from(signature, "base64url"));
+  if (!isSigned) return undefined;
+  const { sub } = JSON.parse(Buffer.from(claims, "base64url").toString()) as { sub?: string };
+  return sub;
 }

@@ -18,8 +18,6 @@ export type Receipts = Map<string, number>;
 
 /** A customer with a token and a browser's cookies. */
 export class Visitor {
-  private readonly id = randomUUID();
-  private readonly token = issuer.sign({ aud: "shop", sub: this.id });
   private readonly cookies = new Map<string, string>();
   /** The last one that was stored. */
   cartId = "";
@@ -27,7 +25,13 @@ export class Visitor {
   constructor(
     private readonly centre: DataCentre,
     private readonly receipts: Receipts,
+    private readonly token = issuer.sign({ aud: "shop", sub: randomUUID() }),
   ) {}
+
+  /** The same customer, without the cookies. */
+  inAnotherBrowser(): Visitor {
+    return new Visitor(this.centre, this.receipts, this.token);
+  }
 
   read(path: string): Promise<Answer> {
     return this.send("GET", path);
@@ -43,7 +47,7 @@ export class Visitor {
   async order(): Promise<Answer & { id: string }> {
     const id = randomUUID();
     const headers = { "idempotency-key": id, "x-correlation-id": id };
-    const answer = await this.send("POST", "/orders", { cartId: this.cartId, customerId: this.id }, headers);
+    const answer = await this.send("POST", "/orders", { cartId: this.cartId }, headers);
     this.receipts.set(id, answer.status);
     return { ...answer, id };
   }
