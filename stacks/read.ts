@@ -26,6 +26,7 @@ import { teamPathWarnings, writerWarnings } from "./edge/regions";
 import { eventArchiveWarnings } from "./events/archive";
 import { schemaWarnings } from "./events/schemas";
 import { ingressWarnings } from "./ingress-rules";
+import { unverifiedHeaderWarnings } from "./unverified-headers";
 import type { PlatformConfig, RelatedStacks } from "./configuration/platform-config";
 import { bucketWarnings } from "./configuration/reach-warnings";
 import { sampleWarnings } from "./configuration/sample-values";
@@ -114,6 +115,7 @@ export function readConfiguration(
     ...eventArchiveWarnings(sections, storedArchive(state)),
     ...schemaWarnings(sections),
     ...ingressWarnings(sections),
+    ...unverifiedHeaderWarnings(sections),
     ...backupHourWarnings(sections),
     ...backupWarnings(sections),
     ...(backups?.warnings ?? []),

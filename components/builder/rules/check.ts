@@ -19,6 +19,7 @@ import { eventMistakes } from "./events";
 import { formWarnings } from "./forms";
 import { gatewayMistakes } from "./gateway";
 import { libraryWarnings } from "./library-warnings";
+import { openPathWarnings } from "./open-paths";
 import { originMistakes, originWarnings } from "./origin";
 import { namespaceMistakes, regionMistakes } from "./regions";
 import type { Mistake, Source, Subject } from "./rule";
@@ -64,6 +65,7 @@ const warningRules = [
   eventWarnings,
   libraryWarnings,
   originWarnings,
+  openPathWarnings,
 ];
 
 export function check(wanted: RegionModel, history: History, source: Source): Findings {
