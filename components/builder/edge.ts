@@ -6,7 +6,7 @@ import { EdgeZone } from "../edge/edge-zone";
 import { OriginTrust } from "../edge/origin-trust";
 import { originHost } from "../edge/region";
 import { RetryQueue } from "../edge/retry-queue";
-import type { TokenSettings } from "../edge/worker/bindings";
+import type { PathAccess, TokenSettings } from "../edge/worker/bindings";
 import { FlagStore } from "../flags/flag-store";
 import { claimDefaults, type TokenAuthentication } from "../gateway/authentication";
 import { TenantDirectory } from "../tenancy/tenant-directory";
@@ -89,13 +89,18 @@ export function buildAssets(
  *
  * @param routes with the modules. One that is protected, below a public one, refuses foreign credentials itself
  */
-export function tokensOf(
-  authentication: TokenAuthentication,
-  routes: readonly { path: string; isPublic?: boolean }[],
-): TokenSettings {
+export function tokensOf(authentication: TokenAuthentication, routes: readonly PathAccess[]): TokenSettings {
   const { issuer, audiences, jwksUri, jwks, tenantClaim = claimDefaults.tenantClaim, forwardsToken } = authentication;
   // Services that get tokens may rely on their being verified.
   const open = forwardsToken === true ? [] : routes.filter(({ isPublic }) => isPublic);
   const publicPaths = [...new Set(open.map(({ path }) => path))].sort();
-  return { issuer, audiences, tenantClaim, jwksUri, jwks, publicPaths };
+  const access = routes.map(({ path, hosts, version, isPublic }): PathAccess => ({
+    path,
+    hosts,
+    version,
+    isPublic: isPublic === true,
+  }));
+  // The order of declaration must not make a new version of the Worker.
+  access.sort((one, other) => (JSON.stringify(one) < JSON.stringify(other) ? -1 : 1));
+  return { issuer, audiences, tenantClaim, jwksUri, jwks, publicPaths, routes: access };
 }

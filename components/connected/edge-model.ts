@@ -21,6 +21,7 @@ import { behaviourDefaults, type EdgeBehaviour, edgeProblems } from "../edge/edg
 import type { EdgeWorkerArgs } from "../edge/edge-worker";
 import { type EdgeZoneArgs, zoneProblems } from "../edge/edge-zone";
 import type { OriginTrustArgs } from "../edge/origin-trust";
+import type { PathAccess } from "../edge/worker/bindings";
 import type { FlagStoreArgs } from "../flags/flag-store";
 import type { ArgumentProblem } from "../shared/arguments";
 import { tierLimits } from "../gateway/rate-limits";
@@ -157,10 +158,11 @@ function behaviourOf(args: EdgeSettingsArgs, served: Served): EdgeBehaviour {
   };
 }
 
-const routesOf = ({ modules = [] }: EdgeSettingsArgs, { services = [] }: Served): Parameters<typeof tokensOf>[1] => [
-  ...services.flatMap(({ routes }) => routes),
-  ...modules,
-];
+/** A module's `isPublic` may be an Output. */
+function accessOf({ modules = [] }: EdgeSettingsArgs, { services = [] }: Served): PathAccess[] {
+  const all: PathAccess[] = [...services.flatMap(({ routes }) => routes), ...modules];
+  return all.map((route) => picked(route, "path", "hosts", "version", "isPublic"));
+}
 
 /** @param account `prefix` and the stack's name are the default of `namePrefix` */
 export function edgeModel(
@@ -203,7 +205,8 @@ export function edgeModel(
       isRouted: args.isBypassed !== true,
       bodyBytes: derived([args.bodyBytes, served.maxBodyBytes], (limits) => edgeBodyBytes(...limits)),
       maxHeaderKibibytes: derived(served.maxHeaderKibibytes, (limit) => limit ?? 0),
-      authentication: authentication && derived(authentication, (known) => tokensOf(known, routesOf(args, served))),
+      authentication:
+        authentication && derived([authentication, accessOf(args, served)], (known) => tokensOf(...known)),
     },
     zoneRules: { ...picked(args, ...ofZone), assetsHost, extraMethods: args.extraMethods?.slice() },
     tenants: {

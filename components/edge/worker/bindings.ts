@@ -194,6 +194,20 @@ export interface TokenSettings {
   tenantClaim: string;
   /** At these paths and below, credentials that aren't the issuer's go on unverified, as those of nobody. @default none */
   publicPaths?: readonly string[];
+  /** The gateways' routes. The edge neither queues nor caches a request without a token for a protected one. @default none */
+  routes?: readonly PathAccess[];
+}
+
+/** Who may call a route of the gateways. */
+export interface PathAccess {
+  /** Prefix of whole path segments, e.g. `/orders`. */
+  path: string;
+  /** Hosts with this route. @default all hosts */
+  hosts?: readonly string[];
+  /** The route takes only requests with this `x-api-version`. @default any */
+  version?: string;
+  /** true: requests need no token. @default false */
+  isPublic?: boolean;
 }
 
 export interface KeyValueStore {

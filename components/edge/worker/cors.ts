@@ -7,8 +7,9 @@ function isAllowed(origin: string, pattern: string): boolean {
   return origin !== "null" && origin.startsWith(start) && origin.endsWith(end);
 }
 
+/** As at the gateway, an empty header counts as none. */
 const isPreflight = ({ method, headers }: Request): boolean =>
-  method === "OPTIONS" && headers.has("access-control-request-method");
+  method === "OPTIONS" && (headers.get("access-control-request-method") ?? "") !== "";
 
 function preflightAnswer({ allowMethods, allowHeaders = [], maxAge }: EdgeCors): Response {
   const headers = {
@@ -27,7 +28,7 @@ export function withCors(own: Response, request: Request, rules: readonly EdgeCo
   if (rules === undefined) return own;
   own.headers.append("vary", "origin");
   const origin = request.headers.get("origin");
-  if (origin === null) return own;
+  if (origin === null || origin === "") return own;
   const rule = rules.find(({ allowOrigins }) => allowOrigins.some((pattern) => isAllowed(origin, pattern)));
   if (rule === undefined) return own;
   const answer = isPreflight(request) ? preflightAnswer(rule) : own;

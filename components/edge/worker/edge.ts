@@ -1,6 +1,7 @@
 import { answerOfrep } from "../../flags/ofrep";
 import type { FlagSet } from "../../flags/flag";
 import { edgeKeyHeader, edgeTenantHeader, edgeTierHeader } from "../../gateway/headers";
+import { Access, accessRefusal } from "./access";
 import { answerFrom, answerTo, internalHeaders, type KeptAnswer, readerHeaders, setLifetime, timesOf } from "./answers";
 import type { Bindings, EdgeRoute, EdgeSettings, Invocation, LiveSettings, ModuleSettings } from "./bindings";
 import { Breaker } from "./breaker";
@@ -10,11 +11,12 @@ import { withCors } from "./cors";
 import { type CentreCache, EdgeCache } from "./edge-cache";
 import { Flights, Landing } from "./flights";
 import { lifetimeOf, namesIn } from "./freshness";
+import type { KeyDemand } from "./issuer-keys";
 import { LimitKeeper } from "./limiter";
 import { LiveSettingsReader } from "./live-settings";
 import { Lookup, StoreUnavailable } from "./lookup";
 import { Memory } from "./memory";
-import { askModule, forOneCaller, moduleRefusal } from "./modules";
+import { askModule, forOneCaller } from "./modules";
 import { askRegions, type RegionalRequest, timeoutsOf } from "./origin";
 import { OwnWrites } from "./own-writes";
 import { failure, problem, problemOf } from "./problems";
@@ -46,6 +48,7 @@ const neededHeadersBytes = 2 ** 20;
 /** Handles the requests of one isolate. */
 export class Edge {
   private readonly tenants: Tenants;
+  private readonly access: Access;
   private readonly cache: EdgeCache;
   private readonly breaker: Breaker;
   private readonly flights = new Flights();
@@ -66,6 +69,7 @@ export class Edge {
   ) {
     const { hosts, authentication, cache, breaker, hitLogSampling } = settings;
     this.tenants = new Tenants(hosts, authentication && new Tokens(authentication));
+    this.access = new Access(settings);
     this.cache = new EdgeCache(cache, centre);
     this.live = new LiveSettingsReader(settings, bindings.TENANTS);
     this.releases = settings.purgeOnDeploy === true ? new Releases(settings.regions, bindings.TENANTS) : undefined;
@@ -108,10 +112,12 @@ export class Edge {
         telemetry.cache = "flags";
         return await this.answerFlags(request, invocation);
       }
-      const caller = await this.tenants.callerOf(request, read, this.bindings, invocation);
-      if (caller instanceof Response) return caller;
-      if (caller.tenant !== undefined) telemetry.tenant = caller.tenant.id;
       const route = routeFor(routes, read.path, read.host);
+      const module = route && this.settings.modules?.find(({ path }) => path === (route.module ?? route.path));
+      const demand: KeyDemand = { waitUntil: invocation.waitUntil, isPatient: module !== undefined };
+      const caller = await this.tenants.callerOf(request, read, this.bindings, demand);
+      if (caller instanceof Response) return caller;
+      if (caller.tenant !== undefined && caller.isKnown) telemetry.tenant = caller.tenant.id;
       const bucket = this.bucketFor(request, read, route, invocation);
       // One page has dozens of files, and none of them reaches a service. Only the zone's rule limits them.
       const file = await bucket?.file();
@@ -121,13 +127,13 @@ export class Edge {
       }
       const refusal = await this.limited(caller, invocation);
       if (refusal !== undefined) return refusal;
-      const module = route && this.settings.modules?.find(({ path }) => path === (route.module ?? route.path));
-      const denial = module && moduleRefusal(module, caller, this.settings.authentication !== undefined);
+      const denial = module && this.moduleRefusal(request, read, module, caller);
       if (denial !== undefined) return denial;
       const isWrite = mayWrite(read, this.settings.readOnlyPaths);
       const followsWrite = !isWrite && (await this.ownWrites?.hasWritten(request, read.host)) === true;
       const exchange = { request, read, caller, route, module, isWrite, followsWrite, telemetry, invocation };
-      const usesCache = isShared(exchange) && !hasCookie(request, bypassCookies);
+      const isAnonymous = isShared(exchange) && !hasCookie(request, bypassCookies);
+      const usesCache = isAnonymous && this.access.guardsOf(request, read).length === 0;
       const answer = usesCache ? await this.answerReader(exchange) : await this.pass(exchange);
       if (module !== undefined) return forOneCaller(answer, caller);
       return bucket === undefined ? answer : await bucket.orMissing(answer);
@@ -136,6 +142,18 @@ export class Edge {
       // Neither the tenant nor a flag's value is known now. Callers that read flags have defaults of their own.
       return problem(503, "settings-unavailable", "The edge can't read its settings now.", { "Retry-After": "5" });
     }
+  }
+
+  /** No gateway stands behind a module, so only the edge decides who may call it. */
+  private moduleRefusal(
+    request: Request,
+    read: EdgeRequest,
+    module: ModuleSettings,
+    caller: Caller,
+  ): Response | undefined {
+    const guards = this.access.guardsOf(request, read);
+    // A route may name a module at another path.
+    return accessRefusal(caller, module.isPublic ? guards : [module, ...guards]);
   }
 
   /** @returns undefined if the bucket can't have a file for this request */
@@ -312,7 +330,7 @@ export class Edge {
     const body = isSmall ? await request.arrayBuffer().catch(() => undefined) : request.body;
     if (body === undefined) return problem(400, "incomplete-body", "The request's body broke off.");
     const canQueue = isWrite && route?.queuesWrites === true && request.headers.has("idempotency-key");
-    exchange.hasFallback = canQueue && !(body instanceof ReadableStream);
+    exchange.hasFallback = canQueue && exchange.caller.isKnown && !(body instanceof ReadableStream);
     const response = await this.ask(exchange, body, false);
     if (response !== undefined) {
       if (isWrite && response.status < 400 && route?.cached === true) await this.invalidate(exchange);
@@ -323,11 +341,23 @@ export class Edge {
       return answer;
     }
     if (!canQueue || body instanceof ReadableStream) return exhausted();
-    const headers = this.headersFor(exchange, false);
-    const live = await this.live.read(exchange.invocation);
+    return this.queue(exchange, body ?? new ArrayBuffer(0));
+  }
+
+  /** 202 promises a delivery, so a write that a gateway would refuse isn't queued. */
+  private async queue(exchange: Exchange, body: ArrayBuffer): Promise<Response> {
+    const { request, read, route, invocation } = exchange;
+    // A slow issuer's keys may still arrive.
+    const demand: KeyDemand = { waitUntil: invocation.waitUntil, isPatient: true };
+    const caller = await this.tenants.callerOf(request, read, this.bindings, demand);
+    if (caller instanceof Response) return caller;
+    const refusal = accessRefusal(caller, this.access.guardsOf(request, read));
+    if (refusal !== undefined) return refusal;
+    const headers = this.headersFor({ ...exchange, caller }, false);
+    const live = await this.live.read(invocation);
     const regions = writeCandidates(this.orderFor(exchange, live), route, live);
-    const write = { method: request.method, host: read.host, target: read.path + read.query, headers, regions };
-    return queueWrite(this.bindings.RETRIES, { ...write, body: body ?? new ArrayBuffer(0) });
+    const write = { method: request.method, host: read.host, target: read.path + read.query, headers, regions, body };
+    return queueWrite(this.bindings.RETRIES, write);
   }
 
   /** RFC 9111, 4.4: a write removes the copy of its address. Other data centres keep theirs until a purge. */

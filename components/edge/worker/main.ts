@@ -3,7 +3,6 @@ import type { Bindings, Grant, LimiterNamespace, SweptStores, UnusedTokens } fro
 import type { CentreCache } from "./edge-cache";
 import { Edge } from "./edge";
 import { sweepFiles } from "./file-sweep";
-import { LiveSettingsReader } from "./live-settings";
 import { failure } from "./problems";
 import { replay, type RetryBatch } from "./replay";
 import settings from "./settings.js";
@@ -25,10 +24,8 @@ export default {
       return failure(error);
     }
   },
-  async queue(batch: RetryBatch, { TENANTS, DEAD_LETTERS }: Bindings, invocation: ExecutionContext): Promise<void> {
-    const reader = new LiveSettingsReader(settings, TENANTS);
-    const live = await reader.read({ waitUntil: (promise) => invocation.waitUntil(promise) });
-    await replay(batch, settings, live, DEAD_LETTERS);
+  async queue(batch: RetryBatch, bindings: Bindings, invocation: ExecutionContext): Promise<void> {
+    await replay(batch, settings, bindings, { waitUntil: (promise) => invocation.waitUntil(promise) });
   },
   async scheduled({ scheduledTime }: { scheduledTime: number }, stores: SweptStores): Promise<void> {
     if (settings.files !== undefined) await sweepFiles(stores, settings.files.keepDays, scheduledTime);

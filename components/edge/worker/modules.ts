@@ -28,15 +28,6 @@ export interface ModuleCall {
   invocation: Invocation;
 }
 
-/** No gateway stands behind a module, so only the edge decides who may call it. */
-export function moduleRefusal(module: ModuleSettings, caller: Caller, checksTokens: boolean): Response | undefined {
-  if (!caller.isKnown) {
-    return problem(503, "issuer-unavailable", "The token can't be checked now.", { "Retry-After": "5" });
-  }
-  if (module.isPublic || (caller.hasToken && checksTokens)) return undefined;
-  return problem(401, "no-token", "This route needs a token.", { "WWW-Authenticate": "Bearer" });
-}
-
 /** The module's answer, or the edge's own if it fails or is late. Time counts until the headers, as for regions. */
 export async function askModule(call: ModuleCall): Promise<Response> {
   const { module, bodyBytes } = call;

@@ -1,10 +1,13 @@
 import { consistencyHeader } from "../../gateway/headers";
-import type { EdgeSettings, LiveSettings, MessageQueue } from "./bindings";
+import type { Bindings, EdgeSettings, Invocation, LiveSettings } from "./bindings";
 import { Breaker } from "./breaker";
+import { LiveSettingsReader } from "./live-settings";
 import { askRegions, timeoutsOf } from "./origin";
 import { writeTargets } from "./regions";
 import { routeFor, routeKey } from "./requests";
 import { type DeadLetter, decodeBase64, Outcome, outcomeOf, type QueuedWrite, retryDelaySeconds } from "./retries";
+import { Tenants } from "./tenants";
+import { Tokens } from "./tokens";
 
 export interface RetryBatch {
   messages: readonly {
@@ -23,17 +26,24 @@ export interface RetryBatch {
 export async function replay(
   { messages }: RetryBatch,
   settings: EdgeSettings,
-  live: LiveSettings,
-  deadLetters: MessageQueue,
+  { TENANTS, DEAD_LETTERS }: Bindings,
+  invocation: Pick<Invocation, "waitUntil">,
 ): Promise<void> {
+  const { hosts, authentication } = settings;
+  const live = await new LiveSettingsReader(settings, TENANTS).read(invocation);
+  const tenants = new Tenants(hosts, authentication && new Tokens(authentication));
   const breaker = new Breaker(settings.breaker);
   for (const message of messages) {
     const { body: write, attempts } = message;
-    const status = await sendAgain(write, settings, live, breaker);
+    // A suspension may end and the store may recover, so such a write is tried again too.
+    const isAdmitted = await tenants.stillAdmits(write, TENANTS, invocation).catch(() => false);
+    const status = isAdmitted ? await sendAgain(write, settings, live, breaker) : undefined;
     const outcome = outcomeOf(status);
     const { method, host } = write;
-    console.log(JSON.stringify({ replayed: true, method, host, attempts, status: status ?? null, outcome }));
-    if (outcome === Outcome.Refused) await deadLetters.send({ ...write, refusedWith: status } satisfies DeadLetter);
+    console.log(
+      JSON.stringify({ replayed: true, method, host, attempts, isAdmitted, status: status ?? null, outcome }),
+    );
+    if (outcome === Outcome.Refused) await DEAD_LETTERS.send({ ...write, refusedWith: status } satisfies DeadLetter);
     if (outcome === Outcome.Failed) message.retry({ delaySeconds: retryDelaySeconds(attempts + 1) });
     else message.ack();
   }

@@ -1,4 +1,4 @@
-import { edgeHeaders, proxyHeaders, tenantHeader, tierHeader } from "../../gateway/headers";
+import { edgeHeaders, platformPrefix, proxyHeaders, tenantHeader, tierHeader } from "../../gateway/headers";
 import { encodedSlash, neverInPaths, pathRefusal, rawPrefix, traversal } from "../../gateway/paths";
 import type { EdgeRoute, EdgeSettings } from "./bindings";
 import { problem } from "./problems";
@@ -36,11 +36,20 @@ export const isAmbiguous = (path: string, rawPaths: readonly string[] = []): boo
 /** RFC 3986 doesn't allow these in a path, but browsers send them as they are, e.g. in `Sans[wght].woff2`. */
 const leftByBrowsers = /[[\]|^]/g;
 
-/** The gateway's proxy decodes dots and merges slashes too. */
+/** After a stray percent sign an escape stays, or `%%37%30` would become a new one. */
+const escapes = /(?<!%[0-9a-f]?)%[0-7][0-9a-f]/gi;
+
+/** RFC 3986, 6.2.2.2: an unreserved character means the same as its escape. */
+function plainIfUnreserved(escaped: string): string {
+  const character = decodeURIComponent(escaped);
+  return /[\w.~-]/.test(character) ? character : escaped;
+}
+
+/** The gateway's proxy decodes needless escapes and merges slashes too. */
 const normalPath = (path: string): string =>
   path
     .replace(leftByBrowsers, encodeURIComponent)
-    .replace(/%2e/gi, ".")
+    .replace(escapes, plainIfUnreserved)
     .replace(/\/{2,}/g, "/");
 
 /** The same rule as the gateway's: see `withoutSession` there. */
@@ -168,6 +177,9 @@ const neverForwarded = ["host", ...proxyHeaders, tenantHeader, tierHeader, ...ed
 /** Whether a visitor's header can reach a region. Those of Envoy are for communication between proxies there. */
 export const isForwarded = (name: string): boolean => !neverForwarded.includes(name) && !name.startsWith("x-envoy-");
 
+/** Some servers read an underscore in a header's name as a hyphen. */
+const isOfPlatform = (name: string): boolean => name.replaceAll("_", "-").startsWith(platformPrefix);
+
 /** Headers for logs only. Cached answers must not depend on them. */
 const keptForAll = ["cf-connecting-ip", "x-forwarded-for"];
 
@@ -178,7 +190,7 @@ const keptForAll = ["cf-connecting-ip", "x-forwarded-for"];
 const addressHeader = "x-real-ip";
 
 /**
- * Headers for a region.
+ * Headers for a region or a module.
  *
  * @param isShared whether the answer may be cached: then only headers of the cache key, and those for logs, are sent
  */
@@ -191,7 +203,7 @@ export function forwardedHeaders(
   const headers = new Headers(request.headers);
   for (const name of [...headers.keys()]) {
     const isWanted = !isShared || keptForAll.includes(name) || cacheKeyHeaders.includes(name);
-    if (!isWanted || !isForwarded(name)) headers.delete(name);
+    if (!isWanted || !isForwarded(name) || isOfPlatform(name)) headers.delete(name);
   }
   const address = request.headers.get("cf-connecting-ip");
   if (address === null) headers.delete(addressHeader);

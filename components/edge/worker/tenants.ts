@@ -1,27 +1,26 @@
 import { hostKey, partKey, type TenantPart, type TenantRecord, tenantKey } from "../../tenancy/tenant";
-import type { Bindings, Invocation } from "./bindings";
+import type { Bindings, Invocation, KeyValueStore } from "./bindings";
+import type { KeyDemand } from "./issuer-keys";
 import { Lookup } from "./lookup";
 import { problem } from "./problems";
 import type { EdgeRequest } from "./requests";
+import type { QueuedWrite } from "./retries";
 import { bearerOf, type Identity, type Tokens } from "./tokens";
 
 /** Who sends a request. */
 export interface Caller {
   /** Undefined on the platform's own hosts for a request without a token, or with one that names no tenant. */
   tenant: TenantRecord | undefined;
+  /** The claim sub of a verified token. */
+  user: string | undefined;
   hasToken: boolean;
   /** Whether it has credentials that only the service can check. Then the service isn't told a tenant. */
   isForeign: boolean;
-  /**
-   * Whether the region gets the tenant's name. The host doesn't prove it if there is an unchecked token, which may belong to
-   * another tenant.
-   */
+  /** False with a token that can't be verified now. Its tenant then chooses the region, but the region doesn't get the name. */
   isKnown: boolean;
   /** Whether the request counts as the tenant's: a token proves it, or tokens aren't checked here. */
   isOwn: boolean;
 }
-
-const unchecked = "unchecked";
 
 /** Finds the tenant of a request, by its host and its token. */
 export class Tenants {
@@ -43,37 +42,50 @@ export class Tenants {
     request: Request,
     { host, path }: Pick<EdgeRequest, "host" | "path">,
     { TENANTS }: Bindings,
-    invocation: Invocation,
+    demand: KeyDemand,
   ): Promise<Caller | Response> {
-    const record = async (key: string) => {
-      const part = await this.parts.get(TENANTS, partKey(key), invocation);
-      return (part === null ? await this.single.get(TENANTS, key, invocation) : part[key]) ?? undefined;
-    };
+    const find: FindTenant = (key) => this.record(TENANTS, key, demand);
     const isPlatform = this.hosts.has(host);
-    const byHost = isPlatform ? undefined : await record(hostKey(host));
+    const byHost = isPlatform ? undefined : await find(hostKey(host));
     if (!isPlatform && byHost === undefined) return problem(404, "unknown-host", "Nobody is served at this host.");
     const isForeign = this.passesCredentials(request, path);
     const token = isForeign ? undefined : bearerOf(request);
     if (token === undefined && !isForeign && request.headers.has("authorization")) return unauthorized();
-    const identity =
-      token === undefined || this.tokens === undefined ? undefined : await this.identify(token, this.tokens);
-    if (identity instanceof Response) return identity;
-    const proven = identity === unchecked ? undefined : identity;
-    // Otherwise a caller without a tenant could choose one by its host.
-    if (byHost !== undefined && proven !== undefined && proven.tenant === undefined) {
-      return problem(403, "no-tenant", "The token is of no tenant, and the host is of one.");
-    }
-    const byToken = proven?.tenant === undefined ? undefined : await record(tenantKey(proven.tenant));
-    if (proven?.tenant !== undefined && byToken === undefined) {
-      return problem(403, "unknown-tenant", "The token's tenant is none of this platform's.");
-    }
-    if (byHost !== undefined && byToken !== undefined && byHost.id !== byToken.id) {
-      return problem(403, "other-tenant", "The token is of another tenant than the host.");
-    }
-    const tenant = byHost ?? byToken;
-    if (tenant?.suspended === true) return problem(403, "suspended", "This tenant is suspended.");
+    const hasToken = token !== undefined;
+    const identity = hasToken ? await this.tokens?.check(token, demand) : undefined;
+    if (hasToken && this.tokens !== undefined && identity === undefined) return unauthorized();
+    const tenant = await admittedTenant(byHost, identity, find);
+    if (tenant instanceof Response) return tenant;
+    const proven = identity?.isVerified === true ? identity : undefined;
+    const isKnown = identity?.isVerified ?? true;
     const isOwn = proven !== undefined || this.tokens === undefined;
-    return { tenant, hasToken: token !== undefined, isForeign, isKnown: identity !== unchecked, isOwn };
+    return { tenant, user: proven?.user, hasToken, isForeign, isKnown, isOwn };
+  }
+
+  /** Whether the write's tenant was neither suspended nor removed since. The region checks its token. */
+  async stillAdmits(
+    { host, headers }: QueuedWrite,
+    store: KeyValueStore,
+    invocation: Pick<Invocation, "waitUntil">,
+  ): Promise<boolean> {
+    const find: FindTenant = (key) => this.record(store, key, invocation);
+    const isPlatform = this.hosts.has(host);
+    const byHost = isPlatform ? undefined : await find(hostKey(host));
+    if (!isPlatform && byHost === undefined) return false;
+    const token = bearerOf({ headers: new Headers(headers) });
+    const identity = token === undefined ? undefined : this.tokens?.unverified(token);
+    const tenant = await admittedTenant(byHost, identity, find);
+    return !(tenant instanceof Response);
+  }
+
+  private async record(
+    store: KeyValueStore,
+    key: string,
+    invocation: Pick<Invocation, "waitUntil">,
+  ): Promise<TenantRecord | undefined> {
+    const part = await this.parts.get(store, partKey(key), invocation);
+    const record = part === null ? await this.single.get(store, key, invocation) : part[key];
+    return record ?? undefined;
   }
 
   private passesCredentials(request: Request, path: string): boolean {
@@ -82,15 +94,30 @@ export class Tenants {
     if (this.tokens === undefined) return bearerOf(request) === undefined;
     return this.tokens.isPublic(path) && this.tokens.isForeign(credentials);
   }
+}
 
-  private async identify(token: string, tokens: Tokens): Promise<Identity | typeof unchecked | Response> {
-    try {
-      return (await tokens.check(token)) ?? unauthorized();
-    } catch {
-      // The issuer doesn't answer. The region has its keys, or refuses the token.
-      return unchecked;
-    }
+type FindTenant = (key: string) => Promise<TenantRecord | undefined>;
+
+/** The tenant on which host and token agree, or a refusal. */
+async function admittedTenant(
+  byHost: TenantRecord | undefined,
+  identity: Identity | undefined,
+  find: FindTenant,
+): Promise<TenantRecord | undefined | Response> {
+  const named = identity?.tenant;
+  // Otherwise a caller without a tenant could choose one by its host.
+  if (byHost !== undefined && identity !== undefined && named === undefined) {
+    return problem(403, "no-tenant", "The token is of no tenant, and the host is of one.");
   }
+  const byToken = named === undefined ? undefined : await find(tenantKey(named));
+  if (named !== undefined && byToken === undefined) {
+    return problem(403, "unknown-tenant", "The token's tenant is none of this platform's.");
+  }
+  if (byHost !== undefined && byToken !== undefined && byHost.id !== byToken.id) {
+    return problem(403, "other-tenant", "The token is of another tenant than the host.");
+  }
+  const tenant = byHost ?? byToken;
+  return tenant?.suspended === true ? problem(403, "suspended", "This tenant is suspended.") : tenant;
 }
 
 const invalidToken =

@@ -1,32 +1,32 @@
-import {
-  createLocalJWKSet,
-  createRemoteJWKSet,
-  decodeJwt,
-  errors,
-  type JWTPayload,
-  jwtVerify,
-  type JWTVerifyGetKey,
-} from "jose";
+import { createLocalJWKSet, decodeJwt, errors, type JWTPayload, jwtVerify, type JWTVerifyGetKey } from "jose";
 import type { TokenSettings } from "./bindings";
+import { IssuerKeys, type KeyDemand } from "./issuer-keys";
 import { Memory } from "./memory";
 import { coversPath } from "./requests";
 
-/** What a valid token says. */
+/** What a token says. */
 export interface Identity {
   /** Undefined if the token names no tenant. */
   tenant: string | undefined;
   user: string | undefined;
+  /** If not, what it says may refuse or route a request, but opens nothing. */
+  isVerified: boolean;
 }
+
+/** By so much a token may be expired, or not yet valid. It is Envoy's default, so the gateways allow the same. */
+const clockSkewSeconds = 60;
+/** For so long a token isn't verified again, even if its key is withdrawn. */
+const knownMilliseconds = 60_000;
 
 /** Checks tokens, as the region does again. Invalid ones are refused at the edge. */
 export class Tokens {
-  private readonly keys: JWTVerifyGetKey;
-  /** Valid tokens, each until it expires. */
+  private readonly keys: Pick<IssuerKeys, "keyFor">;
+  /** Valid tokens. */
   private readonly known = new Memory<Identity>(5000);
 
   constructor(private readonly settings: TokenSettings) {
     const { jwks = '{"keys":[]}', jwksUri } = settings;
-    this.keys = jwksUri === undefined ? createLocalJWKSet(JSON.parse(jwks)) : createRemoteJWKSet(new URL(jwksUri));
+    this.keys = jwksUri === undefined ? fixedKeys(jwks) : new IssuerKeys(jwksUri);
   }
 
   isPublic(path: string): boolean {
@@ -39,45 +39,60 @@ export class Tokens {
     return payloads.length <= mostPayloads && !payloads.some((payload) => issuerOf(payload) === this.settings.issuer);
   }
 
-  /**
-   * @returns undefined if the token is invalid, expired, or for another audience
-   * @throws Error if the issuer's keys can't be fetched: then the region decides
-   */
-  async check(token: string): Promise<Identity | undefined> {
+  /** @returns undefined if the token is invalid, expired, or for another audience */
+  async check(token: string, demand: KeyDemand): Promise<Identity | undefined> {
     const now = Date.now();
     const known = this.known.get(token, now);
     if (known !== undefined) return known;
-    const { issuer, audiences, tenantClaim } = this.settings;
+    const { issuer, audiences } = this.settings;
+    const expected = { issuer, audience: [...audiences], clockTolerance: clockSkewSeconds };
+    const keyFor: JWTVerifyGetKey = (header) => this.keys.keyFor(header, demand);
     try {
-      const { payload } = await jwtVerify(token, this.keys, { issuer, audience: [...audiences] });
-      const identity = { tenant: textOf(payload, tenantClaim), user: payload.sub };
-      // A revoked key counts here for at most another minute.
-      this.known.set(token, identity, Math.min(1000 * (payload.exp ?? 0), now + 60_000));
+      const { payload } = await jwtVerify(token, keyFor, expected);
+      const identity: Identity = { ...this.namesIn(payload), isVerified: true };
+      const expiresAt = 1000 * ((payload.exp ?? Infinity) + clockSkewSeconds);
+      this.known.set(token, identity, Math.min(expiresAt, now + knownMilliseconds));
       return identity;
     } catch (error) {
-      if (error instanceof errors.JOSEError && !isAboutKeys(error)) return undefined;
-      throw error;
+      // The region has the keys that the edge lacks, or refuses the token.
+      return isAboutToken(error) ? undefined : this.unverified(token);
     }
   }
+
+  /** @returns undefined if the token doesn't even claim to be the issuer's */
+  unverified(token: string): Identity | undefined {
+    const payload = payloadOf(token);
+    if (payload?.iss !== this.settings.issuer) return undefined;
+    return { ...this.namesIn(payload), isVerified: false };
+  }
+
+  private namesIn(payload: JWTPayload): Omit<Identity, "isVerified"> {
+    const user = textOf(payload, "sub");
+    return { tenant: textOf(payload, this.settings.tenantClaim), user: user === "" ? undefined : user };
+  }
+}
+
+function fixedKeys(jwks: string): Pick<IssuerKeys, "keyFor"> {
+  const keys = createLocalJWKSet(JSON.parse(jwks));
+  return { keyFor: (header) => keys(header) };
 }
 
 /** Bounds the work for one header. An encrypted token has three parts between dots. */
 const mostPayloads = 32;
 
-function issuerOf(payload: string): string | undefined {
+const issuerOf = (payload: string): string | undefined => payloadOf(`.${payload}.`)?.iss;
+
+function payloadOf(token: string): JWTPayload | undefined {
   try {
-    return decodeJwt(`.${payload}.`).iss;
+    return decodeJwt(token);
   } catch {
     return undefined;
   }
 }
 
-/**
- * Whether the keys can't be fetched, rather than the token being invalid. jose's general error class is all that a status other
- * than 200 gives.
- */
-const isAboutKeys = ({ code }: errors.JOSEError): boolean =>
-  [errors.JWKSTimeout.code, errors.JWKSInvalid.code, errors.JOSEError.code].includes(code);
+/** Whether the token is invalid, rather than the keys missing or unusable. */
+const isAboutToken = (error: unknown): boolean =>
+  error instanceof errors.JOSEError && !(error instanceof errors.JWKSInvalid);
 
 /** Reads a claim as the gateway's proxy does: a dot leads into a nested object. */
 function textOf(payload: JWTPayload, claim: string): string | undefined {
@@ -89,7 +104,7 @@ function textOf(payload: JWTPayload, claim: string): string | undefined {
 }
 
 /** The bearer token, or undefined. */
-export function bearerOf({ headers }: Request): string | undefined {
+export function bearerOf({ headers }: Pick<Request, "headers">): string | undefined {
   return /^Bearer +(\S+) *$/i.exec(headers.get("authorization") ?? "")?.[1];
 }
 

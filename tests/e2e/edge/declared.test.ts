@@ -1,3 +1,4 @@
+import { TokenIssuer } from "../../../examples/shop/run/tokens";
 import { DeclaredEdge } from "./declared-edge";
 import { until } from "./fixture";
 import { fullStack } from "../../stacks/full-stack";
@@ -9,7 +10,13 @@ const seenBy = (edge: DeclaredEdge) => edge.regions.flatMap(({ name, seen }) => 
 
 describe("what a stack with tenants' hosts declares", () => {
   const edge = new DeclaredEdge();
-  beforeAll(() => edge.start("dev", fullStack()));
+  const issuer = new TokenIssuer("https://id.shop.example");
+  beforeAll(() => {
+    const { config, secrets } = fullStack();
+    const authentication = { issuer: issuer.name, audiences: ["shop"], jwks: issuer.jwks };
+    const gateway = { ...(config["omega:gateway"] as object), authentication };
+    return edge.start("dev", { config: { ...config, "omega:gateway": gateway }, secrets });
+  });
   afterAll(() => edge.stop());
   const region = () => edge.region("us-east");
 
@@ -60,7 +67,8 @@ describe("what a stack with tenants' hosts declares", () => {
 
   test("queues a write that no region takes where the file says so, and nowhere else", async () => {
     await region().kill();
-    const headers = { "idempotency-key": "1", "content-length": "2" };
+    const authorization = `Bearer ${issuer.sign({ aud: "shop", tenant: "acme" })}`;
+    const headers = { authorization, "idempotency-key": "1", "content-length": "2" };
     const write = (path: string) =>
       edge.fetch(`https://api.shop.example${path}`, { method: "POST", headers, body: "{}" });
     const [queued, refused] = [await write("/orders"), await write("/carts")];

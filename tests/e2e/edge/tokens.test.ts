@@ -88,11 +88,18 @@ test("while the issuer's keys can't be had, the region decides", async () => {
   // The first of all tokens: nothing is known of the issuer yet.
   const answer = await ask(await token({ tenant: "acme" }));
   expect(answer.status).toBe(200);
-  expect(edge.region("us-east").seen[0]?.headers["x-omega-edge-tenant"]).toBeUndefined();
-  edge.reset();
-  // Whoever's it is: the host alone doesn't say so.
-  expect((await ask(await token(), "acme.tenants.test")).status).toBe(200);
+  // The token chooses the region, but proves no tenant.
   expect(edge.region("eu-west").seen[0]?.headers["x-omega-edge-tenant"]).toBeUndefined();
+  expect((await ask(await token({ tenant: "gone" }))).status).toBe(403);
+  expect((await ask(await token(), "acme.tenants.test")).status).toBe(403);
+  expect((await ask(await token({ tenant: "globex" }), "acme.tenants.test")).status).toBe(403);
+  expect(edge.seen).toEqual(["eu-west /reports"]);
+});
+
+test("once the issuer is back, the edge verifies tokens again", async () => {
+  const altered = changed(await token());
+  await until(async () => (await ask(altered)).status === 401);
+  expect(keyRequests).toBeGreaterThan(1);
 });
 
 test("the tenant is the one that the verified token names", async () => {
@@ -229,7 +236,7 @@ test("what the token's reader gets is kept for nobody", async () => {
 
 test("a key that the issuer publishes later is picked up", async () => {
   const signedWith = await newKey("two", true);
-  // jose asks the issuer about unknown keys once in 30 s at most, so that made-up ids can't flood it.
+  // The Worker asks the issuer about unknown keys once in 5 s at most, so that made-up ids can't flood it.
   const status = await until(async () => {
     const answer = await ask(await token({ tenant: "acme", kid: "two", signedWith }));
     return answer.status !== 401 && answer.status;

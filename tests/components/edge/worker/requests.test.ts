@@ -37,6 +37,9 @@ test.each([
   "/a%7f",
   "/a%",
   "/a%zz",
+  "/%%37%30",
+  "/%7%30",
+  "/a%25%32%46b",
   "/a b",
   "/ä",
 ])("%s can be read in more than one way, and is refused", (target) => expect(raw(target)).toBe(400));
@@ -50,6 +53,10 @@ test.each([
   "/a.b/..c/d...",
   "/a-b_c~d!$&'()*+,=:@",
 ])("%s is taken as it is", (target) => expect(raw(target)).toBe(200));
+
+test("needless escapes are decoded, and others stay", () => {
+  expect(read(at("/%70%52%7e%2D/%20%40%2570%C3%A4"))).toMatchObject({ path: "/pR~-/%20%40%2570%C3%A4" });
+});
 
 test("what browsers leave unescaped in a path is read in its escaped form", () => {
   const request = { method: "GET", url: at("/a[b]|^?c[]=1"), headers: new Headers() } as Request;

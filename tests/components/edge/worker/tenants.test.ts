@@ -1,5 +1,5 @@
 import { array, assert, asyncProperty, constantFrom, oneof, option, string, stringMatching } from "fast-check";
-import type { Bindings, Invocation } from "../../../../components/edge/worker/bindings";
+import type { Bindings } from "../../../../components/edge/worker/bindings";
 import { problemOf } from "../../../../components/edge/worker/problems";
 import { Tenants } from "../../../../components/edge/worker/tenants";
 import { TenantTier } from "../../../../components/shared/tenant-tier";
@@ -30,12 +30,12 @@ const callerOf = (
     },
   };
   const request = new Request("https://x.test/", { headers });
-  const invocation = { waitUntil: () => undefined } as unknown as Invocation;
+  const demand = { waitUntil: () => undefined, isPatient: false };
   return new Tenants(["shop.test"], undefined).callerOf(
     request,
     { host, path: "/" },
     { TENANTS: store } as unknown as Bindings,
-    invocation,
+    demand,
   );
 };
 

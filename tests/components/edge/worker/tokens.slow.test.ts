@@ -2,6 +2,7 @@ import { exportJWK, generateKeyPair, SignJWT } from "jose";
 import { Tokens } from "../../../../components/edge/worker/tokens";
 
 const [issuer, audience] = ["https://issuer.test", "shop"];
+const demand = { waitUntil: () => undefined, isPatient: false };
 
 test.each([
   ["tenant", { tenant: "acme" }, "acme"],
@@ -20,5 +21,5 @@ test.each([
     .setExpirationTime("5m")
     .sign(privateKey);
   const tokens = new Tokens({ issuer, audiences: [audience], tenantClaim, jwks });
-  expect((await tokens.check(signed))?.tenant).toBe(tenant);
+  expect((await tokens.check(signed, demand))?.tenant).toBe(tenant);
 });
