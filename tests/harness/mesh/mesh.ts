@@ -40,6 +40,8 @@ export class Mesh {
   /** Of istiod. */
   metricsPort = 0;
   xdsPort = 0;
+  /** Further variables of istiod. Set them before `start`. */
+  istiodVariables: Record<string, string> = {};
   private readonly rehearsal = new SharedCluster();
   private readonly envoys: Envoy[] = [];
   private readonly upstreams: Upstream[] = [];
@@ -134,6 +136,7 @@ export class Mesh {
     ];
     const environment = {
       ...withoutIstioFilters,
+      ...this.istiodVariables,
       POD_NAMESPACE: "istio-system",
       ENABLE_CA_SERVER: "false",
       XDS_AUTH_PLAINTEXT: String(this.options.authenticates === true),
