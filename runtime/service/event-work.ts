@@ -120,7 +120,7 @@ export class EventWork {
 
   async publish<Data extends object>(event: ServiceEvent<Data>): Promise<EventEnvelope<Data>> {
     const { database, schemas } = this.options;
-    const { tenant, user, cause, correlationId, span, request } = scopeOf("An event");
+    const { tenant, user, withholdsUser, cause, correlationId, span, request } = scopeOf("An event");
     const traceparent = traceparentOf(span);
     const complete = {
       version: newestVersion(schemas, event.type),
@@ -129,7 +129,7 @@ export class EventWork {
       metadata: {
         ...cause?.metadata,
         ...(tenant === undefined ? {} : { tenantId: tenant }),
-        ...(user === undefined ? {} : { userId: user }),
+        ...(user === undefined || withholdsUser === true ? {} : { userId: user }),
         ...(traceparent === undefined ? {} : { traceparent }),
       },
     };

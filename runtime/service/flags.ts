@@ -2,7 +2,7 @@ import type { Client, EvaluationContext, EvaluationDetails, JsonValue } from "@o
 import { circuitBreaker, ConsecutiveBreaker, handleAll } from "cockatiel";
 import { LRUCache } from "lru-cache";
 import { missing } from "./missing";
-import type { Scope } from "./scope";
+import type { InnerScope } from "./scope";
 
 /** Value of a flag. */
 export type FlagValue = JsonValue;
@@ -43,9 +43,13 @@ export class ServiceFlags {
   constructor(private readonly client: Client) {}
 
   /** @returns `otherwise` if there is no such flag, or the edge has never answered */
-  async value(key: string, otherwise: FlagValue, { tenant, tier, user }: Scope): Promise<FlagValue> {
+  async value(
+    key: string,
+    otherwise: FlagValue,
+    { tenant, tier, user, withholdsUser }: InnerScope,
+  ): Promise<FlagValue> {
     const context = {
-      ...(user === undefined ? {} : { targetingKey: user }),
+      ...(user === undefined || withholdsUser === true ? {} : { targetingKey: user }),
       ...(tenant === undefined ? {} : { tenant }),
       ...(tier === undefined ? {} : { tier }),
     };

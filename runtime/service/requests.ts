@@ -214,7 +214,10 @@ const signalOnDemand: PropertyDescriptor = {
 };
 
 /** What a request says of itself. It is read at once, because a listener may change the headers. */
-type Caller = Pick<InnerScope, "tenant" | "tier" | "chaos" | "consistency" | "user" | "verifiedUser" | "bulkhead"> &
+type Caller = Pick<
+  InnerScope,
+  "tenant" | "tier" | "chaos" | "consistency" | "user" | "verifiedUser" | "withholdsUser" | "bulkhead"
+> &
   Record<"correlationId" | "traceparent", string | undefined>;
 
 function callerOf(request: IncomingMessage, { settings, userOf }: RequestOptions): Caller {
@@ -228,6 +231,7 @@ function callerOf(request: IncomingMessage, { settings, userOf }: RequestOptions
     consistency: headers[consistencyHeader] === "strong" ? "strong" : undefined,
     user: userOf === undefined ? verifiedUser : userOf(request),
     verifiedUser,
+    withholdsUser: userOf === undefined,
     bulkhead: wanted !== undefined && Object.hasOwn(settings.accepts, wanted) ? wanted : settings.bulkhead,
     correlationId: textOf(headers["x-correlation-id"]),
     traceparent: textOf(headers.traceparent),
@@ -243,6 +247,7 @@ function scopeOf(caller: Caller, exchange: Exchange): InnerScope {
     consistency,
     user,
     verifiedUser,
+    withholdsUser: caller.withholdsUser,
     bulkhead,
     correlationId: correlation.test(correlationId) ? correlationId : (traceparent?.split("-")[1] ?? randomUUID()),
     span: undefined,

@@ -43,6 +43,8 @@ export interface RequestState {
 export interface InnerScope extends Scope {
   /** The user that calls pass on. Never one from `userOf` or from an event, which nobody may have verified. */
   verifiedUser?: string;
+  /** True: `user` is the gateway's, and the service has no `userOf`. Events and flags then don't get the user. */
+  withholdsUser?: boolean;
   span?: Span;
   request?: RequestState | undefined;
   /** Name of an experiment, by which the mesh recognises its requests. */

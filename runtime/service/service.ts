@@ -45,7 +45,7 @@ export interface ServiceOptions {
   checks?: Readonly<Record<string, () => Promise<void>>>;
   /** The service's own part of healing, e.g. reading its files again. Called while a dependency fails. */
   reload?: () => Promise<void>;
-  /** Finds the user of a request for `context`, flags and audits. Calls don't pass it on. Default: the one that the gateway verified. */
+  /** Finds the user of a request for `context`, flags and audits. Calls don't pass it on. Default: only `context` has one, from the gateway. */
   userOf?: (request: IncomingMessage) => string | undefined;
   /** Whether the circuit breakers of calls learn their thresholds, starting from the stack file's. Default false. */
   adaptiveBreakers?: boolean;

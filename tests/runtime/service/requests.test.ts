@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { inspect } from "node:util";
 import { OutageError } from "../../../runtime/events/outage";
 import { ServiceError } from "../../../runtime/service/errors";
+import { ServiceFlags } from "../../../runtime/service/flags";
 import { boundedListener, type Listener } from "../../../runtime/service/requests";
 import { currentScope, traceparentOf } from "../../../runtime/service/scope";
 import { gate, patientLimits as limits, Servers } from "./fixture";
@@ -177,6 +178,17 @@ test("the user is the gateway's, and what userOf finds never counts as verified"
   expect(await answerOf(plain, { "x-omega-user": "" })).toEqual([200, "undefined undefined"]);
   expect(await answerOf(withUserOf, { "x-omega-user": "ann", "x-user": "bob" })).toEqual([200, "bob ann"]);
   expect(await answerOf(withUserOf, { "x-user": "bob" })).toEqual([200, "bob undefined"]);
+});
+
+test("flags get a user only with userOf, so that a rollout by tenant keeps its tenants", async () => {
+  const getStringDetails = (_key: string, _otherwise: string, { targetingKey = "nobody" }) => ({ value: targetingKey });
+  const flags = new ServiceFlags({ getStringDetails } as never);
+  const listener: Listener = async (_, response) => response.end(await flags.value("theme", "", currentScope()!));
+  const settings = { name: "order", bulkhead: "standard", accepts: { standard: limits } };
+  const plain = await servers.start(boundedListener(listener, { settings, userOf: undefined, log: () => undefined }));
+  const headers = { "x-omega-user": "ann", "x-user": "ann" };
+  expect(await answerOf(plain, headers)).toEqual([200, "nobody"]);
+  expect(await answerOf(await start(listener), headers)).toEqual([200, "ann"]);
 });
 
 test.each(["org_9ybAb", "72f988bf-86f1-41af-91ab-2d7cd011db47"])("a provider's id %s is a tenant", async (tenant) => {
