@@ -23,7 +23,7 @@ import type { Reporter } from "./reporter";
 import { variableWarnings } from "./rules/variables";
 import type { Site } from "./site";
 import type { RegionStores } from "./stores";
-import { buildUserFilter } from "./teams/user-filter";
+import { buildUserFilter } from "./user-filter";
 import { isBeforeUpdate, JobOrder, scheduleOf, waitSecondsFor } from "./job-order";
 
 /** What only a stack file gives its workloads. */

@@ -1,15 +1,15 @@
 /** Another team may call a service, but not in the name of a user. The called service's own proxy sees to that. */
 
 import * as pulumi from "@pulumi/pulumi";
-import { userHeader } from "../../gateway/headers";
-import { Protocol } from "../../mesh/bulkheads";
-import { beforeRouter } from "../../mesh/envoy-filters";
-import { EnvoyFilter, type EnvoyPatch } from "../../mesh/istio";
-import { disposable, disposableByDefault } from "../../shared/protection";
-import type { RegionModel, Workload } from "../model";
-import { inCluster } from "../placement";
-import type { Site } from "../site";
-import { teamNamespace } from "./parties";
+import { luaFilter } from "../gateway/lua";
+import { Protocol } from "../mesh/bulkheads";
+import { beforeRouter } from "../mesh/envoy-filters";
+import { EnvoyFilter, type EnvoyPatch } from "../mesh/istio";
+import { disposable, disposableByDefault } from "../shared/protection";
+import type { RegionModel, Workload } from "./model";
+import { inCluster } from "./placement";
+import type { Site } from "./site";
+import { teamNamespace } from "./teams/parties";
 
 interface UserFilterArgs {
   service: string;
@@ -50,24 +50,7 @@ function namespacesOfTeams({ joined, teams = [], namespace }: RegionModel): stri
   return Object.values(joined.platform.teams).map((grant) => grant.namespace);
 }
 
-/** Removes the user unless the caller's certificate is of one of these namespaces. Many servers read an underscore as a dash. */
-function userPatch(trusted: readonly string[]): EnvoyPatch {
-  const entries = trusted.map((namespace) => `["${namespace}"] = true`).join(", ");
-  const script = `local trusted = { ${entries} }
-
-function envoy_on_request(handle)
-  local tls = handle:streamInfo():downstreamSslConnection()
-  local identity = tls and tls:uriSanPeerCertificate()[1] or ""
-  if trusted[identity:match("^spiffe://[^/]+/ns/([^/]+)/")] then return end
-  for _, name in ipairs({ "${userHeader}", "x_omega_user", "x-omega_user", "x_omega-user" }) do
-    handle:headers():remove(name)
-  end
-end`;
-  return beforeRouter("SIDECAR_INBOUND", {
-    name: "envoy.filters.http.lua.user",
-    typed_config: {
-      "@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua",
-      default_source_code: { inline_string: script },
-    },
-  });
+function userPatch(namespaces: readonly string[]): EnvoyPatch {
+  const trusted = Object.fromEntries(namespaces.map((namespace) => [namespace, true]));
+  return beforeRouter("SIDECAR_INBOUND", luaFilter("user", { trusted }));
 }
