@@ -74,7 +74,9 @@ export function accessRules(route: GatewayRoute, neighbours: readonly RouteAcces
     ],
   });
   const rule = (access: Access, patterns: string[]): HttpRouteRule[] =>
-    patterns.length === 0 ? [] : [{ name: `${name}.access.${access}`, matches: patterns.map(match), timeouts }];
+    patterns.length === 0
+      ? []
+      : [{ name: `${name}.access.${access}`, matches: patterns.map(match), backendRefs: [], timeouts }];
   const own = rule(accessOf(route), [".*"]);
   if (accessOf(route) === "token") return own;
   const lookalikes = [...routesBelow(route, neighbours), ...routesAtNamedHosts(route, neighbours)];

@@ -71,13 +71,8 @@ export interface HttpRouteRule {
     headers?: { type?: "Exact" | "RegularExpression"; name: string; value: string }[];
   }[];
   filters?: (RouteFilter | { type: "CORS"; cors: CorsFilter })[];
-  timeouts: { request: string };
-}
-
-/** A rule that leads to services, or redirects. */
-export interface ServingRule extends HttpRouteRule {
   backendRefs: { name: string; port: number; weight: number }[];
-  timeouts: { request: string; backendRequest: string };
+  timeouts: { request: string; backendRequest?: string };
 }
 
 /** Redirects callers to the same address with HTTPS. */

@@ -3,7 +3,7 @@ import { unreached } from "../mesh/call-policy";
 import type { EnvoyPatch } from "../mesh/istio";
 import { defaultPort } from "../service/ports";
 import { redirects, type RouteFilter } from "./filters";
-import type { CorsFilter, ServingRule } from "./gateway-api";
+import type { CorsFilter, HttpRouteRule } from "./gateway-api";
 import { tierHeader, versionHeader } from "./headers";
 import { isHostOf } from "./places";
 
@@ -183,7 +183,7 @@ export function routePatches({ name, tierBackends = [] }: GatewayRoute, value: p
  * verified the token, so the tier's header is the token's. Both timeouts have the same value: the Gateway API's standard channel
  * has no retry policy, and then Istio uses the timeout of a try for all tries together.
  */
-export function httpRouteRules(route: GatewayRoute): ServingRule[] {
+export function httpRouteRules(route: GatewayRoute): HttpRouteRule[] {
   const { name, path, version, backends, tierBackends = [], cors } = route;
   const timeout = isStream(route)
     ? `${streamHours}h`
@@ -192,7 +192,7 @@ export function httpRouteRules(route: GatewayRoute): ServingRule[] {
     ...(cors === undefined ? [] : [{ type: "CORS" as const, cors: corsFilter(cors) }]),
     ...(route.filters ?? []),
   ];
-  const rule = (to: RouteBackend[], tier?: string): ServingRule => {
+  const rule = (to: RouteBackend[], tier?: string): HttpRouteRule => {
     const headers = [
       ...(version === undefined ? [] : [{ name: versionHeader, value: version }]),
       ...(tier === undefined ? [] : [{ name: tierHeader, value: tier }]),

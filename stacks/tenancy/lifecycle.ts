@@ -128,7 +128,7 @@ function offboardingErrors(
     errors.push({ path: `${path}.exportTo`, reason: `${obstacle}: export its rows by hand, and set keptAt` });
   } else if (exportTo !== undefined && stage === TenantStage.Active) {
     const reason =
-      "would miss what is written meanwhile: set suspended: true instead of offboarding, update, wait until the edge " +
+      "would miss what is written meanwhile: set suspended: true instead of offboarding, update, wait until the gateway " +
       "refuses its requests, and then export (docs/guides/tenants.md)";
     errors.push({ path: `${path}.exportTo`, reason });
   }

@@ -65,7 +65,9 @@ describe("the SaaS stack", () => {
     change("stark", { suspended: true });
     // A second update changes nothing else.
     const changed = (await update()).match(/^ {2}(create|update|replace|delete) .*/gm) ?? [];
-    expect(changed.filter((line) => !line.startsWith("  update WorkersKv tenants-part-"))).toEqual([]);
+    expect(changed.filter((line) => !line.startsWith("  update WorkersKv tenants-part-"))).toEqual([
+      expect.stringContaining("update EnvoyFilter gateway-requests"),
+    ]);
     expect(changed).toHaveLength(2);
 
     change("stark", { offboarding: { exportTo } });

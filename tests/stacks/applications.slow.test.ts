@@ -70,6 +70,7 @@ const rulesOf = ({ resources }: Plan) =>
   resources
     .filter(({ type }) => type.endsWith(":HTTPRoute"))
     .flatMap(({ props }) => (props.spec as HttpRoute).rules)
+    .filter(({ backendRefs }) => backendRefs.length > 0)
     .map(({ matches, ...rule }) => ({ ...rule, path: matches[0]?.path.value }));
 
 test("WebSockets and streams are not ended by the time that requests have", async () => {

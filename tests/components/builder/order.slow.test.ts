@@ -116,7 +116,7 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
 
   test("a new public path isn't opened before its service runs", async () => {
     const update = await next({ ...shop, services: [...shop.services, { name: "api", paths: ["/api"] }] });
-    expect(update.awaitedBy("gateway-route-api")).toContain("api-deployment");
+    expect(update.awaitedBy("gateway-route-api-api")).toContain("api-deployment");
   });
 
   test("a renamed callee is reached under both names, and the second update closes the old one", async () => {

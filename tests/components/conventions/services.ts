@@ -285,6 +285,8 @@ export const serviceSamples = [
       asksForTokens: new Because("it decides which filters the proxy has"),
       passesHealthPath: new Because("it decides which filters the proxy has"),
       guests: [{ namespace: "team", routes: [] }],
+      tenants: new Because("the edge creates resources for each, so they are plain everywhere"),
+      tenantDomain: new Because("it belongs to the tenants"),
       previews: { domain: "preview.example.com" },
     },
   ),

@@ -73,9 +73,11 @@ describe("beside a stack with a gateway", () => {
   test("a protected route needs the header that the gateway sets for a verified token", () => {
     expect(JSON.stringify(parent.objects("RequestAuthentication"))).toMatch(/"claim":"iss"/);
     const denied = made.objects("AuthorizationPolicy").filter((each) => JSON.stringify(each).includes("DENY"));
-    const to = { operation: { paths: ["/admin", "/admin/*"] } };
-    const when = [{ key: "request.headers[x-omega-issuer]", notValues: ["*"] }];
-    expect(denied).toMatchObject([{ spec: { rules: [{ to: [to, to], when }] } }]);
+    const when = [
+      { key: "request.headers[x-omega-issuer]", notValues: ["*"] },
+      { key: "request.headers[x-omega-needs-token]", values: ["*"] },
+    ];
+    expect(denied).toMatchObject([{ spec: { rules: [{ when }] } }]);
   });
 
   test("both pass the policy pack", async () => {

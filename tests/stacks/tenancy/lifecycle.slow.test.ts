@@ -94,15 +94,15 @@ function newEntries(id: string, ...hosts: string[]): Pick<Difference, "added" | 
   return { added: all.filter((entry) => !there(entry)), changed: all.filter(there) };
 }
 
-/** They have the tier of each tenant whose storage is counted. */
-const ofStorage = ["ConfigMap tenants", "PrometheusRule tenant-storage"];
+/** They have the tier of each tenant. */
+const withTiers = ["ConfigMap tenants", "EnvoyFilter gateway-requests", "PrometheusRule tenant-storage"];
 
-test("a new tenant that shares its data is an entry at the edge and in the services' list, and nothing else changes", async () => {
+test("a new tenant that shares its data is an entry at edge and gateway and in the services' list, and nothing else changes", async () => {
   const initech = { id: "initech", tier: "pro", dataRegion: "eu-west" };
   const edge = newEntries("initech", "initech.workplace.example");
   expect(await differenceOf([...tenants, initech])).toEqual({
     added: edge.added,
-    changed: [...ofStorage, ...edge.changed],
+    changed: [...withTiers, ...edge.changed],
     removed: [],
   });
 });
@@ -118,6 +118,7 @@ test("one whose data is apart gets its place, and those services alone are told 
     "ConfigMap tenants",
     "Deployment document-deployment",
     "Deployment document-enterprise-deployment",
+    "EnvoyFilter gateway-requests",
     // Its content is in its name: the engine makes another job.
     "Job database-migration-job",
     "PrometheusRule tenant-storage",
@@ -130,16 +131,20 @@ test("an upgrade changes what the edge knows and the tier's quota, and replaces 
   expect(await differenceOf(withTenant("globex", { tier: "enterprise" }))).toEqual({
     ...{ added: [], removed: [] },
     changed: [
-      ...ofStorage,
+      ...withTiers,
       ...entries("globex", "globex.workplace.example"),
       "ResourceQuota tiers-enterprise-quota",
     ].sort(),
   });
 });
 
-test("a suspension is said at the edge alone", async () => {
+test("a suspension is said at the gateway and the edge alone", async () => {
   expect(await differenceOf(withTenant("globex", { suspended: true }))).toEqual({
-    ...{ added: [], removed: [], changed: entries("globex", "globex.workplace.example") },
+    ...{
+      added: [],
+      removed: [],
+      changed: ["EnvoyFilter gateway-requests", ...entries("globex", "globex.workplace.example")],
+    },
   });
 });
 
@@ -171,7 +176,7 @@ describe("a tenant that leaves", () => {
       "TenantOffboarding offboarding-acme",
     ]);
     expect(removed).toEqual([]);
-    expect(changed).toEqual([...ofStorage, ...entries("acme", "acme.workplace.example", "work.acme-tenant.net")]);
+    expect(changed).toEqual([...withTiers, ...entries("acme", "acme.workplace.example", "work.acme-tenant.net")]);
     const { resources } = await planOf(leaving, suspended());
     const key = hostKey("work.acme-tenant.net");
     const entry = resources.find(({ name }) => name === partOf(key));

@@ -33,7 +33,8 @@ test("the tokens' tier decides which replicas answer, by a rule before that for 
   const { resources } = await planned("saas-dev");
   const route = resources.find(({ name }) => name === "gateway-route-document-documents");
   const { rules } = route?.props["spec"] as { rules: { name: string; matches: object[]; backendRefs: object[] }[] };
-  expect(rules.map(({ name, matches, backendRefs }) => [name, matches[0], backendRefs[0]])).toEqual([
+  const serving = rules.filter(({ name }) => !name.includes(".access."));
+  expect(serving.map(({ name, matches, backendRefs }) => [name, matches[0], backendRefs[0]])).toEqual([
     [
       "document-documents.enterprise",
       {
@@ -112,7 +113,10 @@ test("a public path has none: nobody verified the tier", async () => {
   const routes = [{ path: "/documents", isPublic: true }];
   const { resources } = await planned("saas-dev", { "omega:services": changed("document", { routes }) });
   const route = resources.find(({ name }) => name === "gateway-route-document-documents");
-  expect((route?.props["spec"] as { rules: object[] }).rules).toHaveLength(1);
+  expect((route?.props["spec"] as { rules: object[] }).rules).toMatchObject([
+    { name: "document-documents" },
+    { name: "document-documents.access.public" },
+  ]);
 });
 
 test("what is wrong with a pool is said of its entry", () => {
