@@ -17,8 +17,8 @@ import type { GatewayObjects } from "./objects";
 const targetsOf = (name: string): TargetReference[] => [{ group: "gateway.networking.k8s.io", kind: "Gateway", name }];
 
 /** Reads what `lua/access.lua` recorded. No caller can set that, so the gateway is closed if the filter is missing or fails. */
-const routeIs = (access: Access): AuthorizationRule["when"] => [
-  { key: "experimental.envoy.filters.http.lua.access[route]", values: [access] },
+const routeIs = (...values: Access[]): AuthorizationRule["when"] => [
+  { key: "experimental.envoy.filters.http.lua.access[route]", values },
 ];
 
 export function createTokenCheck(gateway: GatewayObjects): pulumi.Resource[] {
@@ -29,18 +29,28 @@ export function createTokenCheck(gateway: GatewayObjects): pulumi.Resource[] {
   return [new RequestAuthentication(`${name}-tokens`, args, { ...child, ...disposable })];
 }
 
-/** @param dependsOn the filters whose result the policies read */
-export function createAccessPolicies(gateway: GatewayObjects, dependsOn: pulumi.Resource[]): pulumi.Resource[] {
+/**
+ * Policies before 0.6.1 divide the requests with a token differently. So that an update refuses none of them, `protected` changes first,
+ * and allows them all.
+ *
+ * @param filters whose result the policies read
+ */
+export function createAccessPolicies(gateway: GatewayObjects, filters: pulumi.Resource[]): pulumi.Resource[] {
   const { name, gatewayName, authentication, named, child } = gateway;
-  const allow = (suffix: string, rules: pulumi.Input<AuthorizationRule[]>): AuthorizationPolicy => {
+  const allow = (
+    suffix: string,
+    rules: pulumi.Input<AuthorizationRule[]>,
+    dependsOn = filters,
+  ): AuthorizationPolicy => {
     const spec = { targetRefs: targetsOf(gatewayName), action: "ALLOW" as const, rules };
     const options = { ...child, ...disposable, dependsOn };
     return new AuthorizationPolicy(`${name}-${suffix}`, { metadata: named(suffix), spec }, options);
   };
-  const open = allow("public", [{ when: routeIs("public") }, ...(isOpen(gateway.sources) ? [plainRule] : [])]);
-  if (authentication === undefined) return [open];
+  const open = [{ when: routeIs("public") }, ...(isOpen(gateway.sources) ? [plainRule] : [])];
+  if (authentication === undefined) return [allow("public", open)];
   const withToken = derived(authentication, ({ issuer }) => [
-    { from: [{ source: { requestPrincipals: [`${issuer}/*`] } }], when: routeIs("token") },
+    { from: [{ source: { requestPrincipals: [`${issuer}/*`] } }], when: routeIs("token", "public") },
   ]);
-  return [open, allow("protected", withToken)];
+  const forTokens = allow("protected", withToken);
+  return [forTokens, allow("public", open, [forTokens])];
 }

@@ -95,7 +95,7 @@ test("a route that isn't public takes tokens of the issuer only, and services le
         rules: [
           {
             from: [{ source: { requestPrincipals: ["https://login.example.com/*"] } }],
-            when: [{ values: ["token"] }],
+            when: [{ values: ["token", "public"] }],
           },
         ],
       },
