@@ -93,6 +93,6 @@ test.each([
 
 test("a team's service has the filter only if another team calls it", async () => {
   const [filter] = await userFilters("town-assortment", assortment);
-  expect(JSON.stringify(filter)).toContain(String.raw`{ [\"gateway\"] = true, [\"shop-assortment\"] = true }`);
+  expect(JSON.stringify(filter)).toContain(String.raw`{[\"gateway\"]=true,[\"shop-assortment\"]=true}`);
   expect(await userFilters("town-ordering", ordering)).toEqual([]);
 });
