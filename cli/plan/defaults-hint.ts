@@ -1,4 +1,4 @@
-import { latestDefaultsVersion } from "../../components/shared/dated-defaults";
+import { hasLatestDefaults, latestDefaultsVersion } from "../../components/shared/dated-defaults";
 import type { Settings } from "../../stack-file/values";
 import { meshesIn } from "./classes";
 import type { Plan } from "./plan";
@@ -13,13 +13,13 @@ function missingSetting(plan: Pick<Plan, "resources">, sections: Settings): stri
   const setting = `defaultsVersion: "${latestDefaultsVersion}"`;
   const meshes = meshesIn(plan);
   if (meshes.length > 0) {
-    const older = meshes.filter(({ props }) => props.defaultsVersion !== latestDefaultsVersion);
+    const older = meshes.filter(({ props }) => !hasLatestDefaults(props.defaultsVersion));
     const titles = older.map(({ name }) => `Mesh "${name}"`);
     return older.length === 0 ? undefined : `${setting} on ${titles.join(", ")}`;
   }
   // Any program may have `environment`, for the policy pack.
   const hasSections = Object.keys(sections).some((key) => key !== "environment");
   const hasComponents = plan.resources.some(({ type }) => type.startsWith("omega:"));
-  const isOlder = sections.defaultsVersion !== latestDefaultsVersion;
+  const isOlder = !hasLatestDefaults(sections.defaultsVersion);
   return hasSections && hasComponents && isOlder ? `omega:${setting}` : undefined;
 }

@@ -1,10 +1,11 @@
 /** What each `defaultsVersion` changes. This file imports nothing, so that code without Pulumi can read it. */
 
 const oldestDefaultsVersion = "0.5.0";
+/** The newest version that changed a default. */
 export const latestDefaultsVersion = "0.6.0";
 
 /** In ascending order. The oldest one has the defaults of a stack without the setting. */
-export const defaultsVersions = [oldestDefaultsVersion, latestDefaultsVersion] as const;
+export const defaultsVersions = [oldestDefaultsVersion, latestDefaultsVersion, "0.6.1"] as const;
 
 export interface DatedDefault<Value> {
   since: (typeof defaultsVersions)[number];
@@ -172,6 +173,9 @@ export function defaultsOf(version: unknown): Record<string, unknown> {
 }
 
 export const isDefaultsVersion = (version: unknown): boolean => positionOf(version) !== -1;
+
+export const hasLatestDefaults = (version: unknown): boolean =>
+  positionOf(version) >= positionOf(latestDefaultsVersion);
 
 const choices = defaultsVersions.map((version) => `"${version}"`).join(", ");
 export const unknownVersionReason = `must be one of ${choices}. For a later version, upgrade omega-platform`;
