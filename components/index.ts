@@ -125,6 +125,7 @@ export {
 export type { TokenAuthentication } from "./gateway/authentication";
 export { PathModifierType, type RouteFilter, RouteFilterType } from "./gateway/filters";
 export { Gateway, gatewayCaller } from "./gateway/gateway";
+export { ClaimValueType, type RequiredClaim, type RouteAuthorization } from "./gateway/authorization";
 export type { GatewayTenant } from "./gateway/tenants";
 export { GuestRoutes, type GuestRoutesArgs } from "./gateway/guest-routes";
 export type { RequestLimits } from "./gateway/limits";

@@ -33,6 +33,7 @@ export function platformOutput(
     hasImageRegistry: namespaceSettings.imageRegistry !== undefined,
     ...(model.hasDedicatedNodes === true ? { hasDedicatedNodes: true } : {}),
     ...(gateway && { gateway: picked(gateway.settings, "namespace", "hosts", "edgeHost") }),
+    ...(gateway?.settings.authentication === undefined ? {} : { checksClaims: true }),
     teams: Object.fromEntries(grants),
   });
 }

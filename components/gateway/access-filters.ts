@@ -3,8 +3,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { beforeRouter } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
+import { applyDefaults } from "../shared/arguments";
+import { picked } from "../shared/inputs";
 import { type Access, accessOf } from "./access-rules";
-import type { TokenAuthentication } from "./authentication";
+import { claimDefaults, type TokenAuthentication } from "./authentication";
 import { afterTokenCheck, firstFilter } from "./first-filter";
 import type { GatewayArgs, GatewayGuest } from "./gateway-args";
 import { luaFilter } from "./lua";
@@ -41,10 +43,12 @@ const inRoutersOrder = (one: Grant, other: Grant): number =>
   JSON.stringify(one).localeCompare(JSON.stringify(other), "en");
 
 function allGrants({ routesNamespace, routes, guests, hosts }: AccessSettings): Grant[] {
-  const ofGuests = guests.flatMap((guest) => grantsOf(guest.namespace, guest.routes, hosts));
-  // A guest names its routes itself.
-  const unnamed = ofGuests.map((grant) => ({ ...grant, route: undefined }));
-  return [...grantsOf(routesNamespace, routes, hosts), ...unnamed].sort(inRoutersOrder);
+  const ofGuests = guests.flatMap((guest) => {
+    // A program may pass a guest's own routes. Their names and their authorization are the guest's to change.
+    const granted = guest.routes.map((route) => picked(route, "hosts", "path", "isPublic"));
+    return grantsOf(guest.namespace, granted, hosts);
+  });
+  return [...grantsOf(routesNamespace, routes, hosts), ...ofGuests].sort(inRoutersOrder);
 }
 
 /** Begins with the chosen route's name, and ends with its service's host. A script can see the service only in a header. */
@@ -64,18 +68,23 @@ export function accessPatches(settings: AccessSettings): EnvoyPatch[] {
   const [preview_hosts] = previewHosts(settings.previews);
   const guests = Object.fromEntries(settings.guests.map(({ namespace }) => [namespace, true]));
   const [append] = addHeaders({ [routeHeader]: "%ROUTE_NAME%.%UPSTREAM_CLUSTER_RAW%" }, "OVERWRITE_IF_EXISTS_OR_ADD");
+  const claims = authentication === undefined ? claimDefaults : applyDefaults(claimDefaults, authentication);
   const caller = {
     edge_host,
     preview_hosts,
     issuer: authentication?.issuer,
+    audiences: authentication?.audiences,
+    audience_claim: claims.audienceClaim,
+    tenant_claim: claims.tenantClaim,
+    tier_claim: claims.tierClaim,
     forwards_token: authentication?.forwardsToken === true,
     tenant_domain: settings.tenantDomain,
     tenants: tenantList(settings.tenants ?? []),
   };
   const filters = [
-    luaFilter("caller", caller),
+    luaFilter("caller", caller, ["claims"]),
     mutation("set_route", [{ append }]),
-    luaFilter("lookup", { edge_host, guests }, ["routes"]),
+    luaFilter("lookup", { edge_host, guests }, ["routes", "claims"]),
     luaFilter("access", { preview_hosts, guests, routes_namespace, grants: allGrants(settings) }, ["routes", "grants"]),
   ];
   const inserted = authentication === undefined ? firstFilter : afterTokenCheck;

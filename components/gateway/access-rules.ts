@@ -4,24 +4,31 @@
  * docs/adr/0018-access-by-the-chosen-route.md has the reasons.
  */
 
+import { authorizationPattern, isSameAuthorization, longestPattern } from "./authorization";
 import type { HttpRouteRule } from "./gateway-api";
 import { versionHeader } from "./headers";
 import { isWithin } from "./places";
 import type { GatewayRoute, RouteAccess } from "./routes";
 
-export type Access = "public" | "token";
+export type Access = "public" | "token" | "forbidden";
 
-export const accessOf = ({ isPublic }: RouteAccess): Access => (isPublic === true ? "public" : "token");
+type Guarded = RouteAccess & Pick<GatewayRoute, "authorization">;
+
+/** For a request whose claims aren't known to fit. */
+export function accessOf({ isPublic, authorization }: Guarded): Access {
+  if (authorization !== undefined) return "forbidden";
+  return isPublic === true ? "public" : "token";
+}
 
 /** Has the namespace of the guest whose service would get the request, so that no guest answers for another's route. */
 const ownerHeader = "x-omega-access-owner";
 const noGuest = "-";
 
-/** `lua/lookup.lua` sets it to `,<host>,<visitor's host>,<path>`. The path is decoded and in lower case. */
+/** `lua/lookup.lua` sets it to `,<host>,<visitor's host>,<path> <claims>`. The path is decoded and in lower case. */
 const lookupHeader = "x-omega-access";
 
-/** The Gateway API takes 4,096 characters for a header's pattern. This leaves room for its start and end. */
-const longestAlternatives = 4000;
+/** Leaves room for a pattern's start and end. */
+const longestAlternatives = longestPattern - 96;
 
 /** Never used, but the policy `request-timeouts` asks every rule for one. */
 const timeouts = { request: "1ms" };
@@ -47,13 +54,13 @@ function coveredBy(routes: readonly RouteAccess[]): string[] {
  * Envoy gives a route the requests for these routes too, if they have other capitals or another version. A service may still run the
  * handler of the route below.
  */
-function routesBelow({ path }: RouteAccess, routes: readonly RouteAccess[]): RouteAccess[] {
+function routesBelow({ path }: RouteAccess, routes: readonly Guarded[]): Guarded[] {
   const lowerPath = path.toLowerCase();
   return routes.filter((other) => other.path !== path && isWithin(other.path.toLowerCase(), lowerPath));
 }
 
 /** A request for the edge's host can take a route without hosts, and still tell the service another host. */
-function routesAtNamedHosts({ path, hosts }: RouteAccess, routes: readonly RouteAccess[]): RouteAccess[] {
+function routesAtNamedHosts({ path, hosts }: RouteAccess, routes: readonly Guarded[]): Guarded[] {
   const ofPath = hosts === undefined ? routes.filter((other) => other.path === path) : [];
   return ofPath.map((other) => ({ ...other, hosts: other.hosts?.filter((host) => !host.startsWith("*")) ?? [] }));
 }
@@ -62,8 +69,8 @@ function routesAtNamedHosts({ path, hosts }: RouteAccess, routes: readonly Route
  * @param neighbours all routes of its stack, and the paths that the stack grants to guests
  * @param guest namespace of a guest's route
  */
-export function accessRules(route: GatewayRoute, neighbours: readonly RouteAccess[], guest = noGuest): HttpRouteRule[] {
-  const { name, path, version } = route;
+export function accessRules(route: GatewayRoute, neighbours: readonly Guarded[], guest = noGuest): HttpRouteRule[] {
+  const { name, path, version, authorization } = route;
   // The router prefers the rule with more headers. All of these have the same number, and more than a rule that serves.
   const match = (pattern: string): HttpRouteRule["matches"][number] => ({
     path: { type: "PathPrefix", value: path },
@@ -73,13 +80,20 @@ export function accessRules(route: GatewayRoute, neighbours: readonly RouteAcces
       { type: "RegularExpression", name: lookupHeader, value: pattern },
     ],
   });
-  const rule = (access: Access, patterns: string[]): HttpRouteRule[] =>
+  const rule = (access: Access, patterns: string[], suffix = ""): HttpRouteRule[] =>
     patterns.length === 0
       ? []
-      : [{ name: `${name}.access.${access}`, matches: patterns.map(match), backendRefs: [], timeouts }];
-  const own = rule(accessOf(route), [".*"]);
-  if (accessOf(route) === "token") return own;
+      : [{ name: `${name}.access.${access}${suffix}`, matches: patterns.map(match), backendRefs: [], timeouts }];
+  const own = accessOf(route);
   const lookalikes = [...routesBelow(route, neighbours), ...routesAtNamedHosts(route, neighbours)];
-  const stricter = lookalikes.filter((other) => accessOf(other) === "token");
-  return [...rule("token", coveredBy(stricter)), ...own];
+  const withOtherClaims = lookalikes.filter(
+    (other) => other.authorization !== undefined && !isSameAuthorization(other.authorization, authorization),
+  );
+  const withToken = own === "public" ? lookalikes.filter((other) => accessOf(other) === "token") : [];
+  return [
+    // The rules of an HTTPRoute need different names.
+    ...rule("forbidden", coveredBy(withOtherClaims), "-lookalike"),
+    ...rule("token", authorization === undefined ? coveredBy(withToken) : [authorizationPattern(authorization)]),
+    ...rule(own, [".*"]),
+  ];
 }

@@ -8,11 +8,13 @@ export interface TokenAuthentication {
   issuer: string;
   /** Accepted audiences. The claim aud of a token must contain one of them. */
   audiences: string[];
+  /** Claim that stands in for aud in a token without one: client_id for Cognito, azp for Clerk. @default aud */
+  audienceClaim?: string;
   /** HTTPS URL of the issuer's public keys. Set this or jwks. */
   jwksUri?: string;
   /** The issuer's public keys as a JSON Web Key Set. Set this or jwksUri. */
   jwks?: string;
-  /** Claim with the tenant's id. Write nested claims with dots, e.g. org.id. @default tenant */
+  /** Claim with the tenant's id or externalId. Its name may be a URL. Write nested claims with dots, e.g. org.id. @default tenant */
   tenantClaim?: string;
   /** Claim with the tenant's tier. Write nested claims with dots. @default tier */
   tierClaim?: string;
@@ -20,14 +22,16 @@ export interface TokenAuthentication {
   forwardsToken?: boolean;
 }
 
-export const claimDefaults = { tenantClaim: "tenant", tierClaim: "tier" };
+export const claimDefaults = { audienceClaim: "aud", tenantClaim: "tenant", tierClaim: "tier" };
 
 /** A token must come as `Authorization: Bearer`. Istio would also accept one in the URL, which ends up in logs. */
 export function jwtRule(authentication: TokenAuthentication, hasPreviews = false): JwtRule {
-  const { issuer, audiences, jwksUri, jwks, tenantClaim, tierClaim } = applyDefaults(claimDefaults, authentication);
+  const { issuer, audiences, jwksUri, jwks } = authentication;
+  const { audienceClaim, tenantClaim, tierClaim } = applyDefaults(claimDefaults, authentication);
   return {
     issuer,
-    audiences,
+    // Istio refuses every token without aud, unless it has no audiences. `lua/caller.lua` checks them in either case.
+    audiences: audienceClaim === claimDefaults.audienceClaim ? audiences : [],
     jwksUri,
     jwks,
     fromHeaders: [{ name: "Authorization", prefix: "Bearer " }],

@@ -12,7 +12,7 @@ export interface GuestRoutesArgs {
   /** Name of the services' mesh namespace, which must be one of the gateway's `guests`. */
   namespace: pulumi.Input<string>;
   gateway: Omit<GatewayReference, "gatewayName"> & { gatewayName?: string };
-  /** Without `hedgeMilliseconds`. Only the gateway's own limits of sizes and streams apply to them. */
+  /** Without `hedgeMilliseconds`. Only the gateway's own limits of sizes and streams apply to them. A gateway before 0.6.1 ignores `authorization`. */
   routes: GatewayRoute[];
 }
 

@@ -4,6 +4,7 @@ import { append } from "../shared/grouping";
 import type { Plain } from "../shared/inputs";
 import { dnsLabel } from "../kubernetes/names";
 import { isHostOf } from "./places";
+import { authorizationProblems, isSameAuthorization } from "./authorization";
 import { filterProblems } from "./filter-problems";
 import {
   backendWeight,
@@ -115,7 +116,25 @@ function checkRoute(problems: Problems, route: GatewayRoute, path: string, hosts
   checkBackends(problems, route.backends, `${path}.backends`);
   problems.found.push(...filterProblems(route, path));
   checkTiers(problems, route, `${path}.tierBackends`);
+  checkAuthorization(problems, route, `${path}.authorization`);
   if (route.cors !== undefined) checkCors(problems, route.cors, `${path}.cors`);
+}
+
+/** An HTTPRoute has 16 rules. One serves the other tiers, and up to three are access rules. */
+const mostTiersWithAuthorization = 12;
+
+function checkAuthorization(problems: Problems, route: GatewayRoute, path: string): void {
+  const { authorization, isPublic, tierBackends = [] } = route;
+  if (authorization === undefined) return;
+  if (isPublic === true)
+    problems.add(path, "needs a token, but the route is public: remove isPublic, or authorization");
+  if (tierBackends.length > mostTiersWithAuthorization) {
+    problems.add(
+      path,
+      `leaves room for the pools of ${mostTiersWithAuthorization} tiers: let the others share replicas`,
+    );
+  }
+  problems.found.push(...authorizationProblems(path, authorization));
 }
 
 function checkTiers(problems: Problems, { isPublic, tierBackends = [] }: GatewayRoute, path: string): void {
@@ -182,7 +201,7 @@ function checkCors(problems: Problems, cors: CrossOriginAccess, path: string): v
 
 /**
  * Reports two routes with the same host, path and version. Versions of one path must all be public or all protected, and have the
- * same CORS, because a caller chooses the version.
+ * same CORS and authorization, because a caller chooses the version.
  */
 function checkAgainstEarlier(problems: Problems, [index, route, own]: Numbered, ofPath: readonly Numbered[]): void {
   for (const [position, earlier, hosts] of ofPath) {
@@ -192,6 +211,7 @@ function checkAgainstEarlier(problems: Problems, [index, route, own]: Numbered, 
     }
     for (const [key, differs] of Object.entries({
       isPublic: (earlier.isPublic ?? false) !== (route.isPublic ?? false),
+      authorization: !isSameAuthorization(earlier.authorization, route.authorization),
       cors: (earlier.cors === undefined) !== (route.cors === undefined),
     })) {
       if (!differs) continue;

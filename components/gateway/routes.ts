@@ -2,6 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { unreached } from "../mesh/call-policy";
 import type { EnvoyPatch } from "../mesh/istio";
 import { defaultPort } from "../service/ports";
+import type { RouteAuthorization } from "./authorization";
 import { redirects, type RouteFilter } from "./filters";
 import type { CorsFilter, HttpRouteRule } from "./gateway-api";
 import { tierHeader, versionHeader } from "./headers";
@@ -40,6 +41,8 @@ export interface GatewayRoute extends RouteAccess {
   name: string;
   /** Value of the header x-api-version. @default requests that no other route of this path takes */
   version?: string;
+  /** Scopes and claims that a token must have, such as a role. A valid token without them gets 403. @default any valid token passes */
+  authorization?: RouteAuthorization;
   /** At least one. */
   backends: RouteBackend[];
   /**

@@ -7,6 +7,8 @@ import { isHost } from "./route-problems";
 export interface GatewayTenant {
   /** Unique DNS label, which services get in x-omega-tenant. */
   id: string;
+  /** The identity provider's id of its organisation. Tokens then name the tenant only by this. @default its id */
+  externalId?: string;
   /** Chooses its rate limit and its pools, whatever tier a token names. */
   tier: string;
   /** true: all of its requests get 403. @default false */
@@ -17,10 +19,10 @@ export interface GatewayTenant {
 
 /** For `lua/caller.lua`. As a Lua table, ten thousand tenants would come near the size limit of a Kubernetes object. */
 export function tenantList(tenants: readonly GatewayTenant[]): string {
-  const entries = tenants.map(({ id, tier, suspended = false, customDomains = [] }) =>
-    [id, tier, suspended ? "off" : "on", ...customDomains].join(" "),
+  const entries = tenants.map(({ id, externalId = "", tier, suspended = false, customDomains = [] }) =>
+    [id, externalId, tier, suspended ? "off" : "on", ...customDomains].join(" "),
   );
-  return entries.sort().join("|");
+  return entries.sort().join("\n");
 }
 
 export function gatewayTenantProblems(tenants: readonly GatewayTenant[] = []): ArgumentProblem[] {

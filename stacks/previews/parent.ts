@@ -57,5 +57,8 @@ function plannedPreviews(section: unknown): PreviewParent["previews"] {
   const { data } = writtenGateway.safeParse(section);
   if (data === undefined) return undefined;
   const { namespace, hosts, authentication, previews } = data;
-  return { gateway: { namespace, hosts, domain: previews.domain, hasAuthentication: authentication !== undefined } };
+  return {
+    gateway: { namespace, hosts, domain: previews.domain, hasAuthentication: authentication !== undefined },
+    checksClaims: true,
+  };
 }

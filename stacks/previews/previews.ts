@@ -61,6 +61,7 @@ export function buildPreviews(
         hosts,
         hasAuthentication: config.gateway?.authentication !== undefined,
       },
+      ...(config.gateway?.authentication === undefined ? {} : { checksClaims: true }),
       // A cluster may have Vitess' operator without any stack, so previews aren't checked for it.
       operators: neededOperators(config)
         .map(({ name }) => name)

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { olderGatewayReason } from "../../components/gateway/authorization";
 import { routeProblems } from "../../components/gateway/route-problems";
 import { listPlaces, placed } from "../../components/shared/arguments";
 import type { ConfigurationError } from "../configuration/configuration-error";
@@ -44,6 +45,7 @@ function routeErrors({ services, ingress }: PlatformSections, parent: PreviewPar
   }
   // Its own rules check them.
   if (ingress !== undefined) return [];
+  const isOlderGateway = previews.gateway.hasAuthentication && previews.checksClaims !== true;
   const reason = `is false: callers need a token, and the gateway of ${gatewayStack} has no authentication`;
   return [
     ...placed(listPlaces("routes", places), routeProblems(routes, hostsOfPreview(parent, pulumi.getStack()))),
@@ -51,6 +53,11 @@ function routeErrors({ services, ingress }: PlatformSections, parent: PreviewPar
       isPublic === true || previews.gateway.hasAuthentication
         ? []
         : [{ path: `${String(places[index])}.isPublic`, reason }],
+    ),
+    ...routes.flatMap(({ authorization }, index) =>
+      authorization === undefined || !isOlderGateway
+        ? []
+        : [{ path: `${String(places[index])}.authorization`, reason: olderGatewayReason(gatewayStack) }],
     ),
   ];
 }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { RouteKind, Size } from "../../components";
+import { ClaimValueType, RouteKind, Size } from "../../components";
 import { claimDefaults } from "../../components/gateway/authentication";
 import { maxGatewayReplicas, proxyBounds } from "../../components/gateway/gateway-problems";
 import { requestLimitBounds, requestLimitDefaults } from "../../components/gateway/limits";
@@ -48,6 +48,18 @@ export const routeSchema = argumentsOf("GatewayRoute", {
     .exactOptional()
     .describe("Services that share the requests, e.g. for a canary. Default: only this service"),
   isPublic: z.boolean().default(false),
+  authorization: argumentsOf("RouteAuthorization", {
+    scopes: z.array(z.string()).exactOptional(),
+    claims: z
+      .array(
+        argumentsOf("RequiredClaim", {
+          name: z.string(),
+          values: z.array(z.string()),
+          valueType: z.enum(ClaimValueType).exactOptional(),
+        }),
+      )
+      .exactOptional(),
+  }).exactOptional(),
   kind: z.enum(RouteKind).default(RouteKind.Request),
   timeoutMilliseconds: whole(routeBounds.timeoutMilliseconds)
     .exactOptional()
@@ -67,10 +79,7 @@ export const routeSchema = argumentsOf("GatewayRoute", {
   }).exactOptional(),
 });
 
-/** Proxies read each dot as a step into a nested object, so they can't find a claim whose name contains a host. */
-const claim = z
-  .string()
-  .regex(/^[^./]+(\.[^./]+)*$/, "must be names with dots between them, outermost first, and no slash");
+const claim = z.string().regex(/^[^.]+(\.[^.]+)*$/, "must be a URL, or names with dots between them, outermost first");
 
 const requestLimit = (name: keyof typeof requestLimitBounds) =>
   whole(requestLimitBounds[name]).default(requestLimitDefaults[name]);
@@ -128,6 +137,7 @@ export const gatewaySchema = argumentsOf("GatewayArgs", {
   authentication: argumentsOf("TokenAuthentication", {
     issuer: z.string().min(1),
     audiences: z.array(z.string().min(1)).min(1),
+    audienceClaim: claim.exactOptional().meta({ default: claimDefaults.audienceClaim }),
     jwksUri: z.url().exactOptional(),
     jwks: z.string().exactOptional(),
     tenantClaim: claim.default(claimDefaults.tenantClaim),

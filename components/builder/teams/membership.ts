@@ -1,5 +1,6 @@
 /** What a team's stack may have. */
 
+import { olderGatewayReason } from "../../gateway/authorization";
 import { outrankingPrefixes } from "../../foundation/team-guard";
 import { defaultGatewayName } from "../../gateway/proxy";
 import { RouteKind } from "../../gateway/routes";
@@ -79,7 +80,7 @@ function pathProblems(
   const places = services.flatMap(({ routes }, index) =>
     routes.map((_, position) => `services[${index}].routes[${position}]`),
   );
-  const { gateway, teams } = joined.platform;
+  const { gateway, teams, checksClaims = false } = joined.platform;
   const owners = { ...teams, [ofRegion]: { routes: ofRegionItself } };
   if (gateway === undefined) {
     return places.map((path) => ({ path, reason: `needs a gateway, and "${joined.stack}" has none` }));
@@ -92,6 +93,9 @@ function pathProblems(
       const unsupported = ofRegionOnly.filter((key) => route[key] !== undefined);
       return [
         ...(refusal === undefined ? [] : [{ path, reason: `${refusal}: see routes in ${where}` }]),
+        ...(route.authorization === undefined || route.isPublic || checksClaims
+          ? []
+          : [{ path: `${path}.authorization`, reason: olderGatewayReason(joined.stack) }]),
         ...unsupported.map((key) => ({
           path: `${path}.${key}`,
           reason: "is only for routes of the region's own stack",

@@ -71,6 +71,8 @@ export interface PlatformOutput {
   environment: string;
   region: string;
   gateway?: { namespace: string; hosts: string[]; edgeHost?: string };
+  /** Whether its gateway enforces the `authorization` of routes. Left out if it doesn't. */
+  checksClaims?: boolean;
   telemetryUrl?: string;
   traceSamplingPercent?: number;
   flagsHost?: string;

@@ -18,7 +18,10 @@ export interface CallOfOtherStack extends CallPolicyArgs {
 }
 
 export type PartyRoute = PublishedRoute &
-  Pick<GatewayRoute, "kind" | "maxBodyBytes" | "cors" | "idleSeconds" | "hedgeMilliseconds" | "readRetries">;
+  Pick<
+    GatewayRoute,
+    "kind" | "authorization" | "maxBodyBytes" | "cors" | "idleSeconds" | "hedgeMilliseconds" | "readRetries"
+  >;
 
 /** A service or a job. */
 export interface PartyService {

@@ -2,7 +2,7 @@
 
 local function access_of(headers, rule)
   local route, namespace = chosen_route(headers)
-  local rules_route, access = rule:match("^([^.]+)%.access%.(%l+)$")
+  local rules_route, access = rule:match("^([^.]+)%.access%.(%l+)")
   if not strictness[access] then access = nil end
   local host = host_of(headers:get(":authority"))
   -- The sidecars of a preview without access rules ask for the token.
@@ -30,5 +30,10 @@ function envoy_on_request(request)
   headers:remove("x-omega-access-owner")
   headers:remove("x-omega-access")
   local access = access_of(headers, rule)
+  -- Without a user the policies refuse the request, and ask for a token.
+  if access == "forbidden" and headers:get("x-omega-user") then
+    local reason = "The token lacks a scope or claim of the route's authorization, or the path isn't spelled as the route's."
+    refuse(request, "403", reason, "insufficient_scope")
+  end
   request:streamInfo():dynamicMetadata():set("envoy.filters.http.lua.access", "route", access)
 end

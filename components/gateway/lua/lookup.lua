@@ -7,5 +7,7 @@ function envoy_on_request(request)
   local host = host_of(headers:get(":authority"))
   local hosts = "," .. host .. "," .. visitors_host(headers, host) .. ","
   if settings.guests[namespace] then headers:replace("x-omega-access-owner", namespace) end
-  headers:replace("x-omega-access", hosts .. lenient(path_of(headers)))
+  local claims = verified_claims(request)
+  local words = claims and " " .. claim_words(claims) or ""
+  headers:replace("x-omega-access", hosts .. lenient(path_of(headers)) .. words)
 end
