@@ -1,4 +1,5 @@
 import type { ArgumentProblem } from "../shared/arguments";
+import { externalIdHint, externalIdProblems } from "../shared/external-ids";
 import { isDnsLabel } from "../kubernetes/names";
 import { type Tenant, tenantHosts, type TierLimits } from "./tenant";
 
@@ -33,7 +34,7 @@ export const isWithin = (host: string, domain: string | undefined): domain is st
 export function tenantProblems(tenants: readonly Tenant[], around: TenantContext): ArgumentProblem[] {
   const owners = new Map<string, string>();
   const ids = new Set<string>();
-  return tenants.flatMap((tenant, index) => {
+  const ofEach = tenants.flatMap((tenant, index) => {
     const path = `tenants[${index}]`;
     const problems = ownProblems(path, tenant, around);
     if (ids.has(tenant.id)) {
@@ -50,6 +51,7 @@ export function tenantProblems(tenants: readonly Tenant[], around: TenantContext
     });
     return problems;
   });
+  return [...ofEach, ...externalIdProblems(tenants)];
 }
 
 function isOfPlatform(host: string, { hosts, domain }: TenantContext): boolean {
@@ -70,7 +72,9 @@ function ownProblems(path: string, tenant: Tenant, around: TenantContext): Argum
   const { id, tier, dataRegion, customDomains = [], features = [] } = tenant;
   const problems: ArgumentProblem[] = [];
   const report = (field: string, reason: string) => problems.push({ path: `${path}.${field}`, reason });
-  if (!isDnsLabel(id)) report("id", `"${id}" must be a DNS label: 1 to 63 of a-z, 0-9 and inner hyphens`);
+  if (!isDnsLabel(id)) {
+    report("id", `"${id}" must be a DNS label: 1 to 63 of a-z, 0-9 and inner hyphens. ${externalIdHint}`);
+  }
   if (!Object.hasOwn(around.limits, tier)) report("tier", unknownTierReason(tier, Object.keys(around.limits)));
   if (!around.regions.includes(dataRegion)) {
     report("dataRegion", `"${dataRegion}" must be one of ${around.regions.join(", ")}`);

@@ -1,3 +1,4 @@
+import { nameInTokens } from "../shared/external-ids";
 import { defaultTierIndex, TenantTier, tiers } from "../shared/tenant-tier";
 import type { TenantIsolation } from "../database/tenancy";
 import { murmur3 } from "../flags/evaluate";
@@ -6,6 +7,12 @@ import { murmur3 } from "../flags/evaluate";
 export interface Tenant {
   /** Unique DNS label. Never use it again for another tenant. */
   id: string;
+  /**
+   * The identity provider's id of its organisation, e.g. org_9ybsU1dN2dKfDkBi or a GUID. Tokens then name the tenant only by this, and
+   * services still get `id`.
+   * @default its id
+   */
+  externalId?: string;
   /** Price plan: free, pro, enterprise, or another name in the gateway's rateLimits.requestsPerMinute. */
   tier: TenantTier;
   /** How the tenant's data is separated from that of others. It can't be changed later. */
@@ -58,7 +65,7 @@ export function tenantRecord(tenant: Tenant, limits: TierLimits): TenantRecord {
 }
 
 export const hostKey = (host: string): string => `host:${host}`;
-export const tenantKey = (id: string): string => `tenant:${id}`;
+export const tenantKey = (name: string): string => `tenant:${name}`;
 
 export interface TenantEntry {
   key: string;
@@ -66,7 +73,7 @@ export interface TenantEntry {
 }
 
 /**
- * Keys by which the edge finds a tenant: its id and each of its hosts.
+ * Keys by which the edge finds a tenant: its name in tokens, and each of its hosts.
  *
  * @param domain in which each tenant has the host `<id>.<domain>`, if there is one
  */
@@ -77,7 +84,8 @@ export function tenantEntries(
 ): TenantEntry[] {
   return tenants.flatMap((tenant) => {
     const value = tenantRecord(tenant, limits);
-    return [tenantKey(tenant.id), ...tenantHosts(tenant, domain).map(hostKey)].map((key) => ({ key, value }));
+    const keys = [tenantKey(nameInTokens(tenant)), ...tenantHosts(tenant, domain).map(hostKey)];
+    return keys.map((key) => ({ key, value }));
   });
 }
 

@@ -1,5 +1,7 @@
 import { z } from "zod";
 import { TenantIsolation } from "../../components";
+import { dnsLabel as dnsLabelPattern } from "../../components/kubernetes/names";
+import { externalIdHint } from "../../components/shared/external-ids";
 import { tiers } from "../../components/shared/tenant-tier";
 import { StorageQuota } from "../../components/tenancy/storage";
 import { allowanceBounds, defaultAllowances, type TierAllowance } from "../../components/tenancy/tiers";
@@ -53,10 +55,16 @@ const allowanceSchema = z
   })
   .describe("What each tenant of this tier may use");
 
+const idReason = `must be 1 to 63 of a-z, 0-9 and inner hyphens, and begin with a letter. ${externalIdHint}`;
+
 const tenantSchema = argumentsOf("Tenant", {
-  id: dnsLabel.describe(
-    "Unique id. Never use it again for another tenant. With tenancy.domain, `<id>.<domain>` is the tenant's host",
-  ),
+  id: z
+    .string()
+    .regex(dnsLabelPattern, idReason)
+    .describe(
+      "Unique id. Never use it again for another tenant. With tenancy.domain, `<id>.<domain>` is the tenant's host",
+    ),
+  externalId: z.string().exactOptional(),
   tier: z.string(),
   isolation: z.enum(TenantIsolation).default(TenantIsolation.SharedDatabase),
   dataRegion: dnsLabel,

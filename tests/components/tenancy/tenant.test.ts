@@ -51,6 +51,25 @@ test("it is found by its id and by each of its hosts, which give the same", () =
   expect(tenantEntries([acme], undefined, limits).map(({ key }) => key)).toEqual(["tenant:acme"]);
 });
 
+test("an external id replaces the id in tokens, but not in hosts or for services", () => {
+  const entries = tenantEntries([{ ...acme, externalId: "org_9yB" }], "shop.example", limits);
+  expect(entries.map(({ key, value }) => [key, value.id])).toEqual([
+    ["tenant:org_9yB", "acme"],
+    ["host:acme.shop.example", "acme"],
+  ]);
+});
+
+test.each(["", "a b", "ä", "a\n", "a".repeat(256)])("%j is no external id", (externalId) => {
+  expect(told([{ ...acme, externalId }])).toEqual([expect.stringContaining("printable ASCII")]);
+});
+
+test("a name in tokens belongs to one tenant", () => {
+  const globex = { ...acme, id: "globex", externalId: "acme" };
+  expect(told([globex, acme])).toEqual(['tenants[0].externalId: "acme" already names the tenant "acme" in tokens']);
+  expect(told([globex, { ...globex, id: "hooli" }])).toHaveLength(1);
+  expect(told([globex, { ...acme, externalId: "org_1" }])).toEqual([]);
+});
+
 test("tenants that overlap with nothing are taken", () => {
   expect(
     told([
@@ -67,7 +86,7 @@ test("all that is wrong is told at once, with where", () => {
     customDomains: ["Shop.acme-tenant.net", "x.shop.example", "10.0.0.1", "shop.customer.example"],
   };
   expect(told([wrong, { ...acme, features: ["core"] }, acme])).toEqual([
-    'tenants[0].id: "Acme" must be a DNS label: 1 to 63 of a-z, 0-9 and inner hyphens',
+    `tenants[0].id: "Acme" must be a DNS label: 1 to 63 of a-z, 0-9 and inner hyphens. An identity provider's id of the organisation goes into externalId`,
     `tenants[0].tier: "gold" must be one of free, pro, enterprise. To add a tier, name it in the gateway's rateLimits.requestsPerMinute`,
     'tenants[0].dataRegion: "mars" must be one of us-east, eu-west',
     'tenants[0].customDomains[0]: "Shop.acme-tenant.net" must be a host name in small letters, such as shop.example.net',

@@ -40,6 +40,12 @@ test.each<[string, object]>([
   expect(schema.safeParse({ ...dev, ...change }).success).toBe(false);
 });
 
+test.each(["org_9yB", "9188040d-6c67-4c5b-b112-36a304b66dad"])("%s is no id, but an external one", (name) => {
+  const { error } = tenantsSchema.safeParse([{ ...acme, id: name }]);
+  expect(error?.message).toMatch(/begin with a letter.*externalId/);
+  expect(told({ tenants: [{ ...acme, externalId: name }] })).toEqual([]);
+});
+
 test("what tenants must go together with is told all at once", () => {
   const tenants = [
     { ...acme, dataRegion: "mars", customDomains: ["acme-tenant.net", "api.shop.example"] },
