@@ -90,17 +90,19 @@ export function buildAssets(
  * @param routes with the modules. One that is protected, below a public one, refuses foreign credentials itself
  */
 export function tokensOf(authentication: TokenAuthentication, routes: readonly PathAccess[]): TokenSettings {
-  const { issuer, audiences, jwksUri, jwks, tenantClaim = claimDefaults.tenantClaim, forwardsToken } = authentication;
+  const { issuer, audiences, jwksUri, jwks, forwardsToken } = authentication;
+  const { audienceClaim, tenantClaim = claimDefaults.tenantClaim } = authentication;
   // Services that get tokens may rely on their being verified.
   const open = forwardsToken === true ? [] : routes.filter(({ isPublic }) => isPublic);
   const publicPaths = [...new Set(open.map(({ path }) => path))].sort();
-  const access = routes.map(({ path, hosts, version, isPublic }): PathAccess => ({
+  const access = routes.map(({ path, hosts, version, isPublic, authorization }): PathAccess => ({
     path,
     hosts,
     version,
     isPublic: isPublic === true,
+    authorization,
   }));
   // The order of declaration must not make a new version of the Worker.
   access.sort((one, other) => (JSON.stringify(one) < JSON.stringify(other) ? -1 : 1));
-  return { issuer, audiences, tenantClaim, jwksUri, jwks, publicPaths, routes: access };
+  return { issuer, audiences, audienceClaim, tenantClaim, jwksUri, jwks, publicPaths, routes: access };
 }

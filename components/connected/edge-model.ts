@@ -97,7 +97,7 @@ export interface EdgeSettingsArgs
   /** true: requests go past the Worker, straight to the regions. @default false */
   isBypassed?: boolean;
   /** Tenants that tokens may name. @default none */
-  tenants?: Pick<Tenant, "id" | "tier" | "suspended">[];
+  tenants?: Pick<Tenant, "id" | "externalId" | "tier" | "suspended">[];
   /** Feature flags by their keys, for `modules`. @default none */
   flags?: FlagStoreArgs["flags"];
 }
@@ -161,7 +161,7 @@ function behaviourOf(args: EdgeSettingsArgs, served: Served): EdgeBehaviour {
 /** A module's `isPublic` may be an Output. */
 function accessOf({ modules = [] }: EdgeSettingsArgs, { services = [] }: Served): PathAccess[] {
   const all: PathAccess[] = [...services.flatMap(({ routes }) => routes), ...modules];
-  return all.map((route) => picked(route, "path", "hosts", "version", "isPublic"));
+  return all.map((route) => picked(route, "path", "hosts", "version", "isPublic", "authorization"));
 }
 
 /** @param account `prefix` and the stack's name are the default of `namePrefix` */

@@ -1,9 +1,11 @@
 import { versionHeader } from "../../gateway/headers";
 import { parameters } from "../../gateway/paths";
 import type { EdgeSettings, PathAccess } from "./bindings";
+import { isAuthorized } from "./claims";
 import { problem } from "./problems";
 import { coversPath, type EdgeRequest } from "./requests";
 import type { Caller } from "./tenants";
+import { claimsOf } from "./tokens";
 
 /** Says which requests are protected, for the answers that no gateway sees: those of modules, the cache and the queue. */
 export class Access {
@@ -48,10 +50,17 @@ function looseReading(path: string): string {
 }
 
 /** Why a module or the queue must not take the caller's request. */
-export function accessRefusal(caller: Caller, guards: readonly PathAccess[]): Response | undefined {
+export function accessRefusal(request: Request, caller: Caller, guards: readonly PathAccess[]): Response | undefined {
   if (!caller.isKnown) {
     return problem(503, "issuer-unavailable", "The token can't be checked now.", { "Retry-After": "5" });
   }
-  if (guards.length === 0 || caller.user !== undefined) return undefined;
-  return problem(401, "no-token", "This route needs a token with the claim sub.", { "WWW-Authenticate": "Bearer" });
+  if (guards.length === 0) return undefined;
+  if (caller.user === undefined) {
+    return problem(401, "no-token", "This route needs a token with the claim sub.", { "WWW-Authenticate": "Bearer" });
+  }
+  const claims = claimsOf(request);
+  if (guards.every(({ authorization }) => isAuthorized(claims, authorization))) return undefined;
+  return problem(403, "insufficient-scope", "The token lacks a scope or a claim that this route requires.", {
+    "WWW-Authenticate": 'Bearer error="insufficient_scope"',
+  });
 }

@@ -1,3 +1,4 @@
+import type { RouteAuthorization } from "../../gateway/authorization";
 import type { ModuleDatabase } from "./module-types";
 
 /** The Worker's bindings, by the names under which the program declares them. */
@@ -188,6 +189,8 @@ export interface EdgeCacheSettings {
 export interface TokenSettings {
   issuer: string;
   audiences: readonly string[];
+  /** Claim that stands in for aud in a token without one. @default aud */
+  audienceClaim?: string;
   /** Either this or `jwks`. */
   jwksUri?: string;
   jwks?: string;
@@ -208,6 +211,8 @@ export interface PathAccess {
   version?: string;
   /** true: requests need no token. @default false */
   isPublic?: boolean;
+  /** Scopes and claims that the token must have. @default none */
+  authorization?: RouteAuthorization;
 }
 
 export interface KeyValueStore {

@@ -153,7 +153,7 @@ export class Edge {
   ): Response | undefined {
     const guards = this.access.guardsOf(request, read);
     // A route may name a module at another path.
-    return accessRefusal(caller, module.isPublic ? guards : [module, ...guards]);
+    return accessRefusal(request, caller, module.isPublic ? guards : [module, ...guards]);
   }
 
   /** @returns undefined if the bucket can't have a file for this request */
@@ -351,7 +351,7 @@ export class Edge {
     const demand: KeyDemand = { waitUntil: invocation.waitUntil, isPatient: true };
     const caller = await this.tenants.callerOf(request, read, this.bindings, demand);
     if (caller instanceof Response) return caller;
-    const refusal = accessRefusal(caller, this.access.guardsOf(request, read));
+    const refusal = accessRefusal(request, caller, this.access.guardsOf(request, read));
     if (refusal !== undefined) return refusal;
     const headers = this.headersFor({ ...exchange, caller }, false);
     const live = await this.live.read(invocation);

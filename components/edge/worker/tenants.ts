@@ -104,7 +104,11 @@ async function admittedTenant(
   identity: Identity | undefined,
   find: FindTenant,
 ): Promise<TenantRecord | undefined | Response> {
-  const named = identity?.tenant;
+  const names = identity === undefined ? [] : identity.tenants;
+  if (names === undefined || names.length > 1) {
+    return problem(403, "ambiguous-tenant", "The token's tenantClaim must name one tenant at most.");
+  }
+  const [named] = names;
   // Otherwise a caller without a tenant could choose one by its host.
   if (byHost !== undefined && identity !== undefined && named === undefined) {
     return problem(403, "no-tenant", "The token is of no tenant, and the host is of one.");

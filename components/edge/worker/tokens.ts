@@ -1,13 +1,14 @@
 import { createLocalJWKSet, decodeJwt, errors, type JWTPayload, jwtVerify, type JWTVerifyGetKey } from "jose";
 import type { TokenSettings } from "./bindings";
+import { hasAudience, tenantsIn } from "./claims";
 import { IssuerKeys, type KeyDemand } from "./issuer-keys";
 import { Memory } from "./memory";
 import { coversPath } from "./requests";
 
 /** What a token says. */
 export interface Identity {
-  /** Undefined if the token names no tenant. */
-  tenant: string | undefined;
+  /** Each by its id or external id. Undefined if the claim can't be read. */
+  tenants: string[] | undefined;
   user: string | undefined;
   /** If not, what it says may refuse or route a request, but opens nothing. */
   isVerified: boolean;
@@ -44,11 +45,11 @@ export class Tokens {
     const now = Date.now();
     const known = this.known.get(token, now);
     if (known !== undefined) return known;
-    const { issuer, audiences } = this.settings;
-    const expected = { issuer, audience: [...audiences], clockTolerance: clockSkewSeconds };
+    const expected = { issuer: this.settings.issuer, clockTolerance: clockSkewSeconds };
     const keyFor: JWTVerifyGetKey = (header) => this.keys.keyFor(header, demand);
     try {
       const { payload } = await jwtVerify(token, keyFor, expected);
+      if (!hasAudience(payload, this.settings)) return undefined;
       const identity: Identity = { ...this.namesIn(payload), isVerified: true };
       const expiresAt = 1000 * ((payload.exp ?? Infinity) + clockSkewSeconds);
       this.known.set(token, identity, Math.min(expiresAt, now + knownMilliseconds));
@@ -67,8 +68,9 @@ export class Tokens {
   }
 
   private namesIn(payload: JWTPayload): Omit<Identity, "isVerified"> {
-    const user = textOf(payload, "sub");
-    return { tenant: textOf(payload, this.settings.tenantClaim), user: user === "" ? undefined : user };
+    const { sub } = payload;
+    const user = typeof sub === "string" && sub !== "" ? sub : undefined;
+    return { tenants: tenantsIn(payload, this.settings.tenantClaim), user };
   }
 }
 
@@ -94,14 +96,8 @@ function payloadOf(token: string): JWTPayload | undefined {
 const isAboutToken = (error: unknown): boolean =>
   error instanceof errors.JOSEError && !(error instanceof errors.JWKSInvalid);
 
-/** Reads a claim as the gateway's proxy does: a dot leads into a nested object. */
-function textOf(payload: JWTPayload, claim: string): string | undefined {
-  let value: unknown = payload;
-  for (const step of claim.split(".")) {
-    value = typeof value === "object" && value !== null && step in value ? Reflect.get(value, step) : undefined;
-  }
-  return typeof value === "string" ? value : undefined;
-}
+/** The claims of the request's token, which this doesn't verify. */
+export const claimsOf = (request: Request): JWTPayload => payloadOf(bearerOf(request) ?? "") ?? {};
 
 /** The bearer token, or undefined. */
 export function bearerOf({ headers }: Pick<Request, "headers">): string | undefined {

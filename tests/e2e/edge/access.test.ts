@@ -18,10 +18,11 @@ const site = stack({
   tenants: [tenant("acme"), tenant("paused", { suspended: true })],
   services: [
     service("web", [{ path: "/", isPublic: true }], { cache: { profile: "shared" } }),
+    service("admin", [{ path: "/refunds", authorization: { scopes: ["refund"] } }]),
     service("order", [{ path: "/orders", cors: { origins: ["*"] } }]),
   ],
   edge: {
-    queuedPaths: ["/", "/orders"],
+    queuedPaths: ["/", "/orders", "/refunds"],
     workersDomain: "books.workers.dev",
     modules: [
       { path: "/m", file, isPublic: true },
@@ -120,6 +121,11 @@ test("only a write that the gateway would admit is queued", async () => {
   for (const path of ["/orders", "/Orders", "/%6frders"]) {
     for (const bearer of [undefined, "foreign", forgedToken()]) expect(await status(path, write(bearer))).toBe(401);
   }
+});
+
+test.each(["/refunds", "/Refunds"])("a write to %s is queued only with the route's scope", async (path) => {
+  expect(await status(path, write(token({ scope: "read refund" })))).toBe(202);
+  expect(await status(path, write(token({ scope: "read" })))).toBe(403);
 });
 
 test("without the issuer's keys, a token opens neither a module nor the queue", async () => {
