@@ -251,9 +251,10 @@ export const longParts: Record<string, LongPart> = {
     isSerial: true,
   },
   traffic: {
-    covers: "rate limits, routing by zone, or the gateway's pages",
+    covers: "who gets in, rate limits, routing by zone, or the gateway's pages",
     paths: ["components/gateway/", "components/mesh/routing.ts", "components/tenancy/tenant.ts"],
     files: [
+      ...["model-long", "update", "declared-tier"].map((name) => `access/${name}`),
       ...["rate-limit", "pages", "locality", "counters"].map((name) => `data-plane/${name}`),
       "long/tenant-plans",
     ],
@@ -598,7 +599,7 @@ const hello: Part = { files: ["nodes/nodes"], nodeTools: [...toolsOfEachNode, "k
 const elsewhere = new Set([hello, ...Object.values(longParts)].flatMap(filesOf));
 const longest = ["up", "released-plans", "kafka/broker"];
 /** These share a control plane. They come last, so that it doesn't run idle beside the others. */
-const sharing = filesOf({ files: ["data-plane/", "definitions", "kafka/rehearsed"] });
+const sharing = filesOf({ files: ["access/", "data-plane/", "definitions", "kafka/rehearsed"] });
 const between = allFiles.filter((file) => ![...longest, ...sharing].includes(file));
 
 /** `make test-engines`. A file that no other part names runs here. */

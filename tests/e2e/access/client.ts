@@ -4,6 +4,7 @@ import type { Certificate } from "../../../cli/rehearsal/shared/certificates";
 import { type Seen, seenHeader } from "./application";
 
 export interface Answer {
+  /** 0 if none came. */
   status: number;
   headers: IncomingHttpHeaders;
   text: string;
@@ -50,9 +51,15 @@ export class Client {
   }
 }
 
+const patienceMilliseconds = 30_000;
+
 function answerTo(sent: ClientRequest, body?: string): Promise<Answer> {
   return new Promise((resolve, reject) => {
     sent.on("error", reject);
+    sent.setTimeout(patienceMilliseconds, () => {
+      resolve({ status: 0, headers: {}, text: "no answer" });
+      sent.destroy();
+    });
     sent.on("upgrade", (response, socket) => {
       socket.destroy();
       resolve(answerOf(response, ""));

@@ -56,3 +56,6 @@ export function appliedAmong(objects: MeshObject[], hasSidecars: boolean): MeshO
     return hasSidecars ? kind !== "Service" && kind !== "Sidecar" : kind === "HTTPRoute";
   });
 }
+
+/** Stands for an Istio before 1.31, which ignores that field. */
+export const withoutConnectionSettings = ({ connectionSettings, ...others }: ProxyConfig): ProxyConfig => others;
