@@ -1,5 +1,6 @@
 import { isDnsLabel } from "../kubernetes/names";
 import type { ArgumentProblem } from "../shared/arguments";
+import { externalIdHint, externalIdProblems } from "../shared/external-ids";
 import { isTierName } from "./rate-limits";
 import { isHost } from "./route-problems";
 
@@ -30,7 +31,7 @@ export function gatewayTenantProblems(tenants: readonly GatewayTenant[] = []): A
   const ids = new Set<string>();
   tenants.forEach(({ id, tier, customDomains = [] }, index) => {
     const add = (key: string, reason: string): number => problems.push({ path: `tenants[${index}].${key}`, reason });
-    if (!isDnsLabel(id)) add("id", `"${id}" must be a DNS label such as "acme"`);
+    if (!isDnsLabel(id)) add("id", `"${id}" must be a DNS label such as "acme". ${externalIdHint}`);
     if (ids.has(id)) add("id", `"${id}" is another tenant's too`);
     ids.add(id);
     if (!isTierName(tier)) add("tier", `"${tier}" must be a tier such as "pro"`);
@@ -38,5 +39,5 @@ export function gatewayTenantProblems(tenants: readonly GatewayTenant[] = []): A
       if (!isHost(host)) add(`customDomains[${position}]`, `"${host}" must be a host such as "shop.acme.net"`);
     });
   });
-  return problems;
+  return [...problems, ...externalIdProblems(tenants)];
 }

@@ -70,9 +70,15 @@ test("ten thousand tenants take less than a third of what a Kubernetes object ca
 test("all mistakes of a gateway's tenants are named", () => {
   const tenants = [
     { id: "a|b", tier: "pro plus", customDomains: ["a b"] },
-    { id: "acme", tier: "pro" },
+    { id: "acme", tier: "pro", externalId: "org 1" },
     { id: "acme", tier: "pro" },
   ];
   const paths = gatewayTenantProblems(tenants).map(({ path }) => path);
-  expect(paths).toEqual(["tenants[0].id", "tenants[0].tier", "tenants[0].customDomains[0]", "tenants[2].id"]);
+  expect(paths).toEqual([
+    "tenants[0].id",
+    "tenants[0].tier",
+    "tenants[0].customDomains[0]",
+    "tenants[2].id",
+    "tenants[1].externalId",
+  ]);
 });
