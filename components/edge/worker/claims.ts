@@ -24,13 +24,11 @@ function claimsAt(holder: unknown, name: string): unknown[] {
 
 const listOf = (claim: unknown): unknown[] => (Array.isArray(claim) ? claim : [claim]);
 
+/** A larger number may have been rounded. */
 const hasText = (value: unknown): boolean =>
   typeof value === "string" || typeof value === "boolean" || Number.isSafeInteger(value);
 
 const textsIn = (claim: unknown): string[] => listOf(claim).filter(hasText).map(String);
-
-/** Two such numbers may read the same. */
-const isRounded = (value: unknown): boolean => Number.isInteger(value) && !Number.isSafeInteger(value);
 
 export function hasAudience(claims: JWTPayload, { audiences, audienceClaim = "aud" }: TokenSettings): boolean {
   const named = listOf(claims.aud ?? claimAt(claims, audienceClaim));
@@ -39,12 +37,12 @@ export function hasAudience(claims: JWTPayload, { audiences, audienceClaim = "au
 
 /** @returns undefined if the claim can't tell tenants apart */
 export function tenantsIn(claims: JWTPayload, tenantClaim: string): string[] | undefined {
-  const claim = claimAt(claims, tenantClaim);
-  if (listOf(claim).some(isRounded)) return undefined;
+  const claim = claimAt(claims, tenantClaim) ?? [];
   // Keycloak has an object for each organisation. The keys of another object, such as `id`, are the same for all tenants.
   if (isRecord(claim) && Object.values(claim).some((value) => typeof value !== "object")) return undefined;
-  const names = isRecord(claim) ? Object.keys(claim) : textsIn(claim);
-  return names.filter((name) => name !== "");
+  const names: unknown[] = isRecord(claim) ? Object.keys(claim) : listOf(claim);
+  if (!names.every(hasText)) return undefined;
+  return textsIn(names).filter((name) => name !== "");
 }
 
 export function isAuthorized(claims: JWTPayload, required: RouteAuthorization = {}): boolean {

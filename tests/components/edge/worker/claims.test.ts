@@ -10,6 +10,7 @@ test.each<[string, JWTPayload, string[] | undefined]>([
   ["constructor.name", {}, []],
   ["org", { org: 42 }, ["42"]],
   ["org", { org: 2 ** 53 }, undefined],
+  ["org", { org: [{ id: "acme" }] }, undefined],
   ["org", { org: "" }, []],
   ["org", { org: ["acme", "globex"] }, ["acme", "globex"]],
   ["org", { org: { acme: {} } }, ["acme"]],
