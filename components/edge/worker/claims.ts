@@ -6,7 +6,7 @@ import { isRecord } from "../../shared/records";
 import type { TokenSettings } from "./bindings";
 
 /** The claim with this whole name, such as a URL. Otherwise each dot leads into an object. */
-function claimAt(claims: JWTPayload, name: string): unknown {
+export function claimAt(claims: JWTPayload, name: string): unknown {
   if (Object.hasOwn(claims, name)) return claims[name];
   let value: unknown = claims;
   for (const step of name.split(".")) value = isRecord(value) && Object.hasOwn(value, step) ? value[step] : undefined;

@@ -114,7 +114,8 @@ async function admittedTenant(
     return problem(403, "no-tenant", "The token is of no tenant, and the host is of one.");
   }
   const byToken = named === undefined ? undefined : await find(tenantKey(named));
-  if (named !== undefined && byToken === undefined) {
+  const isLeftToGateway = identity?.mayBeUnlisted === true && byHost === undefined;
+  if (named !== undefined && byToken === undefined && !isLeftToGateway) {
     return problem(403, "unknown-tenant", "The token's tenant is none of this platform's.");
   }
   if (byHost !== undefined && byToken !== undefined && byHost.id !== byToken.id) {

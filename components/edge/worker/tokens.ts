@@ -1,6 +1,6 @@
 import { createLocalJWKSet, decodeJwt, errors, type JWTPayload, jwtVerify, type JWTVerifyGetKey } from "jose";
 import type { TokenSettings } from "./bindings";
-import { hasAudience, tenantsIn } from "./claims";
+import { claimAt, hasAudience, tenantsIn } from "./claims";
 import { IssuerKeys, type KeyDemand } from "./issuer-keys";
 import { Memory } from "./memory";
 import { coversPath } from "./requests";
@@ -9,6 +9,8 @@ import { coversPath } from "./requests";
 export interface Identity {
   /** Each by its id or external id. Undefined if the claim can't be read. */
   tenants: string[] | undefined;
+  /** True if the claim is a number. Stacks that list no tenants use such tokens, so only the gateway can refuse an unlisted one. */
+  mayBeUnlisted?: true;
   user: string | undefined;
   /** If not, what it says may refuse or route a request, but opens nothing. */
   isVerified: boolean;
@@ -70,7 +72,9 @@ export class Tokens {
   private namesIn(payload: JWTPayload): Omit<Identity, "isVerified"> {
     const { sub } = payload;
     const user = typeof sub === "string" && sub !== "" ? sub : undefined;
-    return { tenants: tenantsIn(payload, this.settings.tenantClaim), user };
+    const { tenantClaim } = this.settings;
+    const isNumber = typeof claimAt(payload, tenantClaim) === "number";
+    return { tenants: tenantsIn(payload, tenantClaim), user, ...(isNumber && { mayBeUnlisted: true }) };
   }
 }
 

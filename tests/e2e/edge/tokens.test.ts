@@ -129,6 +129,11 @@ test("a token without a tenant is anybody's, and one that names nobody we know i
   expect(edge.seen).toEqual([]);
 });
 
+test("an unlisted tenant that is a number is the gateway's to judge", async () => {
+  expect((await ask(await token({ tenant: 4711 }))).status).toBe(200);
+  expect(edge.region("us-east").seen[0]?.headers["x-omega-edge-tenant"]).toBeUndefined();
+});
+
 test("who shows no token passes, as nobody", async () => {
   expect((await edge.fetch("https://shop.test/reports")).status).toBe(200);
   expect(edge.region("us-east").seen[0]?.headers["x-omega-edge-tenant"]).toBeUndefined();
