@@ -254,7 +254,7 @@ export const longParts: Record<string, LongPart> = {
     covers: "who gets in, rate limits, routing by zone, or the gateway's pages",
     paths: ["components/gateway/", "components/mesh/routing.ts", "components/tenancy/tenant.ts"],
     files: [
-      ...["model-long", "update", "declared-tier"].map((name) => `access/${name}`),
+      ...["model-long", "oidc", "update", "declared-tier"].map((name) => `access/${name}`),
       ...["rate-limit", "pages", "locality", "counters"].map((name) => `data-plane/${name}`),
       "long/tenant-plans",
     ],
