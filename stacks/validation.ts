@@ -3,6 +3,7 @@ import type { Findings } from "../components/builder/rules/check";
 import { alertReceiverProblems } from "../components/observability/alert-receivers";
 import { placed } from "../components/shared/arguments";
 import { StoredState } from "../components/shared/stored-state";
+import { authorizationExample, misplacedKeys } from "../components/gateway/authorization";
 import { suggestion } from "../components/shared/suggestion";
 import { cacheErrors } from "./cache";
 import { chaosErrors } from "./chaos";
@@ -96,6 +97,14 @@ export function formatPath(path: readonly PropertyKey[]): string {
 
 const unknownKeys = "unrecognized_keys";
 
+const authorizationAdvice = `give a service's route authorization: ${authorizationExample}`;
+
+/** The usual advice, to remove the key, would open a route. */
+function meansAuthorization(path: readonly PropertyKey[], key: string): boolean {
+  if (key === "authorization") return ["gateway", "teams"].includes(String(path[0]));
+  return path.at(-1) === "authorization" || (path.at(-2) === "routes" && misplacedKeys.includes(key));
+}
+
 function describeIssue(issue: z.core.$ZodIssue): ConfigurationError[] {
   const path = formatPath(issue.path);
   if (issue.code === unknownKeys) {
@@ -103,7 +112,8 @@ function describeIssue(issue: z.core.$ZodIssue): ConfigurationError[] {
       const usual = usualName(issue.path, key);
       const known = keysAt(issue.path);
       const near = keyWithUnit(key, known) ?? suggestion(key, known);
-      const advice = near === undefined ? removalAdvice(issue.path, key) : `did you mean ${near}?`;
+      const general = near === undefined ? removalAdvice(issue.path, key) : `did you mean ${near}?`;
+      const advice = meansAuthorization(issue.path, key) ? authorizationAdvice : general;
       const reason = usual === undefined ? `is not known here: ${advice}` : `is called ${usual} here`;
       return { path: formatPath([...issue.path, key]), reason };
     });
@@ -185,6 +195,7 @@ function sampleAt(path: readonly PropertyKey[]): string {
 }
 
 function smallestMap(path: readonly PropertyKey[]): string {
+  if (path.at(-1) === "authorization") return authorizationExample;
   const entries = requiredKeysAt(path).map((key) => `${key}: ${sampleAt([...path, key])}`);
   if (entries.length > 0) return `{ ${entries.join(", ")} }`;
   return hasSwitch(path) ? "{ enabled: true }" : "{} for the defaults";

@@ -1,6 +1,7 @@
 /** Scopes and claims that a route requires. The names are those of a JWT principal in Envoy Gateway's SecurityPolicy. */
 
 import type { ArgumentProblem } from "../shared/arguments";
+import { isRecord } from "../shared/records";
 
 export interface RouteAuthorization {
   /** The token must have all of these in its claim scope or scp. @default none */
@@ -61,13 +62,37 @@ export function authorizationPattern({ scopes = [], claims = [] }: RouteAuthoriz
 }
 
 export const isSameAuthorization = (one: RouteAuthorization = {}, other: RouteAuthorization = {}): boolean =>
-  authorizationPattern(one) === authorizationPattern(other);
+  isAuthorization(one) && isAuthorization(other) && authorizationPattern(one) === authorizationPattern(other);
 
 /** The Gateway API's limit for a header's pattern. */
 export const longestPattern = 4096;
 
+export const authorizationExample = '{ scopes: ["read"], claims: [{ name: "roles", values: ["admin"] }] }';
+
+/** What people write on a route when they mean `authorization`. */
+export const misplacedKeys = ["role", "roles", "scope", "scopes", "claims"];
+
+const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every((each) => typeof each === "string");
+
+function isClaim(value: unknown): boolean {
+  if (!isRecord(value)) return false;
+  const { name, values, valueType, ...others } = value;
+  const isType = valueType === undefined || Object.keys(listMarks).some((type) => type === valueType);
+  return typeof name === "string" && isTexts(values) && isType && Object.keys(others).length === 0;
+}
+
+/** A plan runs a program without checking its types, and a key that is ignored would let callers in. */
+function isAuthorization(value: unknown): boolean {
+  if (!isRecord(value)) return false;
+  const { scopes = [], claims = [], ...others } = value;
+  return isTexts(scopes) && Array.isArray(claims) && claims.every(isClaim) && Object.keys(others).length === 0;
+}
+
 /** @param at path of the authorization */
 export function authorizationProblems(at: string, authorization: RouteAuthorization): ArgumentProblem[] {
+  if (!isAuthorization(authorization)) {
+    return [{ path: at, reason: `must have this form, with plain texts and no other keys: ${authorizationExample}` }];
+  }
   const { scopes = [], claims = [] } = authorization;
   const problems: ArgumentProblem[] = [];
   const refuse = (isWrong: boolean, key: string, reason: string): void => {

@@ -56,8 +56,12 @@ export function gatewayProblems(
   problems.found.push(
     ...ifKnown(hosts, (all) => [...previewProblems(args.previews, all, isIssued), ...routeProblems(routes, all)]),
   );
-  routes.forEach(({ isPublic = false }, index) => {
+  routes.forEach(({ isPublic = false, authorization }, index) => {
     if (isPublic || args.authentication !== undefined) return;
+    if (authorization !== undefined) {
+      problems.add(`routes[${index}].authorization`, "needs tokens: set `authentication` of the gateway");
+      return;
+    }
     problems.add(
       `routes[${index}].isPublic`,
       "is false: callers need a token, so set it to true, or `authentication` of the gateway",

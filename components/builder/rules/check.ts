@@ -19,6 +19,7 @@ import { eventMistakes } from "./events";
 import { formWarnings } from "./forms";
 import { gatewayMistakes } from "./gateway";
 import { libraryWarnings } from "./library-warnings";
+import { accessWarnings } from "./access-warnings";
 import { openPathWarnings } from "./open-paths";
 import { originMistakes, originWarnings } from "./origin";
 import { namespaceMistakes, regionMistakes } from "./regions";
@@ -66,6 +67,7 @@ const warningRules = [
   libraryWarnings,
   originWarnings,
   openPathWarnings,
+  accessWarnings,
 ];
 
 export function check(wanted: RegionModel, history: History, source: Source): Findings {

@@ -3,12 +3,13 @@
 import { gatewayProblems } from "../../gateway/gateway-problems";
 import { isOpen } from "../../gateway/internet";
 import { previewHosts } from "../../gateway/previews";
-import { rateLimitProblems } from "../../gateway/rate-limits";
+import { rateLimitProblems, tierLimits } from "../../gateway/rate-limits";
 import { routeProblems } from "../../gateway/route-problems";
 import { Protocol } from "../../mesh/bulkheads";
 import { noPort } from "../../service/ports";
 import { type ArgumentProblem, ifKnown, placed } from "../../shared/arguments";
 import { isPending } from "../../shared/inputs";
+import { unknownTierReason } from "../../tenancy/tenant-problems";
 import type { GatewayModel, RegionModel } from "../model";
 import { below, type Subject } from "./rule";
 
@@ -28,8 +29,18 @@ export function gatewayMistakes({ model, source }: Subject): ArgumentProblem[] {
       "gateway.rateLimits",
       ifKnown(limits, (known) => rateLimitProblems(...known)),
     ),
+    ...below("gateway", tierProblems(gateway, model.defaults.ownTiersOnly)),
     ...backendProblems(model),
   ];
+}
+
+function tierProblems({ settings, rateLimits }: GatewayModel, ownTiersOnly: boolean): ArgumentProblem[] {
+  return ifKnown(rateLimits?.requestsPerMinute, (rates) => {
+    const known = tierLimits(rates, ownTiersOnly).map(({ tier }) => tier);
+    return (settings.tenants ?? []).flatMap(({ tier }, index) =>
+      known.includes(tier) ? [] : { path: `tenants[${index}].tier`, reason: unknownTierReason(tier, known) },
+    );
+  });
 }
 
 /** A team's routes, at the gateway of the region that it joins. */

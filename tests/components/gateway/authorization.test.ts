@@ -18,6 +18,18 @@ test.each<[Partial<GatewayRoute>, string]>([
   expect(problemsOf({ ...route, ...change })).toEqual([expect.stringContaining(problem)]);
 });
 
+test.each([
+  null,
+  { scopes: ["a"], claim: [roles("a")] },
+  { claims: { roles: ["a"] } },
+  { claims: [{ name: "roles", value: "a" }] },
+  { claims: [{ name: "level", values: [3] }] },
+])("%j from a program without types is refused", (given) => {
+  expect(problemsOf({ ...route, authorization: given as never })).toEqual([
+    expect.stringContaining("must have this form"),
+  ]);
+});
+
 test("versions of a path require the same, in any order", () => {
   const next = { ...route, name: "next", version: "2", authorization };
   expect(problemsOf(route, next)).toEqual([expect.stringContaining("routes[1].authorization must be as in routes[0]")]);
