@@ -78,14 +78,17 @@ export function accessPatches(settings: AccessSettings): EnvoyPatch[] {
     tenant_claim: claims.tenantClaim,
     tier_claim: claims.tierClaim,
     forwards_token: authentication?.forwardsToken === true,
+    requires_tenant: authentication?.requiresTenant === true,
     tenant_domain: settings.tenantDomain,
     tenants: tenantList(settings.tenants ?? []),
   };
+  const grants = allGrants(settings);
+  const lookup = { edge_host, routes_namespace, guests, grants: settings.guests.length > 0 ? grants : [] };
   const filters = [
     luaFilter("caller", caller, ["claims"]),
     mutation("set_route", [{ append }]),
-    luaFilter("lookup", { edge_host, guests }, ["routes", "claims"]),
-    luaFilter("access", { preview_hosts, guests, routes_namespace, grants: allGrants(settings) }, ["routes", "grants"]),
+    luaFilter("lookup", lookup, ["routes", "grants", "claims"]),
+    luaFilter("access", { preview_hosts, routes_namespace, grants }, ["routes", "grants"]),
   ];
   const inserted = authentication === undefined ? firstFilter : afterTokenCheck;
   return [

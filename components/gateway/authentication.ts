@@ -16,6 +16,8 @@ export interface TokenAuthentication {
   jwks?: string;
   /** Claim with the tenant's id or externalId. Its name may be a URL. Write nested claims with dots, e.g. org.id. @default tenant */
   tenantClaim?: string;
+  /** true: the gateway answers a token without a tenant with 403. Set it if users can get tokens without their organisation. @default false */
+  requiresTenant?: boolean;
   /** Claim with the tenant's tier. Write nested claims with dots. @default tier */
   tierClaim?: string;
   /** true: services get the whole token, not only the headers with user, tenant and tier. Public routes then refuse foreign tokens. @default false */

@@ -141,6 +141,7 @@ export const gatewaySchema = argumentsOf("GatewayArgs", {
     jwksUri: z.url().exactOptional(),
     jwks: z.string().exactOptional(),
     tenantClaim: claim.default(claimDefaults.tenantClaim),
+    requiresTenant: z.boolean().exactOptional().meta({ default: false }),
     tierClaim: claim.default(claimDefaults.tierClaim),
     forwardsToken: z.boolean().default(false),
   }).exactOptional(),

@@ -11,7 +11,8 @@ local function access_of(headers, rule)
   if rule == "ambiguous-path.outside-raw" and not namespace then return "public" end
 
   local has_own_rule = access ~= nil and rules_route == route
-  if settings.guests[namespace] or not has_own_rule then
+  local is_guest = headers:get("x-omega-access-owner") ~= "-"
+  if is_guest or not has_own_rule then
     access = stricter(granted_access(namespace, host, path_of(headers)), access)
   end
   -- An HTTPRoute changes only after its services' rollout. A route that is no longer public closes before that.
@@ -27,9 +28,9 @@ function envoy_on_request(request)
   if not headers:get("x-omega-access") then return end
   choose_route(request)
   local rule = request:streamInfo():routeName()
+  local access = access_of(headers, rule)
   headers:remove("x-omega-access-owner")
   headers:remove("x-omega-access")
-  local access = access_of(headers, rule)
   -- Without a user the policies refuse the request, and ask for a token.
   if access == "forbidden" and headers:get("x-omega-user") then
     local reason = "The token lacks a scope or claim of the route's authorization, or the path isn't spelled as the route's."

@@ -72,6 +72,8 @@ local function set_tenant(request, host, claims)
   -- A preview may list further tenants.
   if named and not of_token and lists_tenants and not is_preview(host) then
     refuse(request, "403", "The token's tenant isn't one of the declared tenants.")
+  elseif claims and not named and settings.requires_tenant then
+    refuse(request, "403", "The token names no tenant, and gateway.authentication.requiresTenant is set.")
   elseif claims and of_host and of_host ~= of_token then
     refuse(request, "403", "The token isn't of this host's tenant.")
   elseif tenant and tenant.is_suspended then

@@ -38,9 +38,11 @@ const web = service("web", [
   ...Object.entries(required).map(([path, authorization]) => ({ path, authorization })),
   ...generated.map((claims, index) => ({ path: `/generated/${index}`, authorization: { claims } })),
 ]);
+const redirect = { type: "RequestRedirect", requestRedirect: { hostname: "elsewhere.example" } };
+const moved = { path: "/team/moved", authorization: admins, filters: [redirect] };
 const stacks = {
   dev: stack({ gateway: { previews }, services: [web], teams: [{ name: "a", routes: [{ path: "/team" }] }] }),
-  "dev-a": teamStack([service("of-a", [{ path: "/team" }, { path: "/team/admin", authorization: admins }])]),
+  "dev-a": teamStack([service("of-a", [{ path: "/team" }, { path: "/team/admin", authorization: admins }, moved])]),
   preview: {
     ...previewStack,
     services: [service("web", [{ path: "/" }, { path: "/new/admin", authorization: admins }])],
@@ -103,6 +105,16 @@ describe("stack files", () => {
     await fc.assert(property, { numRuns: 300, seed: 1 });
   });
 
+  test("a team's redirect requires its role too", async () => {
+    expect(await statusOf("/team/moved", withRoles("admin"))).toBe(302);
+    expect(await statusOf("/team/moved", {})).toBe(403);
+  });
+
+  test("a role under another key is refused, without the advice to remove it", async () => {
+    const dev = stack({ services: [service("web", [{ path: "/admin", roles: ["admin"] }])] });
+    await expect(plan({ dev })).rejects.toThrow("is not known here: give a service's route authorization");
+  });
+
   test("a script of another site can read the refusal", async () => {
     const answer = await bed.ask("/admin", { token: token(), headers: { origin: site } });
     expect(answer).toMatchObject({ status: 403, headers: { "access-control-allow-origin": site } });
@@ -125,7 +137,7 @@ test("a program's gateway requires a role, and knows its tenants", async () => {
       namespace: "gateway",
       hosts: [www],
       certificateSecretName: "tls",
-      authentication,
+      authentication: { ...authentication, requiresTenant: true },
       tenants: [
         { id: "acme", externalId: "org|9yB", tier: "pro" },
         { id: "hooli", tier: "pro", suspended: true },
@@ -136,6 +148,7 @@ test("a program's gateway requires a role, and knows its tenants", async () => {
   await bed.deploy({ objects, resources: [] });
   const { seen } = await bed.ask("/admin", { token: token({ ...withRoles("owner"), tenant: "org|9yB" }) });
   expect(seen?.headers).toMatchObject({ "x-omega-user": "user-1", "x-omega-tenant": "acme", "x-omega-tier": "pro" });
+  expect(await statusOf("/admin", withRoles("owner"))).toBe(403);
   expect(await statusOf("/admin", { tenant: "org|9yB" })).toBe(403);
   expect(await statusOf("/admin", { ...withRoles("owner"), tenant: "hooli" })).toBe(403);
 });
