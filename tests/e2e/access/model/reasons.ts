@@ -1,5 +1,6 @@
 /** Why a request is refused although its route admits the caller. */
 
+import { isDeepStrictEqual } from "node:util";
 import {
   best,
   covers,
@@ -34,6 +35,10 @@ function lookalikeRoutes(situation: Situation): Route[] {
 
 const isProtected = ({ isPublic }: Place): boolean => !isPublic;
 
+function needsOtherRights({ authorization }: Route, chosen: Route): boolean {
+  return authorization !== undefined && !isDeepStrictEqual(authorization, chosen.authorization);
+}
+
 function isInProtectedGrant(situation: Situation): boolean {
   const { table, visit, route } = situation;
   if (route.owner === "region") return lookalikes(table.grants, route, situation).some(isProtected);
@@ -57,8 +62,8 @@ export const bindingReasons: Reasons = {
     table.forwardsToken && hasUnverifiedCredentials(visit),
   "the path looks like a protected one": (situation) =>
     !hasUser(situation.visit) && lookalikeRoutes(situation).some(isProtected),
-  "the path looks like one that needs a scope or a claim": (situation) =>
-    lookalikeRoutes(situation).some(({ authorization }) => authorization !== undefined),
+  "the path looks like one that needs other scopes or claims": (situation) =>
+    lookalikeRoutes(situation).some((other) => needsOtherRights(other, situation.route)),
   "the path is in a team's protected grant": (situation) => !hasUser(situation.visit) && isInProtectedGrant(situation),
 };
 

@@ -62,7 +62,7 @@ function servicesOf(table: Table, owner: Route["owner"]): object[] {
   });
 }
 
-function written(route: Route): object {
+function written(route: Route, index: number): object {
   const { path, hosts, isPublic, version, authorization, rewritesTo } = route;
   const urlRewrite = { path: { type: "ReplacePrefixMatch", replacePrefixMatch: rewritesTo } };
   return {
@@ -71,7 +71,8 @@ function written(route: Route): object {
     isPublic,
     version,
     authorization,
-    ...(route.isStream && { kind: "stream" }),
+    // A preview's stream needs the name of its parent's route, and a generated name may depend on the hosts.
+    ...(route.isStream && { kind: "stream", name: `${route.service}-stream-${index}` }),
     ...(route.hasCors && { cors: { origins: [allowedOrigin] } }),
     ...(route.redirects && { filters: [{ type: "RequestRedirect", requestRedirect: { hostname: redirectHost } }] }),
     ...(rewritesTo && { filters: [{ type: "URLRewrite", urlRewrite }] }),

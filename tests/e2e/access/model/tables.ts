@@ -30,7 +30,7 @@ const tenants: Tenant[] = [
 
 const roles = { name: "roles", values: ["admin", "owner"] };
 const authorizations = [{ scopes: ["read", "write"] }, { claims: [roles] }, { scopes: ["read"], claims: [roles] }];
-const shareWithAuthorization = 0;
+const halfWithAuthorization = authorizations.flatMap((authorization) => [authorization, undefined]);
 
 /** @param number of the table among those of its kind. Any six in a row have each setting with older and newest defaults. */
 export function generateTable(kind: Kind, number: number, dice: Dice): Table {
@@ -82,8 +82,7 @@ function generateRoute(place: Place, owner: Route["owner"], dice: Dice): Route {
   const rewritesTo = `/inner-${Buffer.from(`${place.hosts?.[0]?.[0] ?? ""}${place.path}`).toString("hex")}`;
   const ofRegion = owner === "region" ? [{ hasCors: true }, { hasCors: true }, { isStream: true }] : [];
   const feature = dice.pick<Partial<Route>>([{}, {}, {}, {}, { rewritesTo }, { redirects: true }, ...ofRegion]);
-  const hasAuthorization = !place.isPublic && dice.chance(shareWithAuthorization);
-  const authorization = hasAuthorization ? dice.pick(authorizations) : undefined;
+  const authorization = place.isPublic ? undefined : dice.pick(halfWithAuthorization);
   return { ...place, owner, service, authorization, ...feature };
 }
 
