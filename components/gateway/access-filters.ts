@@ -54,6 +54,10 @@ function allGrants({ routesNamespace, routes, guests, hosts }: AccessSettings): 
 /** Begins with the chosen route's name, and ends with its service's host. A script can see the service only in a header. */
 const routeHeader = "x-omega-route";
 
+/** The service tells whose route it is. With a public version, a policy of 0.6.0 reads the header until the update has deleted that policy. */
+const needsRouteHeader = ({ guests, routes }: AccessSettings): boolean =>
+  guests.length > 0 || routes.some(({ isPublic, version }) => isPublic === true && version !== undefined);
+
 const mutation = (name: string, request_mutations: object[]): pulumi.Inputs => ({
   name: `envoy.filters.http.header_mutation.${name}`,
   typed_config: {
@@ -82,15 +86,18 @@ export function accessPatches(settings: AccessSettings): EnvoyPatch[] {
     tenant_domain: settings.tenantDomain,
     tenants: tenantList(settings.tenants ?? []),
   };
-  const grants = allGrants(settings);
-  const lookup = { edge_host, routes_namespace, guests, grants: settings.guests.length > 0 ? grants : [] };
-  const filters = [
-    luaFilter("caller", caller, ["claims"]),
-    mutation("set_route", [{ append }]),
-    luaFilter("lookup", lookup, ["routes", "grants", "claims"]),
-    luaFilter("access", { preview_hosts, routes_namespace, grants }, ["routes", "grants"]),
-  ];
+  const access = { edge_host, preview_hosts, routes_namespace, guests, grants: allGrants(settings) };
+  const libraries = ["claims", "routes", "grants", "lookup"];
   const inserted = authentication === undefined ? firstFilter : afterTokenCheck;
+  // Each Lua filter costs CPU time, so one does all where it can.
+  if (!needsRouteHeader(settings)) {
+    return [inserted(luaFilter("access", { ...caller, ...access }, [...libraries, "identity"]))];
+  }
+  const filters = [
+    luaFilter("caller", caller, ["claims", "identity"]),
+    mutation("set_route", [{ append }]),
+    luaFilter("access", access, libraries),
+  ];
   return [
     ...filters.reverse().map(inserted),
     beforeRouter("GATEWAY", mutation("remove_route", [{ remove: routeHeader }])),

@@ -32,7 +32,7 @@ export function jwtRule(authentication: TokenAuthentication, hasPreviews = false
   const { audienceClaim, tenantClaim, tierClaim } = applyDefaults(claimDefaults, authentication);
   return {
     issuer,
-    // Istio refuses every token without aud, unless it has no audiences. `lua/caller.lua` checks them in either case.
+    // Istio refuses every token without aud, unless it has no audiences. `lua/identity.lua` checks them in either case.
     audiences: audienceClaim === claimDefaults.audienceClaim ? audiences : [],
     jwksUri,
     jwks,

@@ -81,9 +81,13 @@ export function readPatches(routes: readonly GatewayRoute[]): EnvoyPatch[] {
   });
 }
 
+/** Envoy chose its first route with the visitor's own `x-omega-*` headers. A script's change of any header makes it choose again. */
+const forgetRoute = 'headers:remove("x-omega-access")';
+
 const requestScript = `function envoy_on_request(request)
   local headers = request:headers()
   ${repeatReads}
+  ${forgetRoute}
   ${withoutSession}
 end`;
 

@@ -18,7 +18,7 @@ export interface GatewayTenant {
   customDomains?: string[];
 }
 
-/** For `lua/caller.lua`. As a Lua table, ten thousand tenants would come near the size limit of a Kubernetes object. */
+/** For `lua/identity.lua`. As a Lua table, ten thousand tenants would come near the size limit of a Kubernetes object. */
 export function tenantList(tenants: readonly GatewayTenant[]): string {
   const entries = tenants.map(({ id, externalId = "", tier, suspended = false, customDomains = [] }) =>
     [id, externalId, tier, suspended ? "off" : "on", ...customDomains].join(" "),

@@ -1,8 +1,10 @@
 -- How the lookup and the decision read a request's route and path.
 
 -- The name of the chosen route, and the namespace of its service. A redirect has no service.
-local function chosen_route(headers)
-  local route = headers:get("x-omega-route")
+-- Only a gateway with guests needs the header.
+local function chosen_route(request)
+  local route = request:headers():get("x-omega-route")
+  if not route then return request:streamInfo():routeName():match("^[^.]*"), settings.routes_namespace end
   return route:match("^[^.]*"), route:match("|[^|.]+%.([^|.]+)%.svc%.")
 end
 

@@ -24,7 +24,6 @@ function withoutLimits(objects: MeshObject[]): MeshObject[] {
 const contenders: Record<string, () => MeshObject[]> = {
   platform: () => plannedObjects(),
   istio: () => withoutLimits(plannedObjects()),
-  "0.6.0": () => plannedObjects("3cc27a64"),
   "0.5.0": () => plannedObjects("98244575"),
 };
 
@@ -126,6 +125,20 @@ const measures: Record<string, (site: Site) => Promise<Figures>> = {
   growth,
 };
 
+/** CPU time varies by a quarter from one minute to the next. So both run at once, and meet the same noise. */
+async function cpuBesideRelease(): Promise<void> {
+  const sites = [new Site(plannedObjects()), new Site(plannedObjects("3cc27a64"))];
+  try {
+    for (const site of sites) await site.start();
+    for (let round = 0; round < 4; round++) {
+      const [platform, released] = await Promise.all(sites.map(belowLimit));
+      console.table({ platform, "0.6.0": released });
+    }
+  } finally {
+    for (const site of sites) await site.fixture.stop();
+  }
+}
+
 /** The entries that are named, or all if none of them is. */
 function chosenOf<Value>(all: Record<string, Value>, names: string[]): [string, Value][] {
   const named = Object.entries(all).filter(([name]) => names.includes(name));
@@ -133,6 +146,8 @@ function chosenOf<Value>(all: Record<string, Value>, names: string[]): [string, 
 }
 
 async function main(chosen: string[]): Promise<void> {
+  if (chosen.length === 0 || chosen.includes("cpu")) await cpuBesideRelease();
+  if (chosen.join() === "cpu") return;
   const rows: Record<string, Figures> = {};
   for (const [name, objects] of chosenOf(contenders, chosen)) {
     const site = new Site(objects());

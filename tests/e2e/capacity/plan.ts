@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { packageRoot } from "../../../cli/shared/paths";
 import { plansOf, unpackRelease } from "../../../scripts/upgrades/released-plans";
@@ -7,12 +7,13 @@ import { isObject } from "../data-plane/emitted";
 
 const program = readFileSync(join(__dirname, "program.ts"), "utf8");
 
-/** The Kubernetes objects of program.ts. @param release commit of a release without dated defaults. Default: this tree */
+/** The Kubernetes objects of program.ts. @param release commit of a release. Default: this tree */
 export function plannedObjects(release?: string): MeshObject[] {
   if (release === undefined) return objectsOf(packageRoot, program);
   const tree = unpackRelease(release);
   try {
-    return objectsOf(tree, program.replace(/defaultsVersion: "[\d.]+"/, ""));
+    const hasDatedDefaults = existsSync(join(tree, "components/shared/dated-defaults.ts"));
+    return objectsOf(tree, hasDatedDefaults ? program : program.replace(/defaultsVersion: "[\d.]+"/, ""));
   } finally {
     rmSync(tree, { recursive: true });
   }
