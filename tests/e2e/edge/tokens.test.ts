@@ -130,7 +130,7 @@ test("a token without a tenant is anybody's, and one that names nobody we know i
 });
 
 test("an unlisted tenant that is a number is the gateway's to judge", async () => {
-  expect((await ask(await token({ tenant: 4711 }))).status).toBe(200);
+  expect((await ask(await token({ tenant: 4711 as never }))).status).toBe(200);
   expect(edge.region("us-east").seen[0]?.headers["x-omega-edge-tenant"]).toBeUndefined();
 });
 
