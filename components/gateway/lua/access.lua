@@ -13,7 +13,7 @@ local function access_of(request, route, namespace, claims)
   -- The sidecars of a preview without access rules ask for the token.
   if is_preview(host) then return access or "public" end
   -- This route leads to no service. Its 400 names the key that allows the path.
-  if rule == "ambiguous-path.outside-raw" and not namespace then return "public" end
+  if rule == "ambiguous-path.outside-raw" and not is_guest then return "public" end
 
   local has_own_rule = access ~= nil and rules_route == route
   if is_guest or not has_own_rule then
