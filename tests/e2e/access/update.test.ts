@@ -36,7 +36,7 @@ interface Probe extends Question {
   path: string;
   /** Who may answer: services, `nobody` for a refusal, or `gateway` for a preflight. */
   by: string[];
-  /** That the service is told. */
+  /** The value that the service gets. */
   tenant?: string;
 }
 

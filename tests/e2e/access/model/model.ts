@@ -148,7 +148,7 @@ export function admitsTenant({ tenants }: Table, { credentials, tenantOfHost, is
   return listed === undefined ? isAtPreview === true : !listed.suspended;
 }
 
-/** What a service is told. */
+/** The identity that a service gets. */
 export function identityOf(
   { tenants }: Table,
   { credentials, tenantOfHost }: Visit,
