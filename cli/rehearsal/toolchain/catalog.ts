@@ -75,7 +75,7 @@ export function pulumi(program: string, module: string, folder: string, changes?
 // renovate: datasource=go depName=istio.io/istio
 export const istioVersion = "0.0.0-20260827124520-eed52ebb66ad";
 // renovate: datasource=go depName=github.com/cert-manager/cert-manager
-export const certManagerVersion = "1.21.2";
+export const certManagerVersion = "1.21.4";
 /** That of the stacks' image. Its release 24.0.5 is the Go module 0.24.5. */
 const vitessVersion = images.vitess.replace(/^.*:v(\d+)\.0\./, "0.$1.");
 const cloudNativePg = "github.com/cloudnative-pg/cloudnative-pg";

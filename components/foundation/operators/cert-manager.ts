@@ -7,7 +7,7 @@ export const certManager: OperatorDefinition<{ gatewayApi: boolean; hasGatewayAp
   help: "Installs cert-manager. false: the cluster already has it, or does without it",
   isUsual: true,
   chart: "oci://quay.io/jetstack/charts/cert-manager",
-  version: "v1.21.2",
+  version: "v1.21.4",
   namespace: "cert-manager",
   podSecurity: "restricted",
   images: { imageRegistry: "quay.io" },
