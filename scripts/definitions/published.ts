@@ -1,5 +1,6 @@
 import type { PublishedSet } from "../../cli/rehearsal/cluster/definitions";
 import { catalog } from "../../tests/harness/tools";
+import { newerGo } from "../../cli/rehearsal/toolchain/catalog";
 import { goFiles } from "../../cli/rehearsal/toolchain/go";
 import { strimziDefinitions } from "../../cli/rehearsal/toolchain/maven";
 import type { Source, Tool } from "../../cli/rehearsal/toolchain/tool";
@@ -13,8 +14,8 @@ function published(origin: string, version: string, source: Source): Published {
   return { origin, version, sources: [source], files: true, diskMegabytes: 5 };
 }
 
-const inModule = (module: string, version: string, files: string[]): Published =>
-  published(module, version, goFiles(module, files));
+const inModule = (module: string, version: string, files: string[], toolchain?: string): Published =>
+  published(module, version, goFiles(module, files, toolchain));
 
 /**
  * Definitions that their projects publish, by the folder here that contains them. After a change, `npm run definitions` writes the
@@ -27,9 +28,12 @@ export const publishedDefinitions = {
   "barman-cloud": inModule("github.com/cloudnative-pg/plugin-barman-cloud", catalog["plugin-barman-cloud"].version, [
     "config/crd/bases",
   ]),
-  "cert-manager": inModule("github.com/cert-manager/cert-manager", catalog["cert-manager-controller"].version, [
-    "deploy/crds",
-  ]),
+  "cert-manager": inModule(
+    "github.com/cert-manager/cert-manager",
+    catalog["cert-manager-controller"].version,
+    ["deploy/crds"],
+    newerGo,
+  ),
   "chaos-mesh": inModule("github.com/chaos-mesh/chaos-mesh", catalog["chaos-controller-manager"].version, [
     "config/crd/bases",
   ]),

@@ -8,6 +8,7 @@ import {
   fromModule,
   istioVersion,
   kubernetesProgram,
+  newerGo,
   pulumi,
   pythonVersion,
   vitessProgram,
@@ -102,7 +103,7 @@ export const catalog = {
   },
   "pulumi-language-yaml": fromModule("1.25.0", "github.com/pulumi/pulumi-yaml", "cmd/pulumi-language-yaml", 32),
   istioctl: fromModule(istioVersion, "istio.io/istio", "istioctl/cmd/istioctl", 106),
-  "cert-manager-chart": charts(certManagerVersion, "github.com/cert-manager/cert-manager", "deploy/charts"),
+  "cert-manager-chart": charts(certManagerVersion, "github.com/cert-manager/cert-manager", "deploy/charts", newerGo),
   // The version that DigitalOcean installs.
   "old-gateway-api": charts("1.2.1", "sigs.k8s.io/gateway-api", "config/crd/standard"),
   "chaos-mesh-chart": charts(chaosMeshVersion, "github.com/chaos-mesh/chaos-mesh", "helm"),
@@ -178,6 +179,7 @@ export const catalog = {
     sources: [
       goProgram("github.com/cert-manager/cert-manager", {
         main: readFileSync(join(__dirname, "cert-manager-acme.go"), "utf8"),
+        toolchain: newerGo,
         // Without the solver for DNS-01, which needs the SDKs of all clouds.
         changes: {
           "pkg/controller/acmechallenges/controller.go": {

@@ -76,6 +76,8 @@ export function pulumi(program: string, module: string, folder: string, changes?
 export const istioVersion = "0.0.0-20260827124520-eed52ebb66ad";
 // renovate: datasource=go depName=github.com/cert-manager/cert-manager
 export const certManagerVersion = "1.21.4";
+/** The modules of cert-manager and Vitess need it. */
+export const newerGo = "go1.27.3";
 /** That of the stacks' image. Its release 24.0.5 is the Go module 0.24.5. */
 const vitessVersion = images.vitess.replace(/^.*:v(\d+)\.0\./, "0.$1.");
 const cloudNativePg = "github.com/cloudnative-pg/cloudnative-pg";
@@ -95,12 +97,12 @@ export function fromModule(version: string, module: string, folder: string, disk
 }
 
 export function vitessProgram(name: string, diskMegabytes: number): Tool {
-  const source = goProgram("vitess.io/vitess", { package: `go/cmd/${name}`, toolchain: "go1.27.3" });
+  const source = goProgram("vitess.io/vitess", { package: `go/cmd/${name}`, toolchain: newerGo });
   return { version: vitessVersion, sources: [source], diskMegabytes };
 }
 
-export function charts(version: string, module: string, folder: string): Tool {
-  return { version, sources: [goFiles(module, [folder])], files: true, diskMegabytes: 5 };
+export function charts(version: string, module: string, folder: string, toolchain?: string): Tool {
+  return { version, sources: [goFiles(module, [folder], toolchain)], files: true, diskMegabytes: 5 };
 }
 
 /**
@@ -363,7 +365,12 @@ export const catalog = {
   },
   "cert-manager-controller": {
     version: certManagerVersion,
-    sources: [goProgram("github.com/cert-manager/cert-manager", { main: ownMain("cert-manager-controller") })],
+    sources: [
+      goProgram("github.com/cert-manager/cert-manager", {
+        main: ownMain("cert-manager-controller"),
+        toolchain: newerGo,
+      }),
+    ],
     diskMegabytes: 66,
   },
   // With the components that the platform's configurations use. No package registry has the official distributions.

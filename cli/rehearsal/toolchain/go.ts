@@ -79,14 +79,18 @@ function withToolchain(work: Work, GOTOOLCHAIN: string | undefined): Work {
   };
 }
 
-/** Copies files and folders of a module, to the same paths. */
-export function goFiles(module: string, files: readonly string[]): Source {
+/**
+ * Copies files and folders of a module, to the same paths.
+ *
+ * @param toolchain as for a program. An older Go refuses even the download
+ */
+export function goFiles(module: string, files: readonly string[], toolchain?: string): Source {
   return {
     from: "registry",
     how: "copied from its Go module",
     recipe: { module, files },
     whyUnavailable: () => missingOnPath("go"),
-    make: (work) => copyFiles(module, files, work.output, work),
+    make: (work) => copyFiles(module, files, work.output, withToolchain(work, toolchain)),
   };
 }
 

@@ -1,4 +1,4 @@
-# From github.com/cert-manager/cert-manager 1.21.2, under the Apache License 2.0. Changed: it has no descriptions. `npm run definitions` writes it.
+# From github.com/cert-manager/cert-manager 1.21.4, under the Apache License 2.0. Changed: it has no descriptions. `npm run definitions` writes it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
