@@ -8,7 +8,7 @@ import { meshTelemetryConfig } from "./telemetry";
 import { AuthorizationPolicy, MutualTlsMode, PeerAuthentication } from "./istio";
 
 export interface ServiceMeshArgs {
-  /** Version of Istio's charts. @default 1.31.4 */
+  /** Version of Istio's charts. @default 1.31.6 */
   version?: pulumi.Input<string>;
   /** Whether the control plane has two or more replicas, over zones. @default true */
   highlyAvailable?: pulumi.Input<boolean>;
@@ -53,7 +53,7 @@ export class ServiceMesh extends pulumi.ComponentResource {
   constructor(name: string, args: ServiceMeshArgs, options?: pulumi.ComponentResourceOptions) {
     super("omega:index:ServiceMesh", name, {}, options);
     // renovate: datasource=github-releases depName=istio/istio
-    const { version = "1.31.4", highlyAvailable = true, closed = true } = args;
+    const { version = "1.31.6", highlyAvailable = true, closed = true } = args;
 
     const namespace = new kubernetes.core.v1.Namespace(
       `${name}-namespace`,

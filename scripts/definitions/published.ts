@@ -48,8 +48,8 @@ export const publishedDefinitions = {
   "external-secrets": inModule("github.com/external-secrets/external-secrets", "1.3.2", [
     "config/crds/bases/external-secrets.io_externalsecrets.yaml",
   ]),
-  "gateway-api": inModule("sigs.k8s.io/gateway-api", "1.6.1", ["config/crd/standard"]),
-  istio: inModule("istio.io/api", "1.31.4", ["kubernetes/customresourcedefinitions.gen.yaml"]),
+  "gateway-api": inModule("sigs.k8s.io/gateway-api", "1.6.3", ["config/crd/standard"]),
+  istio: inModule("istio.io/api", "1.31.6", ["kubernetes/customresourcedefinitions.gen.yaml"]),
   karpenter: inModule("sigs.k8s.io/karpenter", "1.14.0", ["NOTICE", "pkg/apis/crds/karpenter.sh_nodepools.yaml"]),
   keda: inModule("github.com/kedacore/keda/v2", catalog["keda-operator"].version, ["config/crd/bases"]),
   // With the stages of its nodes and pods.

@@ -33,9 +33,10 @@ function write(set: PublishedSet, source: string): void {
 }
 
 /** The platform installs it by Helm, whose deletion of it would delete all routes. */
-function kept({ metadata, ...rest }: KubernetesObject): object {
+function kept(object: KubernetesObject): object {
+  const { metadata } = object;
   const annotations = { "helm.sh/resource-policy": "keep", ...metadata.annotations };
-  return { ...rest, metadata: { ...metadata, annotations } };
+  return { ...object, metadata: { ...metadata, annotations } };
 }
 
 /** They are more than half of the text, and check nothing. A property with this name is an object, and stays. */

@@ -8,7 +8,7 @@ export const gatewayApi: OperatorDefinition = {
   isUsual: true,
   chart: "gateway-api-crds",
   // renovate: datasource=go depName=sigs.k8s.io/gateway-api
-  version: "1.6.1",
+  version: "1.6.3",
   namespace: "gateway-api",
   podSecurity: "restricted",
   images: {},

@@ -7,7 +7,7 @@ export const keda: OperatorDefinition<{ kedaRoleArn?: pulumi.Input<string> }> = 
   help: "Installs KEDA, which scales services by consumerLag and targetConcurrency. false: the cluster already has it, or does without it",
   isUsual: true,
   chart: "keda",
-  version: "2.21.0",
+  version: "2.21.1",
   repository: "https://kedacore.github.io/charts",
   namespace: "keda",
   podSecurity: "restricted",

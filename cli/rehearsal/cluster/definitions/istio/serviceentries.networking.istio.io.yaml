@@ -1,4 +1,4 @@
-# From istio.io/api 1.31.4, under the Apache License 2.0. Changed: it has no descriptions. `npm run definitions` writes it.
+# From istio.io/api 1.31.6, under the Apache License 2.0. Changed: it has no descriptions. `npm run definitions` writes it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

@@ -1,11 +1,11 @@
-# From sigs.k8s.io/gateway-api 1.6.1, under the Apache License 2.0. Changed: it has no descriptions, and Helm never deletes it. `npm run definitions` writes it.
+# From sigs.k8s.io/gateway-api 1.6.3, under the Apache License 2.0. Changed: it has no descriptions, and Helm never deletes it. `npm run definitions` writes it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
     helm.sh/resource-policy: keep
     api-approved.kubernetes.io: https://github.com/kubernetes-sigs/gateway-api/pull/4530
-    gateway.networking.k8s.io/bundle-version: v1.6.1
+    gateway.networking.k8s.io/bundle-version: v1.6.3
     gateway.networking.k8s.io/channel: standard
   name: udproutes.gateway.networking.k8s.io
 spec:
