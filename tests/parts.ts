@@ -592,7 +592,7 @@ export const longParts: Record<string, LongPart> = {
   },
   "project-upgrades": {
     covers:
-      "the dated defaults, or the name of a class's resource. A template and a program of 0.5.0 are upgraded, and take the new defaults",
+      "the dated defaults, or the name of a class's resource. A template and a program of 0.5.0 and 0.6.0 are upgraded, take the new defaults, and go back",
     paths: ["components/shared/dated-defaults.ts", "components/connected/"],
     files: ["long/project-upgrades", "long/dated-defaults"],
   },

@@ -12,7 +12,7 @@ export const frontEnds = ["stack file", "program"] as const;
 export type FrontEnd = (typeof frontEnds)[number];
 
 /** The releases with the classes. */
-const commits = { "0.4.0": "78ea29ac", "0.5.0": "98244575" };
+const commits = { "0.4.0": "78ea29ac", "0.5.0": "98244575", "0.6.0": "3cc27a64" };
 type Release = keyof typeof commits;
 
 const programs = {

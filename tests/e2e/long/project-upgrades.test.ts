@@ -1,6 +1,6 @@
 // Real: Pulumi's CLI and engine, and the API server. Pods and operators are simulated.
 
-import { appendFileSync, cpSync } from "node:fs";
+import { cpSync } from "node:fs";
 import { join } from "node:path";
 import type { Sketch } from "../../components/builder/front-ends";
 import { EditedProject } from "../edits/edited-project";
@@ -23,29 +23,38 @@ async function dataOf(kinds: string[]): Promise<string[]> {
   return [...identities.flat(), ...(await listed("secrets", "data.password"))];
 }
 
-test("0.5.0's template keeps its database in the upgrade, and with the new defaults", async () => {
+const releases = ["0.5.0", "0.6.0"] as const;
+
+test.each(releases)("the template of %s keeps PostgreSQL through new defaults and back", async (release) => {
   project = new EditedProject("stack file");
-  const template = join(project.root, project.sourcesOf("0.5.0"), "templates/service");
+  const template = join(project.root, project.sourcesOf(release), "templates/service");
   for (const name of ["Pulumi.yaml", "Pulumi.dev.yaml", "omega-policies.json", "app"]) {
     cpSync(join(template, name), join(project.root, name), { recursive: true });
   }
   project.edit("Pulumi.yaml", /\$\{\w+\}/g, "books");
   const kinds = ["clusters.postgresql.cnpg.io"];
-  await succeeded(project.use("0.5.0").update());
+  await succeeded(project.use(release).update());
   const before = await dataOf(kinds);
 
   await succeeded(project.use("current").omega("up"));
   expect(await dataOf(kinds)).toEqual(expect.arrayContaining(before));
 
-  appendFileSync(join(project.root, "Pulumi.dev.yaml"), '  omega:defaultsVersion: "0.7.0"\n');
-  await succeeded(project.omega("up"));
+  const goBack = project.edit("Pulumi.dev.yaml", /^config:$/m, 'config:\n  omega:defaultsVersion: "0.7.0"');
+  expect(await succeeded(project.omega("up"))).toContain("sets defaultsVersion to 0.7.0");
+  expect(await dataOf(kinds)).toEqual(expect.arrayContaining(before));
+  expect(await succeeded(project.update())).toContain("nothing changes");
+
+  goBack();
+  expect(await succeeded(project.omega("up"))).toContain(`sets defaultsVersion to ${release}`);
   expect(await dataOf(kinds)).toEqual(expect.arrayContaining(before));
   expect(await succeeded(project.update())).toContain("nothing changes");
 });
 
-test("a program of 0.5.0 keeps Vitess, Kafka, its cache and a volume in the upgrade, and with the new defaults", async () => {
+test.each(releases)("a program of %s keeps all stores and a volume through new defaults and back", async (release) => {
   project = new EditedProject("program");
   const released: Sketch = {
+    // 0.5.0 has no such argument.
+    defaultsVersion: release === "0.5.0" ? undefined : release,
     namespace: "shop",
     database: { engine: "vitess", keyspaces: [{ name: "shop", tables: [] }] },
     events: { topics: [{ name: "orders", events: ["order.*"], partitions: 5 }] },
@@ -56,7 +65,7 @@ test("a program of 0.5.0 keeps Vitess, Kafka, its cache and a volume in the upgr
     ],
   };
   const kinds = ["vitessclusters", "kafkas", "kafkatopics", "kafkausers", "dragonflies", "persistentvolumeclaims"];
-  await succeeded(project.apply(released, "0.5.0"));
+  await succeeded(project.apply(released, release));
   const before = await dataOf(kinds);
   const partitions = await listed("kafkatopics", "spec.partitions");
 
