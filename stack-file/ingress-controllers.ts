@@ -57,3 +57,8 @@ export function loadBalancerProblems({ ingress, networkPolicy }: Settings): Prob
   }
   return problems;
 }
+
+const issuerAnnotations = ["cert-manager.io/cluster-issuer", "cert-manager.io/issuer"];
+
+/** Whether an Ingress with these annotations gets its certificate from cert-manager. */
+export const namesIssuer = (annotations: object): boolean => issuerAnnotations.some((key) => key in annotations);

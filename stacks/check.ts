@@ -34,12 +34,8 @@ export function checkRegions(
     const findings = rules(modelOf(settings, region), history, { ...stackTerms, isSet });
     return { findings, errors: inSections([...findings.errors, ...findings.unsafe]) };
   });
-  // A team's region has its `observability`. If that region can't be read, its own error says so.
-  const lacksRegion = sections.platform !== undefined && relatedStacks.joined === undefined;
-  const isKnown = ({ reason }: ConfigurationError): boolean =>
-    !lacksRegion || !reason.includes(stackTerms.observability);
   return {
-    errors: distinct(results.flatMap(({ errors }) => errors)).filter(isKnown),
+    errors: distinct(results.flatMap(({ errors }) => errors)),
     findings: isShared ? undefined : results[0]?.findings,
   };
 }

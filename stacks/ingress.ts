@@ -16,7 +16,7 @@ import {
 import { Protocol } from "../components/mesh/bulkheads";
 import { inNamespace } from "../components/service/network-policy";
 import { defaultsOf } from "../components/shared/dated-defaults";
-import { albPrefix, controllerOf } from "../stack-file/ingress-controllers";
+import { albPrefix, controllerOf, namesIssuer } from "../stack-file/ingress-controllers";
 import { announceEntrance } from "../components/updates/entrance";
 import { withWaitHooks } from "../components/updates/hooks";
 import { isRouted, routesOf } from "./gateway";
@@ -97,10 +97,8 @@ function admitProxy(
   return policies;
 }
 
-const issuerAnnotations = ["cert-manager.io/cluster-issuer", "cert-manager.io/issuer"];
-
 const asksForCertificate = ({ gateway, annotations = {} }: Section): boolean =>
-  gateway === undefined && issuerAnnotations.some((key) => key in annotations);
+  gateway === undefined && namesIssuer(annotations);
 
 /** cert-manager skips an Ingress that names no Secret. */
 function certificateSecretOf(ingress: Section): string | undefined {

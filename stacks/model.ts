@@ -49,6 +49,7 @@ export function servicesModel(config: StackSettings, region = ownRegion(config))
     operators: operatorsModel(config),
     workloads: workloadModels(config),
     joined: relatedStacks.joined,
+    lacksRegion: config.platform !== undefined && relatedStacks.joined === undefined,
     foreign: {
       callees: foreignServices(config.services, relatedStacks),
       nodes: [...ofOtherStacks, ...registryNodes(config)],

@@ -1,3 +1,4 @@
+import { namesIssuer } from "../../stack-file/ingress-controllers";
 import { listAt, recordAt, textAt } from "../shared/property-path";
 import { isObject } from "../shared/properties";
 import type { PlannedResource } from "./plan";
@@ -36,8 +37,7 @@ function references(value: unknown, found: Reference[] = []): Reference[] {
 
 /** cert-manager makes those of an Ingress that names an issuer. */
 function ingressCertificates({ type, props }: PlannedResource): Reference[] {
-  const annotations = Object.keys(recordAt(props, "metadata.annotations"));
-  if (kindOf(type) !== "Ingress" || annotations.some((key) => /^cert-manager\.io\/.*issuer$/.test(key))) return [];
+  if (kindOf(type) !== "Ingress" || namesIssuer(recordAt(props, "metadata.annotations"))) return [];
   return listAt(props, "spec.tls").flatMap((entry) => {
     const name = textAt(entry, "secretName");
     return name === undefined ? [] : { name };

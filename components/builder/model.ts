@@ -86,6 +86,8 @@ export interface RegionModel {
   teams?: TeamModel[];
   /** The region that this stack joins as a team. Then the model has only workloads and routes. */
   joined?: JoinedRegion;
+  /** true: a team's stack whose region can't be read. It is checked, but never built. @default false */
+  lacksRegion?: boolean;
   /** With `joined`: hosts of the routes that name none. @default all of the region's gateway */
   routeHosts?: DeepInput<string[]>;
   /** Services of other stacks that use this region's stores, and the existing workloads. @default none */

@@ -365,7 +365,6 @@ export type DatabaseSection = z.output<typeof databaseSchema>;
 export type EventsSection = z.output<typeof eventsSchema>;
 export type EventArchiveSection = z.output<typeof eventArchiveSchema>;
 export type SchemaRegistrySection = z.output<typeof schemaRegistrySchema>;
-export type FoundationSection = z.output<typeof foundationSchema>;
 export type GatewaySection = z.output<typeof gatewaySchema>;
 export type TeamSection = z.output<typeof teamsSchema>[number];
 export type { EdgeSection } from "./edge";

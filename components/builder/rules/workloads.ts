@@ -119,7 +119,7 @@ function reasonsToStayAwake(service: Workload, { model, calls }: Subject): strin
 
 /** Settings that read the region's metrics. Without them, a canary would promote any version. */
 function metricProblems({ settings }: Workload, { model, source }: Subject): ArgumentProblem[] {
-  if (model.joined !== undefined) {
+  if (model.joined !== undefined || model.lacksRegion === true) {
     const reason = "is only for services of the region's own stack: leave it out";
     return settings.targetConcurrency === undefined ? [] : [{ path: "targetConcurrency", reason }];
   }
