@@ -76,6 +76,7 @@ export function buildGateway(
     asksForTokens: model.defaults.asksForTokens,
     passesHealthPath: model.defaults.passesHealthPath,
     streamsBodies: model.defaults.streamsBodies,
+    readsTenantLists: model.defaults.readsTenantLists,
     guests: guestsOf(model),
     routesNamespace: namespaces.shared.namespaceName,
   };

@@ -11,7 +11,7 @@ export enum CacheProfile {
   Versioned = "versioned",
 }
 
-/** Lifetimes at the four levels of caches. A default is lowered to the key that bounds it, so `edgeSeconds` alone shortens all. */
+/** Lifetimes at the four levels of caches. If you set only `edgeSeconds`, no other level keeps a value longer than that. */
 export interface TierSettings {
   /** Seconds that browsers keep a response. A purge can't remove it there. At most edgeSeconds. From 0 to 31,536,000. @default 3600 */
   browserSeconds?: number;

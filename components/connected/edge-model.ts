@@ -135,7 +135,8 @@ export interface Served extends Omit<EdgeOrigins, "regions"> {
 /** The Worker's plain settings. */
 export function behaviourOf(args: EdgeSettingsArgs, served: Served): EdgeBehaviour {
   const { zone, modules = [], uncachedPaths = [], cacheKeyHeaders = {}, queuedPaths = [], pinnedPaths = [] } = args;
-  const { hosts, services = [], sharedKeyspaces = [], tiers, rawPaths, keepsSessions } = served;
+  const { hosts, services = [], sharedKeyspaces = [], tiers, rawPaths, keepsSessions, findsSignIns } = served;
+  const listsTenants = (args.tenants ?? []).length > 0;
   const regions = served.regions.map((region) => picked(region, "latitude", "longitude", "name"));
   const isSpread = regions.length > 1;
   const writerRegion = isSpread ? (args.writerRegion ?? served.writerRegion) : undefined;
@@ -157,6 +158,8 @@ export function behaviourOf(args: EdgeSettingsArgs, served: Served): EdgeBehavio
     tiers,
     rawPaths,
     keepsSessions,
+    findsSignIns,
+    readsTenantLists: listsTenants || served.readsTenantLists,
   };
 }
 

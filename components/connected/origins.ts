@@ -24,7 +24,9 @@ export interface EdgeOrigin extends Pick<EdgeRegionSettings, "name" | "latitude"
 
 /** The servers behind an edge, and what they serve. */
 export interface EdgeOrigins
-  extends Pick<RateLimiterArgs, "requestsPerMinute" | "ownTiersOnly">, Pick<EdgeBehaviour, "keepsSessions"> {
+  extends
+    Pick<RateLimiterArgs, "requestsPerMinute" | "ownTiersOnly">,
+    Pick<EdgeBehaviour, "keepsSessions" | "findsSignIns" | "readsTenantLists"> {
   /** In the order that holds for visitors of unknown location. */
   regions: EdgeOrigin[];
   /** Hosts at which visitors reach the edge. */
@@ -73,6 +75,8 @@ export function servedBy(declared: Declarations): Omit<EdgeOrigins, "regions" | 
     requestsPerMinute: gateway?.rateLimits?.requestsPerMinute,
     ownTiersOnly: defaults.ownTiersOnly ? true : undefined,
     keepsSessions: defaults.keepsSessions ? true : undefined,
+    findsSignIns: defaults.findsSignIns ? true : undefined,
+    readsTenantLists: defaults.readsTenantLists ? true : undefined,
     sharedKeyspaces: keyspaces.filter(({ spansRegions = true }) => spansRegions).map(({ name }) => name),
     writerRegion: declared.databases.find(({ soleWriter }) => soleWriter !== undefined)?.soleWriter,
   };

@@ -44,6 +44,10 @@ export interface EdgeBehaviour extends ModuleSources {
    * @default false
    */
   keepsSessions?: boolean;
+  /** true: `keepsSessions` also repeats a read whose answer sets a new cookie and turns the visitor away. @default false */
+  findsSignIns?: boolean;
+  /** true: a tenant claim that is a list or an object must name one tenant at most. @default false: the edge leaves it to the gateway */
+  readsTenantLists?: boolean;
   /** Host at which services evaluate flags with OFREP. @default none */
   flagsHost?: string;
   /**
@@ -174,6 +178,8 @@ export function edgeSettings(behaviour: EdgeBehaviour): Omit<EdgeSettings, "vers
     readOnlyPaths: behaviour.readOnlyPaths,
     bypassCookies: behaviour.bypassCookies,
     keepsSessions: behaviour.keepsSessions,
+    findsSignIns: behaviour.findsSignIns,
+    readsTenantLists: behaviour.readsTenantLists,
     assetsPath,
     files: behaviour.files,
     purgeOnDeploy: behaviour.purgeOnDeploy,

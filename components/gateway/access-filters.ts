@@ -15,7 +15,10 @@ import { addHeaders } from "./requests";
 import { hostsAmong, type RouteAccess } from "./routes";
 import { tenantList } from "./tenants";
 
-export interface AccessSettings extends Pick<GatewayArgs, "routes" | "previews" | "tenants" | "tenantDomain"> {
+export interface AccessSettings extends Pick<
+  GatewayArgs,
+  "routes" | "previews" | "tenants" | "tenantDomain" | "readsTenantLists"
+> {
   hosts: string[];
   edgeHost?: string;
   routesNamespace: string;
@@ -83,6 +86,7 @@ export function accessPatches(settings: AccessSettings): EnvoyPatch[] {
     tier_claim: claims.tierClaim,
     forwards_token: authentication?.forwardsToken === true,
     requires_tenant: authentication?.requiresTenant === true,
+    reads_tenant_lists: settings.readsTenantLists === true,
     tenant_domain: settings.tenantDomain,
     tenants: tenantList(settings.tenants ?? []),
   };

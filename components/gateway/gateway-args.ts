@@ -55,6 +55,11 @@ export interface GatewayArgs {
   /** true: where no maxBodyBytes is set, bodies of any size are passed on as they come. @default false: the limit there is 1 MiB */
   streamsBodies?: boolean;
   /**
+   * true: a tenant claim that is a list or an object must name one tenant at most, as it must with tenants or requiresTenant.
+   * @default false: services get such a claim in base64
+   */
+  readsTenantLists?: boolean;
+  /**
    * Paths below which %2F and semicolons reach the service as they are, e.g. /projects for /projects/a%2Fb. No route may begin below one.
    * @default none
    */

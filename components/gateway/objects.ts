@@ -94,7 +94,7 @@ export function createRequestFilters(gateway: GatewayObjects, dependsOn: pulumi.
   const trustsEdge = gateway.clientAuthority !== undefined;
   const asksForTokens = gateway.asksForTokens === true && gateway.authentication !== undefined;
   const hasGuests = gateway.guests.length > 0 || gateway.previews !== undefined;
-  const declared = picked(gateway, "routes", "guests", "previews", "tenants", "tenantDomain");
+  const declared = picked(gateway, "routes", "guests", "previews", "tenants", "tenantDomain", "readsTenantLists");
   const inputs = picked(gateway, "authentication", "rawPaths", "hosts", "edgeHost", "routesNamespace");
   // The stack of a guest may name any host.
   const routedHosts = gateway.guests.length > 0 ? gateway.hosts : namedHosts(routes);

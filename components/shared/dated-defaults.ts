@@ -289,6 +289,20 @@ export const datedDefaults = {
     effect:
       "An entity's change, and `service.invalidate`, end cached copies in all tiers. With events, such a transaction writes one more row to the outbox.",
   }),
+  findsSignIns: row<boolean>({
+    since: "0.7.0",
+    before: false,
+    value: true,
+    effect:
+      "The edge also repeats a cached route's read that sets a new cookie and leads to a sign-in, such as a redirect to another site.",
+  }),
+  readsTenantLists: row<boolean>({
+    since: "0.7.0",
+    before: false,
+    value: true,
+    effect:
+      "A tenant claim that is a list or an object must name one tenant at most, also if the stack lists none. Services get that name instead of base64.",
+  }),
 };
 
 /** The value of each row in one version. */

@@ -31,7 +31,8 @@ import type { EdgeContext } from "../tenancy/tenants";
 import { modulePathErrors } from "./modules";
 import { type DataSections, withRegionChoices } from "./regions";
 
-type EdgeSections = DataSections & Pick<PlatformSections, "cache" | "gateway" | "tenancy" | "edge" | "defaultsVersion">;
+type EdgeSections = DataSections &
+  Pick<PlatformSections, "cache" | "gateway" | "tenancy" | "tenants" | "edge" | "defaultsVersion">;
 
 /** Regions with a known location. */
 export const located = ({ regions }: Pick<PlatformSections, "regions">): EdgeRegionSettings[] =>
@@ -105,6 +106,8 @@ export function behaviourOf(edge: EdgeSection, sections: EdgeSections): EdgeBeha
     routes: routesOf(sections, edge),
     bypassCookies: edge.bypassCookies,
     keepsSessions: defaults.keepsSessions || undefined,
+    findsSignIns: defaults.findsSignIns || undefined,
+    readsTenantLists: defaults.readsTenantLists || sections.tenants.length > 0 || undefined,
     modules: edge.modules.length === 0 ? undefined : edge.modules,
     cpuMilliseconds: edge.cpuMilliseconds,
     ...breaker,

@@ -52,6 +52,10 @@ export interface EdgeSettings {
   bypassCookies?: readonly string[];
   /** Whether a read is repeated if its anonymous answer doesn't fit the visitor. @default false */
   keepsSessions?: boolean;
+  /** Whether that includes an answer that sets a new cookie and turns the visitor away. @default false */
+  findsSignIns?: boolean;
+  /** Whether a tenant claim may be a list or an object. @default false: such a claim names no tenant here */
+  readsTenantLists?: boolean;
   /** The users' own code. @default none */
   modules?: readonly ModuleSettings[];
   /** Path of the bucket's files, with a slash at both ends. */

@@ -70,7 +70,7 @@ export class Edge {
     private readonly centre: CentreCache,
   ) {
     const { hosts, authentication, cache, breaker, hitLogSampling } = settings;
-    this.tenants = new Tenants(hosts, authentication && new Tokens(authentication));
+    this.tenants = new Tenants(hosts, authentication && new Tokens(authentication, settings.readsTenantLists));
     this.access = new Access(settings);
     this.cache = new EdgeCache(cache, centre);
     this.live = new LiveSettingsReader(settings, bindings.TENANTS);
@@ -207,7 +207,7 @@ export class Edge {
     if (needed?.some((name) => request.headers.has(name)) === true) return this.pass(exchange);
     const shared = await this.answerShared(exchange);
     const mayAskAgain = this.settings.keepsSessions === true && exchange.telemetry.cache !== "memory";
-    const missed = mayAskAgain ? missedHeaders(shared, request, route, this.settings.hosts) : [];
+    const missed = mayAskAgain ? missedHeaders(shared, request, route, this.settings) : [];
     if (missed.length === 0) return withTracking(varied(shared, route), read, this.settings.hosts);
     this.neededHeaders.set(address, missed, Date.now() + neededHeadersMilliseconds, address.length);
     await shared.body?.cancel();

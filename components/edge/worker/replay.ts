@@ -32,7 +32,7 @@ export async function replay(
 ): Promise<void> {
   const { hosts, authentication } = settings;
   const live = await new LiveSettingsReader(settings, TENANTS).read(invocation);
-  const tenants = new Tenants(hosts, authentication && new Tokens(authentication));
+  const tenants = new Tenants(hosts, authentication && new Tokens(authentication, settings.readsTenantLists));
   const breaker = new Breaker(settings.breaker);
   for (const message of messages) {
     const { body: write, attempts } = message;

@@ -27,7 +27,10 @@ export class Tokens {
   /** Valid tokens. */
   private readonly known = new Memory<Identity>(5000);
 
-  constructor(private readonly settings: TokenSettings) {
+  constructor(
+    private readonly settings: TokenSettings,
+    private readonly readsTenantLists = false,
+  ) {
     const { jwks = '{"keys":[]}', jwksUri } = settings;
     this.keys = jwksUri === undefined ? fixedKeys(jwks) : new IssuerKeys(jwksUri);
   }
@@ -73,7 +76,9 @@ export class Tokens {
     const { sub } = payload;
     const user = typeof sub === "string" && sub !== "" ? sub : undefined;
     const { tenantClaim } = this.settings;
-    const isNumber = typeof claimAt(payload, tenantClaim) === "number";
+    const claim = claimAt(payload, tenantClaim);
+    if (typeof claim === "object" && !this.readsTenantLists) return { tenants: [], user };
+    const isNumber = typeof claim === "number";
     return { tenants: tenantsIn(payload, tenantClaim), user, ...(isNumber && { mayBeUnlisted: true }) };
   }
 }

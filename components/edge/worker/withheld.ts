@@ -1,6 +1,6 @@
 /** A cached route withholds the visitor's headers. These functions say when the service needs them after all. */
 
-import type { EdgeRoute } from "./bindings";
+import type { EdgeRoute, EdgeSettings } from "./bindings";
 import { namesIn } from "./freshness";
 
 const nameOf = (cookie: string): string => (cookie.split("=", 1)[0] ?? "").trim();
@@ -37,21 +37,20 @@ function turnsAway({ status, headers }: Response, request: Request, hosts: reado
 /**
  * The visitor's headers without which this anonymous answer is wrong for them. One that sets only new cookies and turns nobody away
  * is right as it is: it may have used up a link for signing in, so a second request would fail.
- *
- * @param hosts of the site
  */
 export function missedHeaders(
   answer: Response,
   request: Request,
   route: EdgeRoute | undefined,
-  hosts: readonly string[],
+  { hosts, findsSignIns = false }: EdgeSettings,
 ): string[] {
   const { status, headers } = answer;
   const wasWithheld = (name: string): boolean =>
     name !== "accept-encoding" && route?.cacheKeyHeaders?.includes(name) !== true;
   if (headers.has("set-cookie")) {
     const replacesOne = hasCookie(request, headers.getSetCookie().map(nameOf));
-    const missesSession = replacesOne || (request.headers.has("cookie") && turnsAway(answer, request, hosts));
+    const isTurnedAway = findsSignIns && request.headers.has("cookie") && turnsAway(answer, request, hosts);
+    const missesSession = replacesOne || isTurnedAway;
     return missesSession && wasWithheld("cookie") ? ["cookie"] : [];
   }
   const named = namesIn(headers.get("vary")).filter(wasWithheld);

@@ -11,6 +11,7 @@ for entry in settings.tenants:gmatch("[^\n]+") do
   if settings.tenant_domain then tenants_by_host[id .. "." .. settings.tenant_domain] = tenant end
 end
 local lists_tenants = next(tenants) ~= nil
+local reads_tenant_lists = settings.reads_tenant_lists or lists_tenants or settings.requires_tenant
 
 -- Servers trim a header's value, which would make two names one.
 local function fits_header(text)
@@ -38,15 +39,21 @@ local function check_audience(request, claims)
   refuse(request, "403", "The token is for none of gateway.authentication.audiences.")
 end
 
--- Istio sets these headers too, but finds no claim whose name is a URL, and passes lists and objects in base64.
-local function copy_claims(request, claims)
+local function copy_tenant(request, claim)
   local headers = request:headers()
-  local named = names_in(claim_at(claims, settings.tenant_claim))
+  local named = names_in(claim)
   if not named or #named > 1 or (named[1] and not fits_header(named[1])) then
     refuse(request, "403", "The token's tenantClaim must name one tenant at most.")
   end
   headers:remove("x-omega-tenant")
   if named[1] then headers:add("x-omega-tenant", named[1]) end
+end
+
+-- Istio sets these headers too, but finds no claim whose name is a URL, and passes lists and objects in base64.
+local function copy_claims(request, claims)
+  local headers = request:headers()
+  local tenant = claim_at(claims, settings.tenant_claim)
+  if reads_tenant_lists or type(tenant) ~= "table" then copy_tenant(request, tenant) end
   local tier = text_of(claim_at(claims, settings.tier_claim))
   if tier and fits_header(tier) then headers:replace("x-omega-tier", tier) end
 end

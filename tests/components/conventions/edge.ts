@@ -119,6 +119,8 @@ export const edgeSamples = [
         assetsPath: "/static/",
         bypassCookies: ["session"],
         keepsSessions: true,
+        findsSignIns: true,
+        readsTenantLists: true,
         regionMilliseconds: 500,
         deadlineMilliseconds: 5000,
       },

@@ -294,6 +294,7 @@ export const serviceSamples = [
       routes,
       drainSeconds: new Because("it sets a timeout of the Deployment, which is an option"),
       asksForTokens: new Because("it decides which filters the proxy has"),
+      readsTenantLists: new Because("it decides which tokens the proxy refuses"),
       streamsBodies: new Because("it decides which filters the proxy has"),
       passesHealthPath: new Because("it decides which filters the proxy has"),
       guests: [{ namespace: "team", routes: [] }],

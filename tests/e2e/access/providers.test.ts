@@ -51,6 +51,22 @@ describe.each([
     expect(await outcome("/books", await signed({ organisation: "org_Unknown" }))).toBe(403);
   });
 
+  test("in a stack without tenants, only the defaults of 0.7.0 read a list or an object", async () => {
+    const services = [service("web", [{ path: "/books" }])];
+    const claims = [["acme"], ["acme", "globex"], { id: "acme" }];
+    await deploy({ defaultsVersion: "0.6.0", services });
+    for (const claim of claims) {
+      expect(await outcome("/books", token({ tenant: claim }))).toBe(btoa(JSON.stringify(claim)));
+    }
+
+    await deploy({ defaultsVersion: "0.7.0", services });
+    expect(await outcome("/books", token({ tenant: { id: "acme" } }))).toBe(403);
+
+    await deploy({ defaultsVersion: "0.6.0", services, tenants: [tenant("acme")] });
+    expect(await outcome("/books", token({ tenant: ["acme"] }))).toBe("acme");
+    expect(await outcome("/books", token({ tenant: ["acme", "globex"] }))).toBe(403);
+  });
+
   describe("with a tenant claim whose name is a URL, and azp for aud", () => {
     const tenantClaim = "https://books.example/org";
     beforeAll(() =>

@@ -1,5 +1,6 @@
 import type { PlannedResource } from "../../../cli/plan/plan";
 import { ApiGateway, Edge, Mesh, Service } from "../../../components";
+import type { DefaultsVersion } from "../../../components/shared/dated-defaults";
 import { findingsOf, objectsOf, resourcesOf, workerSettingsOf } from "../../components/connected/planned";
 import { plannedSections } from "../planned";
 import { planTeam, planTown, serviceAt } from "./site";
@@ -47,8 +48,8 @@ const apex = {
 const calls = { path: "/", hosts: ["api.example.com"], cors: { origins: ["*"] }, readRetries: 0 };
 const weighted = <Backend>(...services: Backend[]) => services.map((service) => ({ service, weight: 50 }));
 
-function program(): void {
-  const mesh = new Mesh("east", { defaultsVersion: "0.6.0" });
+function program(defaultsVersion: DefaultsVersion): void {
+  const mesh = new Mesh("east", { defaultsVersion });
   const web = new Service("web", { mesh, image });
   const api = new Service("api", { mesh, image });
   const next = new Service("next", { mesh, image });
@@ -78,12 +79,16 @@ const sections = {
 };
 
 describe.each([
-  ["a program", () => resourcesOf(program, {}, "dev")],
-  ["a stack file", async () => (await plannedSections("sites", sections)).resources],
+  ["a program", (version: DefaultsVersion) => resourcesOf(() => program(version), {}, "dev")],
+  [
+    "a stack file",
+    async (defaultsVersion: DefaultsVersion) =>
+      (await plannedSections("sites", { ...sections, defaultsVersion })).resources,
+  ],
 ])("%s", (_, plan) => {
   let resources: PlannedResource[];
   beforeAll(async () => {
-    resources = await plan();
+    resources = await plan("0.6.0");
   });
 
   test("passes the pack", () => expect(findingsOf(resources)).toEqual([]));
@@ -96,6 +101,16 @@ describe.each([
       "api.example.com": { backendRefs: ["api", "next"].map((name) => ({ name, weight: 50 })) },
     });
     expect(JSON.stringify(objectsOf(resources, "EnvoyFilter"))).toMatch(/This route needs a token.*routed_host/);
+  });
+
+  test("finds sign-ins and reads lists of tenants only with the defaults of 0.7.0", async () => {
+    const raised = await plan("0.7.0");
+    for (const key of ["findsSignIns", "readsTenantLists"]) {
+      expect(workerSettingsOf(resources)).not.toHaveProperty(key);
+      expect(workerSettingsOf(raised)).toHaveProperty(key, true);
+    }
+    expect(JSON.stringify(objectsOf(resources, "EnvoyFilter"))).toMatch(/reads_tenant_lists\W+false/);
+    expect(JSON.stringify(objectsOf(raised, "EnvoyFilter"))).toMatch(/reads_tenant_lists\W+true/);
   });
 
   test("tells the Worker the hosts and cookies", () => {

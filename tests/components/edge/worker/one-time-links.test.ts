@@ -30,7 +30,15 @@ test.each([
   [302, "https://app.site.test/", 1],
 ])("a %i to %j that sets a new cookie takes %i requests", async (status, location, requests) => {
   const region = jest.fn(() => new Response("", { status, headers: { location, "set-cookie": "state_7=1" } }));
-  const ask = mockedEdge({ services, region, behaviour: { keepsSessions: true } });
+  const ask = mockedEdge({ services, region, behaviour: { keepsSessions: true, findsSignIns: true } });
   await ask("www.site.test/link", { headers: { cookie: "session=ada" } });
   expect(region).toHaveBeenCalledTimes(requests);
+});
+
+test("with the defaults of 0.6.0, a link that signs in and leads to another site is used once", async () => {
+  const headers = { location: "https://other.test/", "set-cookie": "session=ada" };
+  const region = jest.fn(() => new Response("", { status: 302, headers }));
+  const ask = mockedEdge({ services, region, behaviour: { keepsSessions: true } });
+  await ask("www.site.test/link", { headers: { cookie: "theme=dark" } });
+  expect(region).toHaveBeenCalledTimes(1);
 });

@@ -7,7 +7,7 @@ afterEach(() => jest.restoreAllMocks());
 
 const cache = { profile: CacheProfile.Shared };
 const site = { routes: [{ path: "/", isPublic: true }], cache };
-const behaviour = { keepsSessions: true };
+const behaviour = { keepsSessions: true, findsSignIns: true };
 const forAll = { "cache-control": "public, max-age=60" };
 const textOf = async (answer: Promise<Response>): Promise<string> => (await answer).text();
 
