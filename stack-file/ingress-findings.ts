@@ -83,7 +83,7 @@ const controller: Rule = ({ sections }, read) => {
     return [{ level: "unknown", reason: `the platform doesn't know what the controller ${id} supports` }];
   }
   if (found !== undefined && found !== assumed) {
-    const reason = `the controller is ${id}, and the routes aren't written for it`;
+    const reason = `the controller is ${id}, but the stack configures its routes for another one`;
     return [{ level: isInCloud(found) ? "error" : "warning", reason, set: { "ingress.controller": found } }];
   }
   // An IngressClass's parameters may stand in for the annotations.

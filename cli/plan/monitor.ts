@@ -104,7 +104,9 @@ export class Monitor {
     const refuse = (reason: string): void => void this.problems.push(`${kindOf(type)} ${name}: ${reason}`);
     await this.transforms.applyTo(request, urn).catch((error: unknown) => refuse(messageOf(error)));
     const [owner = ""] = type.split(":");
-    if (request.getCustom() && request.getProvider() === "" && this.disabledDefaults.includes(owner)) {
+    // Providers and stack references belong to the engine itself.
+    const isDisabled = owner !== "pulumi" && this.disabledDefaults.some((name) => name === owner || name === "*");
+    if (request.getCustom() && request.getProvider() === "" && isDisabled) {
       refuse(`has no ${owner} provider, and the default one is disabled`);
     }
     if (this.registered.has(urn)) refuse(`two resources have the URN ${urn}. Give one of them another name`);

@@ -6,7 +6,7 @@ import { type RehearsalPaths, rehearsalPaths, rehearsalPlaces } from "./shared/p
 /** Folder of the shop's project. */
 export const projectOfShop = ({ root }: RehearsalPaths): string => join(root, "shop");
 
-/** Of that project, which has a rehearsal of its own. */
+/** The paths of the rehearsal in the shop's project, which is separate from the clone's. */
 export const placesOf = (project: string): RehearsalPaths => rehearsalPlaces(join(project, ".rehearsal"));
 
 /**

@@ -28,6 +28,17 @@ test("resources with one are planned", async () => {
   expect(resources.map(({ name }) => name)).toEqual(expect.arrayContaining(["logs", "writer"]));
 });
 
+test("a star disables all default providers, and explicit ones need none themselves", async () => {
+  const program = () => {
+    const provider = new aws.Provider("own", { region: "eu-west-1" });
+    new aws.s3.Bucket("files", {}, { provider });
+    new aws.s3.Bucket("logs");
+    return Promise.resolve({});
+  };
+  const file = { config: { "pulumi:disable-default-providers": ["*"] }, secrets: [] };
+  await expect(planProgram(program, "dev", file)).rejects.toThrow(/^Bucket logs: has no aws provider, .* disabled$/);
+});
+
 test("warnings read as with an engine", async () => {
   const warn = jest.spyOn(console, "warn").mockImplementation(() => undefined);
   await planProgram(async () => void (await pulumi.log.warn("careful")), "dev", { config: {}, secrets: [] });

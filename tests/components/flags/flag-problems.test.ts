@@ -5,7 +5,7 @@ const around = { tenants: ["acme"], tiers: ["free", "pro"] };
 const told = (flag: Flag, key = "flag") =>
   flagProblems({ [key]: flag }, around).map(({ path, reason }) => `${path}: ${reason}`);
 
-test("flags that refer to what there is are taken", () => {
+test("flags with valid references are accepted", () => {
   expect(
     told({
       variants: { red: "#f00", blue: "#00f" },
