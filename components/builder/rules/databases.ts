@@ -54,6 +54,7 @@ export function databaseWarnings({ model }: Subject): ArgumentProblem[] {
       ...smallPoolWarnings(database),
       ...rolloutWarnings(database, model),
       ...preloadWarnings(database),
+      ...sharedVitessWarnings(database),
     ]),
   );
 }
@@ -90,6 +91,17 @@ function rolloutWarnings(database: DatabaseModel, { workloads }: RegionModel): A
   const excess = excessOf(demands, limit, engineFacts(settings).moreConnections);
   const reason = `allows ${limit} connections, and in a rollout at replicas.max ${excess}`;
   return excess === undefined ? [] : [{ path: "budget", reason }];
+}
+
+/** Vitess 24 has no setting that refuses the statement: https://github.com/vitessio/vitess/issues/21146 */
+function sharedVitessWarnings({ settings: { keyspaces } }: DatabaseModel): ArgumentProblem[] {
+  const index = keyspaces.findIndex(({ ownMigrations }) => ownMigrations === true);
+  if (index < 0 || keyspaces.length === 1) return [];
+  const names = keyspaces.map(({ name }) => name).join(", ");
+  const reason =
+    `each login of this database can read the rows of all its keyspaces (${names}), because Vitess' statement VSTREAM ignores access rules. ` +
+    "Give applications that must not trust each other a database each (docs/components/vitess.md, Limits)";
+  return [{ path: `keyspaces[${index}].ownMigrations`, reason }];
 }
 
 const needPreloading = ["pgaudit", "pg_cron", "pglogical"];
