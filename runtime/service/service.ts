@@ -284,7 +284,8 @@ export class Service {
     if (this.cache === undefined || scope.connection !== undefined) {
       return asIfCached(await this.loadWith(scope, load, options.tags), this.settings.cache);
     }
-    return this.cache.get(
+    // Without `await` each hit would take one more promise, and two more turns of the microtask queue.
+    return await this.cache.get(
       keyOf(scope.tenant, key),
       // Loading may outlive this request, because others wait for it too.
       (loadSources) => this.loadWith({ ...scope, signal: neverAborted, loadSources }, load, options.tags),
