@@ -140,6 +140,19 @@ describe("a new price", () => {
     await waitFor("the copy from the lagging region", isNew, 300);
     expect(purgeApi.refused.map(({ status }) => status)).toContain(429);
   });
+
+  test("shows everywhere after 10,000 changes that reach the replicas at once, within Cloudflare's limits", async () => {
+    const { purgeApi } = bed;
+    await untilCopiesLast();
+    const refused = [...purgeApi.refused];
+    await bed.keyspaces.shop.holdingBack(() => watch.raiseAllByCents(1_250, 1_750));
+    const released = performance.now();
+    await waitFor("the last prices", async () => watch.isSettled, 240);
+    report(
+      `10,000 changes: everywhere ${((performance.now() - released) / 1_000).toFixed(1)} s after the replicas went on`,
+    );
+    expect(purgeApi.refused).toEqual(refused);
+  });
 });
 
 describe("while us-east writes", () => {

@@ -76,17 +76,36 @@ export class PriceWatch {
   /** One product after the other. */
   async raiseAll(amountMinor: number): Promise<void> {
     for (const id of this.ids) {
-      const change = { id, amountMinor, at: performance.now(), seconds: new Map<string, number>() };
-      this.changes.push(change);
-      const answer = await this.merchant.changePrice(id, amountMinor);
-      if (answer.status !== 200) throw new Error(`The price isn't changed: ${JSON.stringify(answer)}`);
+      await this.raiseWatched(id, amountMinor);
       await sleep(200);
     }
+  }
+
+  /** Four products at a time, without a pause. So their last changes, which are watched, are spread among the others. */
+  async raiseAllByCents(from: number, to: number): Promise<void> {
+    const waiting = [...this.ids];
+    const work = async (): Promise<void> => {
+      for (let id = waiting.pop(); id !== undefined; id = waiting.pop()) {
+        for (let amountMinor = from + 1; amountMinor < to; amountMinor += 1) await this.raise(id, amountMinor);
+        await this.raiseWatched(id, to);
+      }
+    };
+    await Promise.all(Array.from({ length: 4 }, work));
   }
 
   async stop(): Promise<void> {
     this.isStopped = true;
     await Promise.all(this.loops);
+  }
+
+  private raiseWatched(id: string, amountMinor: number): Promise<void> {
+    this.changes.push({ id, amountMinor, at: performance.now(), seconds: new Map() });
+    return this.raise(id, amountMinor);
+  }
+
+  private async raise(id: string, amountMinor: number): Promise<void> {
+    const answer = await this.merchant.changePrice(id, amountMinor);
+    if (answer.status !== 200) throw new Error(`The price isn't changed: ${JSON.stringify(answer)}`);
   }
 
   private watch(place: string, read: () => Promise<Shown[]>): void {
