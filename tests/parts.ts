@@ -29,6 +29,7 @@ interface LongPart extends Part {
 
 const kafka = ["kafka", "java-runtime"] as const;
 const vitess = ["mysqld", "vtctld", "vtctldclient", "vtgate", "vttablet"] as const;
+const formerVitess = ["former-vtctld", "former-vtgate", "former-vttablet"] as const;
 const mesh = ["istiod", "envoy"] as const;
 const builder = ["buildah", "netavark", "docker-registry"] as const;
 const cloudNativePg = ["cloudnative-pg", "cloudnative-pg-manifest", "postgres"] as const;
@@ -429,10 +430,18 @@ export const longParts: Record<string, LongPart> = {
     isSerial: true,
   },
   "vitess-recovery": {
-    covers: "Vitess' restores, its flags, or how it reaches etcd. Primaries are lost under writes, and during commits",
+    covers:
+      "Vitess' version, restores or flags, or how it reaches etcd. Primaries are lost under writes, and during commits",
     paths: ["components/database/vitess/", "components/database/drill", "docs/operations/vitess-restore.md"],
-    files: ["long/vitess-zones", "long/vitess-drill", "long/vitess-transactions", "long/vitess-restore"],
-    tools: [...vitess, "vtorc", "mysqlctld", "mysql-client", "weed", "awscli", "python"],
+    files: [
+      "long/vitess-zones",
+      "long/vitess-drill",
+      "long/vitess-transactions",
+      "long/vitess-restore",
+      "long/own-migrations-recovery",
+      "long/vitess-upgrade",
+    ],
+    tools: [...vitess, ...formerVitess, "vtorc", "mysqlctld", "mysql-client", "weed", "awscli", "python"],
     isSerial: true,
   },
   pods: {

@@ -199,6 +199,9 @@ export const catalog = {
     diskMegabytes: 200,
   },
   vtorc: vitessProgram("vtorc", 40),
+  "former-vtctld": vitessProgram("vtctld", ofRehearsals.vtctld.diskMegabytes, images.formerVitess),
+  "former-vtgate": vitessProgram("vtgate", ofRehearsals.vtgate.diskMegabytes, images.formerVitess),
+  "former-vttablet": vitessProgram("vttablet", ofRehearsals.vttablet.diskMegabytes, images.formerVitess),
   // The restore drill runs these two.
   mysqlctld: vitessProgram("mysqlctld", 37),
   "mysql-client": {

@@ -24,12 +24,21 @@ export const buffering = [
   "--buffer-size=1000",
 ];
 
+/** The variables by which a job finds vtctld and its client. */
+export interface ControlVariables {
+  CONTROL: string;
+  TOPOLOGY: string;
+  PATH: string;
+}
+
 /** A tablet that manages its MySQL. It may have become the primary. */
 interface Replica {
   shard: string;
   uid: number;
   mysql: ManagedMySql;
   server: MySqlServer;
+  /** Those that the stack doesn't declare. */
+  flags: string[];
   tablet?: RunningProgram;
 }
 
@@ -42,6 +51,8 @@ export class Vitess {
   readonly servers = new Map<string, MySqlServer>();
   /** Ports of the tablets' metrics, by the same names. */
   readonly metricsPorts = new Map<string, number>();
+  /** Whether servers start in the version of the older defaults. */
+  isFormerVersion = false;
   private readonly place = new Workplace();
   private readonly authority = new CertificateAuthority(this.place.folder("certificates"));
   readonly stores = new MySqlServers(this.place);
@@ -70,10 +81,10 @@ export class Vitess {
   }
 
   /** In place of `start`: each shard has replicas, one of which must have each write. Also starts vtctld. */
-  async startReplicated(tabletsPerShard: number): Promise<void> {
+  async startReplicated(tabletsPerShard: number): Promise<ControlVariables> {
     const { keyspaces, initScript } = this.declared;
     await Promise.all([this.stores.prepare(initScript), this.startTopology()]);
-    await this.startControl();
+    const control = await this.startControl();
     for (const { name, shards } of keyspaces) {
       await this.vtctld("CreateKeyspace", "--durability-policy", "semi_sync", name);
       for (const path of shards.map((shard) => `${name}/${shard}`)) {
@@ -81,6 +92,25 @@ export class Vitess {
         await this.reparent(path);
       }
     }
+    await this.startGateway();
+    return control;
+  }
+
+  /** Restarts the servers from `startReplicated`, one tablet at a time. A primary comes last, and hands over first. MySQL keeps running. */
+  async rollOut(declared: DeclaredDatabase): Promise<void> {
+    this.declared = declared;
+    await this.loseControl();
+    for (const [path, primaryServer] of this.servers) {
+      const ofShard = this.replicas.filter(({ shard }) => shard === path);
+      const primary = ofShard.find(({ server }) => server === primaryServer)!;
+      for (const replica of [...ofShard.filter((each) => each !== primary), primary]) {
+        if (replica === primary) await this.reparent(path);
+        await replica.tablet?.stop();
+        await this.startTabletOf(replica);
+        await this.awaitReplica(path);
+      }
+    }
+    await this.gateway?.stop();
     await this.startGateway();
   }
 
@@ -129,13 +159,12 @@ export class Vitess {
       await this.servers.get(shard)?.query("SHUTDOWN");
       for (const known of [this.tablets, this.servers, this.metricsPorts]) known.delete(shard);
     }
-    const missing = shards.filter((shard) => !this.tablets.has(`${name}/${shard}`));
+    const missing = shards.filter((shard) => !this.servers.has(`${name}/${shard}`));
     await Promise.all(missing.map((shard) => this.startShard(keyspace, shard)));
   }
 
-  /** Starts vtctld, for jobs whose commands must outlive them. @returns the variables by which a job finds it and its client */
-  async startControl(): Promise<{ CONTROL: string; TOPOLOGY: string; PATH: string }> {
-    const { vtctld } = await provideTools(["vtctld"]);
+  /** Starts vtctld, for jobs whose commands must outlive them. */
+  async startControl(): Promise<ControlVariables> {
     const [web, grpc] = [await freePort(), await freePort()];
     const args = [
       ...this.topology,
@@ -144,7 +173,8 @@ export class Vitess {
       ...this.bucket.flags,
     ];
     const isReady = () => isListening(grpc);
-    const start = () => this.place.start("vtctld", this.place.program(vtctld), args, isReady, this.bucket.environment);
+    const start = async () =>
+      this.place.start("vtctld", await this.program("vtctld"), args, isReady, this.bucket.environment);
     this.controlServer = { program: await start(), start, address: `127.0.0.1:${grpc}` };
     // Only the programs that these jobs may call.
     const folder = this.place.folder(`path-${grpc}`);
@@ -287,17 +317,28 @@ export class Vitess {
   }
 
   private async startReplica(path: string, further: string[] = []): Promise<Replica> {
-    const [name = "", shard = ""] = path.split("/");
     const uid = (this.lastUid += 100);
     const mysql = await startManagedMySql(this.place, this.stores, uid);
     const server = new MySqlServer(mysql.socket, () => Promise.reject(new Error("only its tablet restarts it")));
-    const replica: Replica = { shard: path, uid, mysql, server };
-    this.replicas.push(replica);
     const flags = [...mysql.flags, ...this.bucket.flags, ...further];
+    const replica: Replica = { shard: path, uid, mysql, server, flags };
+    this.replicas.push(replica);
+    await this.startTabletOf(replica);
+    return replica;
+  }
+
+  private async startTabletOf(replica: Replica): Promise<void> {
+    const { uid, mysql, flags } = replica;
+    const [name = "", shard = ""] = replica.shard.split("/");
     const variables = { ...mysql.environment, ...this.bucket.environment };
     const { tablet } = await this.startTablet(this.keyspace(name), shard, uid, flags, variables);
     replica.tablet = tablet;
-    return replica;
+  }
+
+  private async program(name: "vtctld" | "vtgate" | "vttablet"): Promise<string> {
+    const tool = this.isFormerVersion ? (`former-${name}` as const) : name;
+    const tools = await provideTools([tool]);
+    return this.place.program(tools[tool]);
   }
 
   private async primaryAlias(path: string): Promise<string> {
@@ -317,7 +358,7 @@ export class Vitess {
     further: string[],
     variables: Record<string, string> = {},
   ): Promise<{ tablet: RunningProgram; web: number }> {
-    const { vttablet } = await provideTools(["vttablet"]);
+    const vttablet = await this.program("vttablet");
     const [web, grpc] = [await freePort(), await freePort()];
     const name = `vttablet-${uid}`;
     const noPasswords = Object.fromEntries(accounts.map((account) => [`vt_${account}`, [""]]));
@@ -337,7 +378,7 @@ export class Vitess {
       ...this.mounted(keyspace, name),
     ];
     const isReady = () => isListening(grpc);
-    return { tablet: await this.place.start(name, this.place.program(vttablet), args, isReady, variables), web };
+    return { tablet: await this.place.start(name, vttablet, args, isReady, variables), web };
   }
 
   /** Flags of a tablet, their paths those of the files that are mounted in its pod. */
@@ -351,7 +392,7 @@ export class Vitess {
   }
 
   private async startGateway(): Promise<void> {
-    const { vtgate } = await provideTools(["vtgate"]);
+    const vtgate = await this.program("vtgate");
     const web = await freePort();
     const grpc = await freePort();
     const mysql = this.gatewayPort || (await freePort());
@@ -373,7 +414,7 @@ export class Vitess {
       ...buffering,
       ...flags(this.declared.gatewayFlags),
     ];
-    this.gateway = await this.place.start("vtgate", this.place.program(vtgate), args, () => isListening(mysql));
+    this.gateway = await this.place.start("vtgate", vtgate, args, () => isListening(mysql));
     this.gatewayPort = mysql;
   }
 

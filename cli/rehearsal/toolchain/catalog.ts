@@ -78,8 +78,6 @@ export const istioVersion = "0.0.0-20260827124520-eed52ebb66ad";
 export const certManagerVersion = "1.21.4";
 /** The modules of cert-manager and Vitess need it. */
 export const newerGo = "go1.27.3";
-/** That of the stacks' image. Its release 24.0.5 is the Go module 0.24.5. */
-const vitessVersion = images.vitess.replace(/^.*:v(\d+)\.0\./, "0.$1.");
 const cloudNativePg = "github.com/cloudnative-pg/cloudnative-pg";
 // renovate: datasource=go depName=github.com/cloudnative-pg/cloudnative-pg
 const cloudNativePgVersion = "1.30.2";
@@ -96,9 +94,11 @@ export function fromModule(version: string, module: string, folder: string, disk
   return { version, sources: [goProgram(module, { package: folder })], diskMegabytes };
 }
 
-export function vitessProgram(name: string, diskMegabytes: number): Tool {
+export function vitessProgram(name: string, diskMegabytes: number, image = images.vitess): Tool {
+  // The release 24.0.5 is the Go module 0.24.5.
+  const version = image.replace(/^.*:v(\d+)\.0\./, "0.$1.");
   const source = goProgram("vitess.io/vitess", { package: `go/cmd/${name}`, toolchain: newerGo });
-  return { version: vitessVersion, sources: [source], diskMegabytes };
+  return { version, sources: [source], diskMegabytes };
 }
 
 export function charts(version: string, module: string, folder: string, toolchain?: string): Tool {

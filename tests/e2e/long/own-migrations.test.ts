@@ -3,7 +3,7 @@ import { freePort } from "../../../cli/rehearsal/shared/ports";
 import { type Keyspace, ReshardStep, type ShardedTable } from "../../../components";
 import { shardRanges } from "../../../components/database/shards";
 import type { MySqlServer } from "../../harness/mysql";
-import { Django, flyway, gitea, knex } from "./own-migrations/applications";
+import { Django, flyway, gitea, knex, serveGitea } from "./own-migrations/applications";
 import { Deployment } from "./own-migrations/deployment";
 import { DrillPod } from "./resharding/drill-pod";
 import { printed, type RunningJob, type RunOptions } from "./resharding/updates";
@@ -132,6 +132,21 @@ describe("an application's own migrations", () => {
       "--random-password",
     );
     expect(await gitea(deployment, "admin", "user", "list")).toContain("ada@example.com");
+  });
+
+  test("Gitea serves a repository with issues, and deletes it", async () => {
+    const { call, stop } = await serveGitea(deployment, "ada");
+    const repository = "/repos/ada/engine";
+    await call("POST", "/user/repos", { name: "engine", auto_init: true });
+    for (const title of ["first", "second"]) await call("POST", `${repository}/issues`, { title });
+    await call("POST", `${repository}/issues/2/comments`, { body: "Seen 🙂" });
+    await call("PATCH", `${repository}/issues/1`, { state: "closed" });
+    expect(await call("GET", `${repository}/issues`)).toMatchObject([{ number: 2, title: "second", comments: 1 }]);
+    expect(await call("GET", `${repository}/branches`)).toMatchObject([{ name: "main" }]);
+    expect(await call("GET", "/repos/search?q=eng")).toMatchObject({ data: [{ open_issues_count: 1 }] });
+    await call("DELETE", repository);
+    expect(await deployment.query("forge", "SELECT id FROM issue")).toEqual([]);
+    await stop();
   });
 
   test("Flyway migrates, with the JDBC form of the URL", async () => {

@@ -1,13 +1,9 @@
-import { readFileSync, symlinkSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { RowDataPacket } from "mysql2/promise";
 import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
-import { run } from "../../../cli/rehearsal/shared/outcome";
 import { ColumnType, type TableDefinition } from "../../../components";
-import { provideTools } from "../../harness/tools";
 import { Workplace } from "../../harness/workplace";
 import { keyspace, Updates } from "./resharding/updates";
+import { type Follow, nextSecond, prepareRestores } from "./vitess-restore/manual";
 
 // The commands of docs/operations/vitess-restore.md, on real Vitess, MySQL and an S3 server. A function stands in for kubectl, and hooks
 // for mysqlctld. The second test goes on from the first.
@@ -31,49 +27,14 @@ const customers: TableDefinition = {
 
 const place = new Workplace();
 let updates: Updates;
-let variables: Record<string, string | undefined>;
+let follow: Follow;
 
 beforeAll(async () => {
   updates = await Updates.start({ tables: [customers] });
-  const { vitess } = updates;
-  const tools = await provideTools(["mysql-client", "vtctldclient"]);
-  const clients = dirname(place.installed(tools["mysql-client"]));
-  // Tablets look for them beside mysqld.
-  for (const name of ["mysql", "mysqlbinlog"])
-    symlinkSync(join(clients, name), join(dirname(vitess.stores.program), name));
-  const sockets = place.folder("sockets");
-  for (const shard of shards) {
-    const { alias, server } = await vitess.addReplica(`${keyspace}/${shard}`, ["--init-tablet-type=rdonly"]);
-    symlinkSync(server.socket, join(sockets, `database-vttablet-${alias}-f2d9f9ce`));
-  }
-  variables = {
-    PATH: `${clients}:/usr/bin:/bin`,
-    VTCTLDCLIENT: tools.vtctldclient,
-    CONTROL: updates.control.CONTROL,
-    SOCKETS: sockets,
-    PASSWORD: vitess.login(keyspace, keyspace).password,
-  };
+  const paths = shards.map((shard) => `${keyspace}/${shard}`);
+  follow = await prepareRestores(updates, place, keyspace, paths);
 });
 afterAll(() => Promise.all([updates?.remove(), place.remove()]));
-
-function blocksOf(title: string): string[] {
-  const page = readFileSync(join(__dirname, "../../../docs/operations/vitess-restore.md"), "utf8");
-  const section = page.split("\n## ").find((text) => text.startsWith(title))!;
-  return [...section.matchAll(/```sh\n([^]*?)```/g)].map(([, commands = ""]) => commands);
-}
-
-/** @param own values in place of those in the section's first block */
-async function follow(title: string, own: Record<string, string> = {}): Promise<void> {
-  const [examples, ...steps] = blocksOf(title);
-  const standIn = readFileSync(join(__dirname, "vitess-restore/kubectl.sh"), "utf8");
-  const assignments = Object.entries(own).map(([name, value]) => `${name}=${value}`);
-  const script = [standIn, ...blocksOf("Connect vtctldclient"), examples, ...assignments, ...steps]
-    .join("\n")
-    .replace("--port 13306", `--port ${updates.vitess.address.port}`)
-    .replace("--user order", `--user ${keyspace}`);
-  const outcome = await run("/bin/bash", ["-euc", script], { env: variables, cwd: place.root });
-  expect(outcome).toMatchObject({ code: 0 });
-}
 
 async function query(sql: string, values: unknown[] = [], database = keyspace): Promise<RowDataPacket[]> {
   const connection = await updates.vitess.connect(keyspace, database);
@@ -105,14 +66,6 @@ const backups = () => onEachShard((path) => updates.vitess.vtctld("GetBackups", 
 async function backUp(): Promise<void> {
   await catchUp();
   await onEachShard((path) => updates.vitess.vtctld("BackupShard", "--upgrade-safe", path));
-}
-
-/** A whole second, after all earlier writes and before all later ones. */
-async function nextSecond(): Promise<string> {
-  await sleep(1000);
-  const second = `${new Date().toISOString().slice(0, 19)}Z`;
-  await sleep(1000);
-  return second;
 }
 
 test("deleted rows come back, also those that no backup has, and later writes stay", async () => {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { waitFor } from "../../../../cli/rehearsal/cluster/api/wait";
 import { run } from "../../../../cli/rehearsal/shared/outcome";
+import { freePort, isListening } from "../../../../cli/rehearsal/shared/ports";
 import { provideTools } from "../../../harness/tools";
 import { succeeded } from "../../support";
 import type { Deployment } from "./deployment";
@@ -72,7 +73,7 @@ export class Django {
   }
 }
 
-export async function gitea(deployment: Deployment, ...argv: string[]): Promise<string> {
+async function installGitea(deployment: Deployment) {
   const { place } = deployment;
   const tools = await provideTools(["gitea"]);
   const { DATABASE_URL, DATABASE_CA_FILE } = deployment.variablesOf("forge");
@@ -86,13 +87,47 @@ export async function gitea(deployment: Deployment, ...argv: string[]): Promise<
     SSL_MODE: true,
   };
   const settings = Object.entries(database).map(([key, value]) => `${key} = ${value}`);
+  const offline = [
+    "[server]",
+    "HTTP_ADDR = 127.0.0.1",
+    "DISABLE_SSH = true",
+    "[cron.update_checker]",
+    "ENABLED = false",
+  ];
   const config = place.file(
     "gitea/app.ini",
-    ["[security]", "INSTALL_LOCK = true", "[database]", ...settings].join("\n"),
+    ["[security]", "INSTALL_LOCK = true", ...offline, "[database]", ...settings].join("\n"),
   );
   const env = { ...place.environment("gitea"), SSL_CERT_FILE: DATABASE_CA_FILE, USER: "git" };
   const flags = ["--config", config, "--work-path", place.folder("gitea")];
-  return succeeded(run(place.installed(tools.gitea), [...flags, ...argv], { env, ...place.identity }));
+  return { program: place.installed(tools.gitea), flags, env };
+}
+
+export async function gitea(deployment: Deployment, ...argv: string[]): Promise<string> {
+  const { program, flags, env } = await installGitea(deployment);
+  return succeeded(run(program, [...flags, ...argv], { env, ...deployment.place.identity }));
+}
+
+/** Starts Gitea's server. `call` uses its API as that user, and fails unless the request succeeds. */
+export async function serveGitea(deployment: Deployment, user: string) {
+  const printed = await gitea(deployment, "admin", "user", "generate-access-token", `--username=${user}`, "--raw");
+  const token = /^[0-9a-f]{40}$/m.exec(printed)?.[0];
+  const { program, flags, env } = await installGitea(deployment);
+  const port = await freePort();
+  const args = [...flags, "web", `--port=${port}`];
+  const server = await deployment.place.start("gitea", program, args, () => isListening(port), env);
+  async function call(method: string, path: string, body?: object): Promise<unknown> {
+    const headers = { authorization: `token ${token}`, "content-type": "application/json" };
+    const response = await fetch(`http://127.0.0.1:${port}/api/v1${path}`, {
+      method,
+      headers,
+      body: JSON.stringify(body),
+    });
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${method} ${path} got ${response.status}: ${text}`);
+    return text === "" ? undefined : JSON.parse(text);
+  }
+  return { call, stop: () => server.stop() };
 }
 
 export async function knex(deployment: Deployment, ...argv: string[]): Promise<string> {

@@ -15,13 +15,14 @@ import { containersIn, type RunOptions, Updates } from "../resharding/updates";
 const ledger = { name: "ledger", columns: [{ name: "id", type: ColumnType.Integer }], primaryKey: ["id"] };
 
 /** Each has one service of the same name. The first one's tables are declared, and Vitess takes it for statements without a table. */
-function databaseWith(app: Partial<Keyspace>): Partial<ShardedDatabaseArgs> {
-  const keyspaces = [
+function databaseWith(app: Partial<Keyspace>, hasNeighbours: boolean): Partial<ShardedDatabaseArgs> {
+  const all = [
     { name: "accounts", tables: [ledger] },
     { name: "app", ownMigrations: true, tables: [ledger], ...app },
     { name: "forge", ownMigrations: true, tables: [] },
     { name: "tools", ownMigrations: true, tables: [] },
   ];
+  const keyspaces = all.filter(({ name }) => hasNeighbours || name === "app");
   const clients = keyspaces.map(({ name }) => ({
     service: name,
     keyspace: name,
@@ -39,19 +40,30 @@ export class Deployment {
   readonly place = new Workplace();
   private resources: PlannedResource[] = [];
 
-  private constructor(readonly updates: Updates) {
+  private constructor(
+    readonly updates: Updates,
+    private readonly hasNeighbours: boolean,
+  ) {
     this.vitess = updates.vitess;
   }
 
   static async start(): Promise<Deployment> {
-    const deployment = new Deployment(await Updates.start({}, databaseWith({})));
+    const deployment = new Deployment(await Updates.start({}, databaseWith({}, true)), true);
     await deployment.update({});
+    return deployment;
+  }
+
+  /** Only the keyspace `app`. Each shard has a primary and two replicas. Updates can't add or remove shards. */
+  static async startReplicated(app: Partial<Keyspace>): Promise<Deployment> {
+    const updates = await Updates.start({}, databaseWith(app, false), (vitess) => vitess.startReplicated(3));
+    const deployment = new Deployment(updates, false);
+    await deployment.update(app);
     return deployment;
   }
 
   /** Changes the cluster and runs the Jobs that move rows, in the order of the plan. Ends at the first that fails. */
   async update(app: Partial<Keyspace>, options?: RunOptions): Promise<Outcome> {
-    this.resources = await this.updates.plan({}, databaseWith(app));
+    this.resources = await this.updates.plan({}, databaseWith(app, this.hasNeighbours));
     let output = "";
     for (const { name, props } of this.resources) {
       if (name === "database-cluster") await this.changeCluster(props.spec as VitessClusterArgs["spec"]);

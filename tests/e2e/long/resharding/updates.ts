@@ -19,7 +19,7 @@ import type { VitessClusterArgs } from "../../../../components/database/vitess/v
 import { type PlannedResource, planProgram } from "../../../../cli/plan/plan";
 import { declaredDatabase } from "../../../harness/vitess-declared";
 import type { Outcome } from "../../../../cli/rehearsal/shared/outcome";
-import { Vitess } from "../../../harness/vitess";
+import { type ControlVariables, Vitess } from "../../../harness/vitess";
 import { documentedTables, serviceTables } from "../../kafka/databases";
 import { Bucket } from "./bucket";
 
@@ -110,6 +110,11 @@ export function containersIn(resources: PlannedResource[], name: string): Contai
   return [...pod.initContainers, ...pod.containers];
 }
 
+async function withPrimaries(vitess: Vitess): Promise<ControlVariables> {
+  await vitess.start();
+  return vitess.startControl();
+}
+
 /** Stands in for Pulumi and the operator, and runs the commands that the planned Jobs have. Reshardings go from two shards to four. */
 export class Updates {
   private constructor(
@@ -117,10 +122,14 @@ export class Updates {
     readonly bucket: Bucket,
     private readonly settings: Partial<Keyspace>,
     private readonly further: Partial<ShardedDatabaseArgs>,
-    readonly control: { CONTROL: string; TOPOLOGY: string; PATH: string },
+    readonly control: ControlVariables,
   ) {}
 
-  static async start(settings: Partial<Keyspace>, further: Partial<ShardedDatabaseArgs> = {}): Promise<Updates> {
+  static async start(
+    settings: Partial<Keyspace>,
+    further: Partial<ShardedDatabaseArgs> = {},
+    start = withPrimaries,
+  ): Promise<Updates> {
     const bucket = new Bucket();
     let vitess: Vitess | undefined;
     try {
@@ -130,8 +139,7 @@ export class Updates {
         program(bucket, { ...settings, reshardTo: 4, reshardStep: ReshardStep.Copy }, further),
       );
       vitess = new Vitess({ ...(await declaredDatabase(program(bucket, settings, further))), gatewayFlags }, bucket);
-      await vitess.start();
-      const control = await vitess.startControl();
+      const control = await start(vitess);
       symlinkSync(bucket.client, join(control.PATH, "aws"));
       mkdirSync(join(control.PATH, "tools"));
       const updates = new Updates(vitess, bucket, settings, further, control);
