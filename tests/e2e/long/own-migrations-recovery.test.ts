@@ -1,3 +1,4 @@
+import { waitFor } from "../../../cli/rehearsal/cluster/api/wait";
 import { ReshardStep } from "../../../components";
 import { Deployment } from "./own-migrations/deployment";
 import { SteadyWriter } from "./resharding/steady-writer";
@@ -83,8 +84,12 @@ test("a migration reaches the new primaries", async () => {
   for (const table of ["notes", "tags"]) {
     await inApp(`ALTER TABLE ${table} ADD COLUMN stars INT NOT NULL DEFAULT 3`);
     await inApp(`INSERT INTO ${table} (text) VALUES ('migrated')`);
-    expect(await inApp(`SELECT DISTINCT stars FROM ${table}`)).toEqual([{ stars: 3 }]);
   }
+  expect(await inApp("SELECT DISTINCT stars FROM tags")).toEqual([{ stars: 3 }]);
+  // As the manual says, vtgate learns of a sharded table's columns late.
+  const stars = () => inApp("SELECT DISTINCT stars FROM notes");
+  await waitFor("the new column", () => stars().then(Boolean, () => false), 30);
+  expect(await stars()).toEqual([{ stars: 3 }]);
 });
 
 test("deleted rows of a sharded and an unsharded table come back by the manual's commands", async () => {
