@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Request } from "miniflare";
+import { waitFor } from "../../../../cli/rehearsal/cluster/api/wait";
 import type { Money } from "../../../../examples/shop/items";
 import type { Bed } from "./bed";
 import type { DataCentre } from "./edge";
@@ -28,8 +29,10 @@ const pauseMilliseconds = 700;
 export async function addProducts({ keyspaces }: Bed, count: number): Promise<string[]> {
   const sql = `INSERT INTO products (id, type, version, created_at, updated_at, data)
     SELECT 'cup-' || number, type, version, created_at, updated_at, data FROM products, generate_series(1, ${count}) number
-    WHERE id = 'cup'`;
-  await keyspaces.shop.primary.main.query(sql, "shop");
+    WHERE id = 'cup' RETURNING id`;
+  // The catalog is ready before it has written its samples.
+  const isAdded = async () => (await keyspaces.shop.primary.main.query(sql, "shop")).length === count;
+  await waitFor("the catalog's cup", isAdded, 120);
   await keyspaces.shop.replicated();
   return Array.from({ length: count }, (_, index) => `cup-${index + 1}`);
 }
