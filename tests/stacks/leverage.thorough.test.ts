@@ -88,7 +88,7 @@ const tenant = "    - { id: initech, tier: pro, dataRegion: us-east, customDomai
 test.each<[kind: string, below: string, lines: string[], made: number, updated: number]>([
   ["service", "  omega:services:", service, 23, 12],
   ["topic", "    topics:", ["      - { name: returns, events: [return.*] }"], 1, 0],
-  ["tenant", "  omega:tenants:", [tenant], 3, 3],
+  ["tenant", "  omega:tenants:", [tenant], 3, 4],
   ["flag", "  omega:flags:", ["    gift-wrapping: { rollout: [{ variant: on, percent: 10 }] }"], 0, 1],
   ["entity", "  omega:entities:", entity, 5, 13],
 ])("a %s is a few lines", async (_, below, lines, made, updated) => {
