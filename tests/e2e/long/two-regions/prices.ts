@@ -30,7 +30,7 @@ export async function addProducts({ keyspaces }: Bed, count: number): Promise<st
   const sql = `INSERT INTO products (id, type, version, created_at, updated_at, data)
     SELECT 'cup-' || number, type, version, created_at, updated_at, data FROM products, generate_series(1, ${count}) number
     WHERE id = 'cup' RETURNING id`;
-  // The catalog is ready before it has written its samples.
+  // A catalog whose database is slow at its start writes its samples later.
   const isAdded = async () => (await keyspaces.shop.primary.main.query(sql, "shop")).length === count;
   await waitFor("the catalog's cup", isAdded, 120);
   await keyspaces.shop.replicated();
