@@ -143,9 +143,13 @@ describe("a new price", () => {
 
   test("shows everywhere after 10,000 changes that reach the replicas at once, within Cloudflare's limits", async () => {
     const { purgeApi } = bed;
-    await untilCopiesLast();
     const refused = [...purgeApi.refused];
-    await bed.keyspaces.shop.holdingBack(() => watch.raiseAllByCents(1_250, 1_750));
+    await bed.keyspaces.shop.holdingBack(async () => {
+      await watch.raiseAllByCents(1_250, 1_750);
+      // The writes' own purges are over then, and the edges have taken the replicas' old prices again.
+      await untilCopiesLast();
+      expect(watch.isSettled).toBe(false);
+    });
     const released = performance.now();
     await waitFor("the last prices", async () => watch.isSettled, 240);
     report(
