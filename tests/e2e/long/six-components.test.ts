@@ -1,4 +1,6 @@
 import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { holdOffSeconds } from "../../../components/edge/worker/edge-cache";
 import type { Edge } from "../../../examples/shop/run/edge";
 import { succeeded } from "../support";
 import { eventually } from "../week/project";
@@ -54,6 +56,8 @@ test("one request passes edge, gateway and mesh, writes to one shard, and its ev
 });
 
 test("repeats are answered by browser, edge, memory and region, and the database is read once", async () => {
+  // Right after the write to this URL, a copy would last only seconds.
+  await sleep(1_000 * holdOffSeconds);
   const first = await visit("GET", `/books/${id}`);
   expect(first.body).toMatchObject({ source: "database", book: { id } });
   expect(first.headers["cache-control"]).toBe("public, max-age=60, must-revalidate");
