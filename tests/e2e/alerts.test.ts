@@ -224,7 +224,7 @@ describe("a real proxy, scraped by a real Prometheus as the emitted monitor says
 
   test("reports every statistic of a proxy that a rule, a dashboard or `make improve` reads, and no other", async () => {
     const expressions = JSON.stringify([groups, dashboards, proxyStatistics]);
-    const read = [...new Set(expressions.match(/envoy_cluster_[a-z_]+/g))].sort();
+    const read = [...new Set(expressions.match(/envoy_cluster_\w+/g))].sort();
     const reported = await query('group by (__name__) ({__name__=~"envoy_.+"})');
     expect(reported.map(({ metric }) => metric.__name__).sort()).toEqual(read);
   });
