@@ -112,7 +112,7 @@ describe.each([
     },
     plan: async () => {
       await withStack("hello", "omega:services: [{ name: web, image: web:1 }]", () =>
-        says("in 2 components, 0 policy violations", "plan", "--stack", "hello", "--manifests", "out"),
+        says("in 3 components, 0 policy violations", "plan", "--stack", "hello", "--manifests", "out"),
       );
       expect(readdirSync(join(project, "out"))).not.toEqual([]);
       expect(existsSync(join(project, "node_modules/.cache/omega-platform"))).toBe(manager === "npm");
