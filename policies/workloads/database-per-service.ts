@@ -1,7 +1,8 @@
 import { definePolicy, type Finding, type Resource } from "../pack/policy";
 import { type Claim, claimsOf, isContractOf, ownsAnnotationSetting } from "../resources/contracts";
 import { type PodVariable, variablesOf } from "../resources/environment-variables";
-import { hasReason, namespaceOf, replicatedWorkloads } from "../resources/kubernetes";
+import { hasReason, namespaceOf, objectName, replicatedWorkloads } from "../resources/kubernetes";
+import { servicesByWorkload } from "../resources/lookup";
 import { podOf } from "../resources/pods";
 import { append, at, textOf, unknown, type Value } from "../resources/values";
 
@@ -42,6 +43,8 @@ export const databasePerService = definePolicy<DatabaseConfig>({
 interface Use extends Connection {
   resource: Resource;
   image: string;
+  /** The address leads to the workload itself: a database that shares its variables with its client. */
+  isServer: boolean;
 }
 
 function repositoryOf(workload: Resource): string | undefined {
@@ -56,21 +59,38 @@ function usesOf(resources: readonly Resource[]): Use[] {
     const isExplained = hasReason(at(podOf(resource)?.metadata, "annotations"), "shared-database") !== false;
     if (image === undefined || isExplained) return [];
     const identified = connectionsOf(resource, resources).filter(({ database }) => !database.includes(unknown));
-    return identified.map((connection): Use => ({ ...connection, resource, image }));
+    const services = servicesByWorkload(resources).get(resource) ?? [];
+    const ownHosts = services.map((service) => serverOf(objectName(service), namespaceOf(service)));
+    return identified.map((connection): Use => {
+      const isServer = ownHosts.includes(connection.database[0]);
+      return { ...connection, resource, image, isServer };
+    });
   });
 }
 
 function checkSharing(uses: readonly Use[], allowSeparateLogins: boolean): Finding[] {
-  const firstUses = new Map<string, Use>();
-  return uses.flatMap((use): Finding[] => {
-    const { resource, path, database, login, image } = use;
-    if (allowSeparateLogins && login === unknown) return [];
-    const key = JSON.stringify(allowSeparateLogins ? [...database, login] : database);
-    const first = firstUses.get(key) ?? use;
-    firstUses.set(key, first);
-    const reason = `leads to the same database${allowSeparateLogins ? " and login" : ""} as in ${first.resource.name}`;
-    return first.image === image ? [] : [{ resource, path, reason }];
+  const groups = new Map<string, Use[]>();
+  for (const use of uses) {
+    const { database, login } = use;
+    if (allowSeparateLogins && login === unknown) continue;
+    append(groups, JSON.stringify(allowSeparateLogins ? [...database, login] : database), use);
+  }
+  const sameAs = ({ resource }: Use): string =>
+    `leads to the same database${allowSeparateLogins ? " and login" : ""} as in ${resource.name}`;
+  return [...groups.values()].flatMap((sharing) => {
+    const [first, ...others] = clientsAmong(sharing);
+    if (first === undefined) return [];
+    const reason = sameAs(first);
+    const formerReason = sameAs(sharing[0] ?? first);
+    const strangers = others.filter(({ image }) => image !== first.image);
+    return strangers.map(({ resource, path }): Finding => ({ resource, path, reason, formerReason }));
   });
+}
+
+/** @param sharing the uses of one database */
+function clientsAmong(sharing: readonly Use[]): Use[] {
+  const server = sharing.find(({ isServer }) => isServer);
+  return sharing.filter(({ image }) => image !== server?.image);
 }
 
 /**
@@ -89,7 +109,11 @@ function checkOwners(uses: readonly Use[], resources: readonly Resource[], annot
     if (owner === undefined) return [];
     const isGuest = (use: Use): boolean =>
       use.image !== owner.image && (namesake === undefined ? dataOf(use).length === 0 : !dataOf(use).includes(unknown));
-    const guests = new Map(sharing.filter(isGuest).map(({ resource, path }) => [resource, path]));
+    const guests = new Map(
+      clientsAmong(sharing)
+        .filter(isGuest)
+        .map(({ resource, path }) => [resource, path]),
+    );
     const { name } = owner.resource;
     const reason = `leads to the database with the data that ${name} owns, so two services use data that has one owner`;
     const ownTables =

@@ -32,6 +32,19 @@ databases.goodWith(url("postgres://app@localhost/app"), [
   variables({ DB_URL: "postgres://app@localhost/app" }),
 ]);
 
+/** As from one `env_file`. */
+const withServerAt = (host: string, ...workloads: string[]): Change[] =>
+  workloads.map((each) => [each, env, variables({ POSTGRES_HOST: host, POSTGRES_DB: "app", POSTGRES_USER: "app" })]);
+
+test.each(["cart", "web"])("the database at %s is no client of itself", (host) => {
+  expect(places("database-per-service", changed(withServerAt(host, cart, web)))).toEqual([]);
+});
+
+test("its second client is still reported", () => {
+  const stack = changed(withServerAt("cart", cart, orders, web));
+  expect(places("database-per-service", stack)).toEqual([`${web} ${env}[0]`]);
+});
+
 test("separate logins can be refused too", () => {
   expect(places("database-per-service", shop, { allowSeparateLogins: false })).toEqual([`${orders} ${env}[0]`]);
 });
