@@ -1,3 +1,4 @@
+import { Slots } from "../../../runtime/events/slots";
 import { ServiceCalls } from "../../../runtime/service/calls";
 import { CallerGoneError, ServiceError } from "../../../runtime/service/errors";
 import type { CallSettings } from "../../../runtime/service/settings";
@@ -142,5 +143,29 @@ describe.each([false, true])("with adaptiveBreakers: %s", (isAdaptive) => {
     const all = [call("GET /"), call("GET /", scopeOf({ signal: abort.signal })), call("GET /")];
     abort.abort(new CallerGoneError());
     expect(await ended(Promise.all(all))).toEqual(["answer", "aborted", "answer"]);
+  });
+
+  test("a caller who leaves just as its turn comes passes the slot on", async () => {
+    const { call } = dependency(() => ({ after: 100 }), { inFlight: 1 });
+    const abort = new AbortController();
+    const { release } = Slots.prototype;
+    jest.spyOn(Slots.prototype, "release").mockImplementationOnce(function (this: Slots) {
+      release.call(this);
+      abort.abort(new CallerGoneError());
+    });
+    const all = [call("GET /"), call("GET /", scopeOf({ signal: abort.signal })), call("GET /")];
+    expect(await ended(Promise.all(all))).toEqual(["answer", "aborted", "answer"]);
+  });
+
+  test.each([
+    ["GET", false],
+    ["head", false],
+    ["POST", true],
+    ["DELETE", true],
+  ])("after a failed %s the request may have written: %p", async (method, mayHaveWritten) => {
+    const { call } = dependency(() => ({ status: 500 }));
+    const request = { timeoutMilliseconds, mayHaveWritten: false };
+    await ended(call(`${method} /`, scopeOf({ request })));
+    expect(request.mayHaveWritten).toBe(mayHaveWritten);
   });
 });
