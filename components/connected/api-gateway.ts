@@ -20,6 +20,7 @@ import { ownArguments } from "./own-arguments";
 import type { GatewayTenant } from "../gateway/tenants";
 import { present } from "./present";
 import { inMesh, nameProblems, relationsOf } from "./relations";
+import { assertRequired } from "./required";
 import type { Service } from "./service";
 import { type EdgeRegionSettings, originHost } from "../edge/region";
 import { type EdgeOrigins, servedBy } from "./origins";
@@ -138,6 +139,7 @@ export class ApiGateway extends MeshComponent {
       ["routes", "rawPaths", "namespace", "behindEdge", "drainSeconds", "tenants"],
       ["routes.cors.origins"],
     );
+    assertRequired(title, given, { hosts: ["www.books.example"], routes: [{ path: "/" }] });
     assertServices(title, given);
     super("omega:index:ApiGateway", name, {}, inMesh(given.mesh, options));
     const args = ownArguments(title, given);

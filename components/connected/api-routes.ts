@@ -8,6 +8,7 @@ import type { MemberArgs } from "./mesh";
 import { ownArguments } from "./own-arguments";
 import { assertPlain } from "./plain";
 import { inMesh, relationsOf } from "./relations";
+import { assertRequired } from "./required";
 
 export interface ApiRoutesArgs extends MemberArgs {
   /** Paths within those that the platform gives this stack. They can't have `cors`, `maxBodyBytes`, `readRetries`, hedging or the kind stream. */
@@ -36,6 +37,7 @@ export class ApiRoutes extends MeshComponent {
   constructor(name: string, given: ApiRoutesArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `ApiRoutes "${name}"`;
     assertPlain(title, given, ["routes"]);
+    assertRequired(title, given, { routes: [{ path: "/orders" }] });
     assertServices(title, given);
     super("omega:index:ApiRoutes", name, {}, inMesh(given.mesh, options));
     const args = ownArguments(title, given);

@@ -15,7 +15,7 @@ import { etcdMembers } from "../database/vitess/topology";
 import { entityTable } from "../entities/expansion";
 import { Egress } from "../service/egress";
 import type { Size } from "../service/size";
-import { applyDefaults, type ArgumentProblem, assertNoProblems } from "../shared/arguments";
+import { applyDefaults, type ArgumentProblem } from "../shared/arguments";
 import type { Defaults } from "../shared/dated-defaults";
 import { isPending } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
@@ -25,6 +25,7 @@ import type { StoreArgs } from "./mesh";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
 import { inMesh, nameProblems, relationsOf } from "./relations";
+import { assertRequired } from "./required";
 import type { DatabaseUse, Use } from "./uses";
 import {
   auroraSettings,
@@ -138,7 +139,7 @@ export class Database extends MeshComponent {
   constructor(resourceName: string, given: DatabaseArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `Database "${resourceName}"`;
     assertPlain(title, given, plainKeys);
-    assertNoProblems(title, Array.isArray(given.keyspaces) ? [] : [missingKeyspaces]);
+    assertRequired(title, given, { keyspaces: [{ name: "app" }] });
     super("omega:index:Database", resourceName, {}, inMesh(given.mesh, options));
     const { nameOverride: name = resourceName, ...args } = ownArguments(title, given);
     const relations = relationsOf(args.mesh);
@@ -187,7 +188,6 @@ export class Database extends MeshComponent {
 }
 
 /** JavaScript programs and `plan` get past the types. */
-const missingKeyspaces = { path: "keyspaces", reason: 'must be a list: add keyspaces: [{ name: "app" }]' };
 
 const plainKeys = [
   "nameOverride",

@@ -26,6 +26,9 @@ import { ownArguments } from "./own-arguments";
 import { assertPlain } from "./plain";
 import { present } from "./present";
 import { relationsOf } from "./relations";
+import { assertRequired } from "./required";
+
+const requiredAtCloudflare = { accountId: "<account ID>", zone: { id: "<zone ID>", name: "books.example" } };
 
 /** An edge before a gateway of this program. */
 export interface EdgeArgs extends EdgeSettingsArgs {
@@ -94,6 +97,7 @@ export class Edge extends MeshComponent {
   );
   constructor(name: string, given: EdgeArgs | EdgeOriginsArgs, options?: pulumi.ComponentResourceOptions) {
     assertPlain(titleOf(name), given, plainEdgeKeys);
+    assertRequired(titleOf(name), given, requiredAtCloudflare);
     if ("origins" in given) assertNoProblems(titleOf(name), originProblems(given));
     super("omega:index:Edge", name, {}, options);
     const args = ownArguments(titleOf(name), given);

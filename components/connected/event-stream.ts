@@ -15,6 +15,7 @@ import type { StoreArgs } from "./mesh";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
 import { inMesh, nameProblems, relationsOf } from "./relations";
+import { assertRequired } from "./required";
 import type { EventUse, Use } from "./uses";
 import { type ReplicatedRegion, withReplication } from "../builder/replication";
 import { assertPlain } from "./plain";
@@ -81,6 +82,7 @@ export class EventStream extends MeshComponent {
       "regions.region",
       "connectionsPerBroker",
     ]);
+    assertRequired(title, given, { topics: [{ name: "orders", events: ["order.*"] }] });
     super("omega:index:EventStream", resourceName, {}, inMesh(given.mesh, options));
     const { nameOverride: name = resourceName, connectionsPerBroker, ...args } = ownArguments(title, given);
     const relations = relationsOf(args.mesh);

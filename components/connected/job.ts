@@ -7,6 +7,7 @@ import { ownArguments } from "./own-arguments";
 import { assertPlain } from "./plain";
 import { present } from "./present";
 import { inMesh, relationsOf } from "./relations";
+import { assertRequired } from "./required";
 import type { ServiceArgs, WorkloadKey } from "./service";
 import { assertUsable, declareWorkload, plainWorkloadKeys, relationProblems } from "./workload";
 
@@ -48,6 +49,7 @@ export class Job extends MeshComponent {
   constructor(resourceName: string, given: JobArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `Job "${resourceName}"`;
     assertPlain(title, given, [...plainWorkloadKeys, "runs"]);
+    assertRequired(title, given, { image: "registry.example.com/web:1.0.0" });
     assertUsable(title, given);
     super("omega:index:Job", resourceName, {}, inMesh(given.mesh, options));
     const {

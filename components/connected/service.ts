@@ -17,6 +17,7 @@ import type { OtherService } from "./other-service";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
 import { inMesh, relationsOf } from "./relations";
+import { assertRequired } from "./required";
 import type { TieredCache } from "./tiered-cache";
 import { type CallSettings, dependencyOn, type PlatformStore, type ServiceCaller, type Use } from "./uses";
 import { assertPlain } from "./plain";
@@ -157,6 +158,7 @@ export class Service extends MeshComponent {
   constructor(resourceName: string, given: ServiceArgs, options?: pulumi.ComponentResourceOptions) {
     const title = `Service "${resourceName}"`;
     assertPlain(title, given, plainWorkloadKeys);
+    assertRequired(title, given, { image: "registry.example.com/web:1.0.0" });
     assertUsable(title, given);
     super("omega:index:Service", resourceName, {}, inMesh(given.mesh, options));
     const { nameOverride: name = resourceName, ...args } = ownArguments(title, given);

@@ -17,6 +17,7 @@ import { type OtherService, ServiceOfOtherStack } from "./other-service";
 import { ownArguments } from "./own-arguments";
 import { assertPlain } from "./plain";
 import { inMesh, nameProblems, relationsOf } from "./relations";
+import { assertRequired } from "./required";
 import type { TieredCache } from "./tiered-cache";
 import type { AnyUse, Use } from "./uses";
 import { declareWorkload, relationProblems, usesOf } from "./workload";
@@ -101,6 +102,8 @@ export class Team extends MeshComponent {
       "canaries",
       "awsRole",
     ]);
+    const lists = { routes: given.routes ?? [], clients: given.clients ?? [] };
+    assertRequired(title, lists, { routes: [{ path: "/orders" }], clients: [{ service: "order" }] });
     super("omega:index:Team", resourceName, {}, inMesh(given.mesh, options));
     const args = { name: resourceName, ...ownArguments(title, given) };
     const { name, stack, awsRole, routes = [], bulkheads = teamDefaults.bulkheads, restricted = true } = args;

@@ -1,5 +1,5 @@
 import * as omega from "../../../components";
-import { checkOf, updateOf } from "./next-update";
+import { checkOf } from "./next-update";
 
 function program(namespace: string, ofMesh: object = {}) {
   return () => {
@@ -20,13 +20,3 @@ test.each([
     expect(warnings.includes("set createNamespace to false")).toBe(isWarned);
   },
 );
-
-test("a database without keyspaces is refused with the argument to add", async () => {
-  const withoutKeyspaces = () => {
-    const args = { mesh: new omega.Mesh("books"), engine: "postgres" };
-    new omega.Database("db", args as unknown as omega.DatabaseArgs);
-  };
-  await expect(updateOf(withoutKeyspaces)).rejects.toThrow(
-    'keyspaces: must be a list: add keyspaces: [{ name: "app" }]',
-  );
-});

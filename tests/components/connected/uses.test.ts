@@ -1,24 +1,11 @@
 import { Job, Mesh, Service } from "../../../components";
-import { checkOf } from "../builder/next-update";
+import { refusalOf } from "./refusal";
 
 const argsWith = (uses: unknown) => ({
   mesh: new Mesh("mesh"),
   image: "registry.example.com/app:1.0.0",
   uses: uses as never,
 });
-
-/** It is caught in the program, so that the mesh's own work ends before the next test. */
-async function refusalOf(create: () => unknown): Promise<string> {
-  let refusal = "";
-  await checkOf(() => {
-    try {
-      create();
-    } catch (error) {
-      refusal = String(error);
-    }
-  });
-  return refusal;
-}
 
 describe.each([
   ["Service", (uses: unknown) => new Service("web", argsWith(uses))],
