@@ -98,13 +98,14 @@ export class Project {
     return eventually("the end of old pods", async () => (await this.kubectl(...ending)) === "");
   }
 
-  /** `<namespace>/<workload>` by UID. Without the pods of jobs, and those that an autoscaler may take away. */
+  /** `<namespace>/<workload>` by UID, without jobs. Pods that an autoscaler may take away count as one for each revision. */
   async lastingPods(): Promise<Map<string, string>> {
     const scaled = (await this.objects("horizontalpodautoscalers")).map(({ metadata }) => metadata);
     const pods = (await this.objects("pods")).flatMap(({ metadata: { uid, name, namespace, labels }, spec }) => {
       const isScaled = scaled.some((each) => each.namespace === namespace && name.startsWith(`${each.name}-`));
       const workload = `${namespace}/${labels?.["app.kubernetes.io/name"] ?? name}`;
-      return isScaled || spec?.restartPolicy !== "Always" ? [] : [[uid, workload] as const];
+      const key = isScaled ? `${namespace}/${labels?.["pod-template-hash"]}` : uid;
+      return spec?.restartPolicy === "Always" ? [[key, workload] as const] : [];
     });
     return new Map(pods);
   }

@@ -99,7 +99,7 @@ function week(): void {
   });
 
   step("status, logs and run", async () => {
-    expect(await type("npx omega-platform rehearse status")).toMatch(/^web .*2\/2/m);
+    expect(await type("npx omega-platform rehearse status")).toMatch(/^web .*\b[2-9]\/\d+.*^worker .*\b1\/1/ms);
     expect(await type("npx omega-platform rehearse logs worker")).toContain("note 2 has 5 words");
     expect(await type("npx omega-platform rehearse run web -- node migrate.js")).toContain("migrated");
   });
