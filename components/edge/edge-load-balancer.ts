@@ -14,7 +14,7 @@ import { type EdgeRegionSettings, originHost, regionProblems, writerProblems } f
 export interface BalancedRegion extends EdgeRegionSettings {
   /** DNS name or IP address of its gateway. */
   address: pulumi.Input<string>;
-  /** Whether it gets no requests. Health checks go on, and it takes over only if every other region seems down. @default false */
+  /** Whether it gets no requests. Health checks go on. @default false */
   isDrained?: boolean;
   /** Percentage of its visitors that go to the next region. From 0 to 50. @default 0 */
   shedPercent?: pulumi.Input<number>;
@@ -89,7 +89,7 @@ export class EdgeLoadBalancer extends pulumi.ComponentResource {
         {
           zoneId: field(zone, "id"),
           name: host,
-          description: regions.length === 1 ? "omega-policies/one-pool: the platform has one region" : undefined,
+          description: onePoolException(regions.length, serving.length),
           proxied: true,
           enabled: true,
           defaultPools: order,
@@ -190,6 +190,13 @@ export class EdgeLoadBalancer extends pulumi.ComponentResource {
     );
     return pool.id;
   }
+}
+
+/** The policy edge-failover refuses a single pool without a reason. It must not stop a failover. */
+function onePoolException(regions: number, serving: number): string | undefined {
+  if (serving > 1) return undefined;
+  const reason = regions === 1 ? "the platform has one region" : "the other regions are drained";
+  return `omega-policies/one-pool: ${reason}`;
 }
 
 function recordType(address: string): string {

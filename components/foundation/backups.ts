@@ -10,7 +10,7 @@ import {
   ifUnwrapped,
   wholeNumberProblems,
 } from "../shared/arguments";
-import { dataOptions, disposable, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
+import { dataOptions, deletableTags, disposable, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
 import { type DeepInput, derived, text, unwrapped } from "../shared/inputs";
 import { createAlarm } from "./alarm";
 import { iamRole } from "./iam-role";
@@ -89,7 +89,12 @@ export class Backups extends pulumi.ComponentResource {
     const child = { parent: this };
     const vault = new aws.backup.Vault(
       `${name}-vault`,
-      { name: args.vaultName, kmsKeyArn: args.keyArn, forceDestroy: forceDestroy(args) },
+      {
+        name: args.vaultName,
+        kmsKeyArn: args.keyArn,
+        forceDestroy: forceDestroy(args),
+        tags: deletableTags(args),
+      },
       { ...child, ...dataOptions(args) },
     );
     const lock = new aws.backup.VaultLockConfiguration(

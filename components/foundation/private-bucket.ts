@@ -1,6 +1,6 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { dataOptions, deletableAnnotations, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
+import { dataOptions, deletableTags, forceDestroy, type ForceDestroyArgs } from "../shared/protection";
 
 interface Closing {
   bucket: pulumi.Output<string>;
@@ -87,7 +87,7 @@ export function privateBucket(
   const { keyArn, statements, expiryDays } = args;
   const { bucket, arn } = new aws.s3.Bucket(
     `${name}-bucket`,
-    { forceDestroy: forceDestroy(args), tags: args.protectData === false ? deletableAnnotations(args) : undefined },
+    { forceDestroy: forceDestroy(args), tags: deletableTags(args) },
     { ...child, ...dataOptions(args) },
   );
   const closing = { bucket, arn, keyArn, statements: statements(arn) };

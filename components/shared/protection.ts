@@ -45,6 +45,10 @@ export function deletableAnnotations({ protectData = true }: ProtectionArgs): Re
   return protectData ? {} : { "omega-policies/deletable": "the configuration of its stack lets its data go" };
 }
 
+/** The same for a resource without other tags. It gets none while it is protected. */
+export const deletableTags = (args: ProtectionArgs): Record<string, string> | undefined =>
+  args.protectData === false ? deletableAnnotations(args) : undefined;
+
 /** Annotation or tag with the reason for unlimited retention, which the policy bounded-stores requires. */
 export function keptForEverAnnotations(reason: string | undefined): Record<string, string> {
   return reason === undefined ? {} : { "omega-policies/kept-for-ever": reason };

@@ -1,6 +1,12 @@
 import * as aws from "@pulumi/aws";
 import * as pulumi from "@pulumi/pulumi";
-import { dataOptions, deletableAnnotations, forceDestroy, type ForceDestroyArgs } from "../../shared/protection";
+import {
+  dataOptions,
+  deletableAnnotations,
+  deletableTags,
+  forceDestroy,
+  type ForceDestroyArgs,
+} from "../../shared/protection";
 import { recoveryAnnotations, type RecoveryObjectives, recoveryProblems } from "../../data/recovery";
 import {
   applyDefaults,
@@ -217,6 +223,7 @@ export class AuroraCluster<Given = Unstated> extends pulumi.ComponentResource {
               engineVersion,
               storageEncrypted: true,
               deletionProtection: isKept,
+              tags: deletableTags(args),
             },
             { ...kept, ignoreChanges: ["engineVersion"] },
           );
