@@ -212,6 +212,10 @@ function onNodes(): void {
     expect(await rowsOf("staging")).toBe(rows);
     await staging("/categories", { title: "only in staging" });
     await succeeded(omega("database", "backup", "--stack", "staging"));
+    const listed = await succeeded(omega("database", "backups", "--stack", "staging"));
+    process.stderr.write(listed);
+    expect(listed).toMatch(/^database-manual-\d+ +completed /m);
+    expect(listed).toContain("database can be restored from the folder staging, to any time from 20");
   });
 
   /** Titles whose commit Miniflux has confirmed. */
