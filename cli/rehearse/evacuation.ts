@@ -20,9 +20,7 @@ export async function evacuate(stack: string, flags: Flags): Promise<void> {
   const { sections } = await change(stack, flags, true);
   const lines = [
     `In this rehearsal ${region} gets no requests any more (a real account: pulumi up --stack ${stack}). Its health checks continue. Tenants with staysInRegion get 503.`,
-    'If the region is lost, you still have to do this (docs/operations/disaster-recovery.md, "A region is lost"):',
-    ...databaseSteps(String(recordOf(sections.database).engine), String(region)),
-    "  - events: read its replicated topics in other regions, if customers wait for them",
+    ...stepsAfterLoss(sections, String(region)),
     `Back: ${commandLine("rehearse readmit", { stack, region: String(region) })}. Commit Pulumi.${stack}.yaml only if the real region must lose its traffic too.`,
   ];
   console.log(["", ...lines].join("\n"));
@@ -86,6 +84,17 @@ export function drainedAfter(
   if (!isOut) return out.filter((each) => each !== region);
   if (regions.some((each) => each !== region && !out.includes(each))) return [...out, region];
   throw new UserError(`${region} is the last region that gets requests: without it nobody would answer`);
+}
+
+/** What the stack's stores need if the region doesn't come back, under a heading. Empty for a stack without such stores. */
+export function stepsAfterLoss({ database, events }: Stack["sections"], region: string): string[] {
+  const steps = databaseSteps(String(recordOf(database).engine), region);
+  if (events !== undefined) {
+    steps.push("  - events: read its replicated topics in other regions, if customers wait for them");
+  }
+  const heading =
+    'If the region is lost, you still have to do this (docs/operations/disaster-recovery.md, "A region is lost"):';
+  return steps.length === 0 ? [] : [heading, ...steps];
 }
 
 /** Steps that a person must decide on, because they may lose the newest writes. */

@@ -1,4 +1,4 @@
-import { drainedAfter } from "../../../cli/rehearse/evacuation";
+import { drainedAfter, stepsAfterLoss } from "../../../cli/rehearse/evacuation";
 import { writtenStack } from "../../stacks/project";
 
 const regions = ["us-east", "eu-west", "ap-south"].map((name) => ({ name }));
@@ -21,4 +21,12 @@ test("refuses an unknown region, one that is out or in already, and the last one
   expect(() => drainedAfter(writtenStack("dev", { scope: "global" }), "us-east", true)).toThrow(
     "Pulumi.dev.yaml has no omega:edge",
   );
+});
+
+test("the steps after a region's loss are only for the stores that the stack has", () => {
+  const storesOf = (sections: Record<string, unknown>) =>
+    stepsAfterLoss(sections, "us-east").flatMap((line) => /^ {2}- (\w+):/.exec(line)?.[1] ?? []);
+  expect(stepsAfterLoss({}, "us-east")).toEqual([]);
+  expect(storesOf({ database: { engine: "aurora" } })).toEqual(["database"]);
+  expect(storesOf({ database: { engine: "aurora" }, events: {} })).toEqual(["database", "events"]);
 });
