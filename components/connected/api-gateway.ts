@@ -16,6 +16,7 @@ import { type DeepInput, unwrapped } from "../shared/inputs";
 import type { WithLiterals } from "../shared/literals";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import type { GatewayTenant } from "../gateway/tenants";
 import { present } from "./present";
@@ -142,7 +143,7 @@ export class ApiGateway extends MeshComponent {
     assertRequired(title, given, { hosts: ["www.books.example"], routes: [{ path: "/" }] });
     assertServices(title, given);
     super("omega:index:ApiGateway", name, {}, inMesh(given.mesh, options));
-    const args = ownArguments(title, given);
+    const args = ownArguments(title, given, argumentNames.ApiGateway);
     const relations = relationsOf(args.mesh);
     const { namespace = `${relations.mesh.namespace}-${name}` } = args;
     const routes = routesOf(args);

@@ -5,6 +5,7 @@ import type { WithLiterals } from "../shared/literals";
 import { assertServices, backendProblems, routesOf, type ServiceRoute } from "./api-gateway";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import { assertPlain } from "./plain";
 import { inMesh, relationsOf } from "./relations";
@@ -40,7 +41,7 @@ export class ApiRoutes extends MeshComponent {
     assertRequired(title, given, { routes: [{ path: "/orders" }] });
     assertServices(title, given);
     super("omega:index:ApiRoutes", name, {}, inMesh(given.mesh, options));
-    const args = ownArguments(title, given);
+    const args = ownArguments(title, given, argumentNames.ApiRoutes);
     const relations = relationsOf(args.mesh);
     relations.join(this, { title, role: "the mesh's only ApiRoutes", problems: () => ownProblems(args) });
     relations.routes = { resource: this, resourceName: name, routes: routesOf(args), hosts: args.hosts };

@@ -22,6 +22,7 @@ import type { WithLiterals } from "../shared/literals";
 import type { DeclaredService } from "./declarations";
 import { MeshComponent } from "./member";
 import type { StoreArgs } from "./mesh";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
 import { inMesh, nameProblems, relationsOf } from "./relations";
@@ -141,7 +142,7 @@ export class Database extends MeshComponent {
     assertPlain(title, given, plainKeys);
     assertRequired(title, given, { keyspaces: [{ name: "app" }] });
     super("omega:index:Database", resourceName, {}, inMesh(given.mesh, options));
-    const { nameOverride: name = resourceName, ...args } = ownArguments(title, given);
+    const { nameOverride: name = resourceName, ...args } = ownArguments(title, given, argumentNames.Database);
     const relations = relationsOf(args.mesh);
     const { engine = DatabaseEngine.Vitess, namespace = `${relations.mesh.namespace}-${name}` } = args;
     const chosen = { ...args, name, engine, namespace };

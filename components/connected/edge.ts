@@ -22,6 +22,7 @@ import {
 } from "./edge-model";
 import { MeshComponent } from "./member";
 import { type EdgeOrigins, servedBy } from "./origins";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import { assertPlain } from "./plain";
 import { present } from "./present";
@@ -100,7 +101,8 @@ export class Edge extends MeshComponent {
     assertRequired(titleOf(name), given, requiredAtCloudflare);
     if ("origins" in given) assertNoProblems(titleOf(name), originProblems(given));
     super("omega:index:Edge", name, {}, options);
-    const args = ownArguments(titleOf(name), given);
+    const ofBothForms: Record<keyof EdgeArgs | keyof EdgeOriginsArgs, true> = argumentNames.Edge;
+    const args = ownArguments(titleOf(name), given, ofBothForms);
     const output = "origins" in args ? beforeOrigins(this, name, args) : beforeGateway(this, name, args);
     this.worker = output(({ worker }) => worker);
     this.zone = output(({ zone }) => zone);

@@ -12,6 +12,7 @@ import type { WithLiterals } from "../shared/literals";
 import type { DeclaredService } from "./declarations";
 import { MeshComponent } from "./member";
 import type { StoreArgs } from "./mesh";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
 import { inMesh, nameProblems, relationsOf } from "./relations";
@@ -84,7 +85,11 @@ export class EventStream extends MeshComponent {
     ]);
     assertRequired(title, given, { topics: [{ name: "orders", events: ["order.*"] }] });
     super("omega:index:EventStream", resourceName, {}, inMesh(given.mesh, options));
-    const { nameOverride: name = resourceName, connectionsPerBroker, ...args } = ownArguments(title, given);
+    const {
+      nameOverride: name = resourceName,
+      connectionsPerBroker,
+      ...args
+    } = ownArguments(title, given, argumentNames.EventStream);
     const relations = relationsOf(args.mesh);
     const clientsNamespace = relations.mesh.namespace;
     const { mesh: _mesh, namespace = `${clientsNamespace}-${name}`, topics, redriveImage, regions = [], ...own } = args;

@@ -8,6 +8,7 @@ import type { WithLiterals } from "../shared/literals";
 import type { Database } from "./database";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import { assertPlain } from "./plain";
 import { inMesh, relationsOf } from "./relations";
@@ -61,7 +62,7 @@ export class ExistingWorkload extends MeshComponent {
     assertPlain(title, given, ["nameOverride", "namespace", "matchLabels", "uses", "replicas", "port", "protocol"]);
     assertUsable(title, given);
     super("omega:index:ExistingWorkload", resourceName, {}, inMesh(given.mesh, options));
-    const { nameOverride: name = resourceName, ...args } = ownArguments(title, given);
+    const { nameOverride: name = resourceName, ...args } = ownArguments(title, given, argumentNames.ExistingWorkload);
     const { mesh, uses, namespace, matchLabels = {}, port = noPort, protocol = Protocol.Http1 } = args;
     const { replicas = teamDefaults.clientReplicas } = args;
     const relations = relationsOf(mesh);

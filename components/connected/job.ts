@@ -3,6 +3,7 @@ import { noPort } from "../service/ports";
 import type { ServiceJob, ServiceJobArgs } from "../service/service-job";
 import type { WithLiterals } from "../shared/literals";
 import { MeshComponent } from "./member";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import { assertPlain } from "./plain";
 import { present } from "./present";
@@ -59,7 +60,7 @@ export class Job extends MeshComponent {
       retries,
       timeZone,
       ...own
-    } = ownArguments(title, given);
+    } = ownArguments(title, given, argumentNames.Job);
     const args = { ...own, port: noPort, replicas: 1 };
     const relations = relationsOf(args.mesh);
     const declared = declareWorkload(name, args);

@@ -9,6 +9,7 @@ import { refuseReading, runError } from "../shared/run-error";
 import { perRun } from "../shared/run-state";
 import type { Declared, DeclaredMesh } from "./declarations";
 import { MeshComponent } from "./member";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
 import { nameProblems, Relations, relationsOf } from "./relations";
@@ -178,7 +179,10 @@ export class Mesh extends MeshComponent {
     const { defaultsVersion } = args;
     // A plan reads the version from the inputs.
     super("omega:index:Mesh", name, { defaultsVersion }, options);
-    const own = region === undefined ? meshModel(name, ownArguments(title, args)) : joinedModel(name, args, region);
+    const own =
+      region === undefined
+        ? meshModel(name, ownArguments(title, args, argumentNames.Mesh))
+        : joinedModel(name, args, region);
     const { namespace } = own;
     const relations = new Relations({ ...own, resource: this, resourceName: name }, args.connect === "manual");
     const output = relations.join(this, {

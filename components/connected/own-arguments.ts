@@ -1,11 +1,18 @@
 import * as pulumi from "@pulumi/pulumi";
 import { copied, hasParts, isPending } from "../shared/inputs";
+import { suggestion } from "../shared/suggestion";
 
 /**
  * A copy of a constructor's arguments. What the program changes in them before its next `await` gets a warning, because programs written
- * for 0.4.0 may rely on it.
+ * for 0.4.0 may rely on it. So does an argument that isn't among the known ones.
  */
-export function ownArguments<Args extends object>(title: string, given: Args): Args {
+export function ownArguments<Args extends object>(
+  title: string,
+  given: Args,
+  known: Record<keyof NoInfer<Args>, true>,
+): Args {
+  const unknown = unknownArguments(given, Object.keys(known)).map((line) => `${title}: ${line}`);
+  if (unknown.length > 0) void pulumi.log.warn(unknown.join("\n"));
   const copy = copied({ ...inheritedBy(given), ...given });
   queueMicrotask(() => {
     const changed = changedPaths(copy, given, "");
@@ -16,6 +23,23 @@ export function ownArguments<Args extends object>(title: string, given: Args): A
     );
   });
   return copy;
+}
+
+/** What Kubernetes and Compose call an argument. */
+const usualNames = new Map([
+  ["env", "configuration"],
+  ["environment", "configuration"],
+]);
+
+/** JavaScript programs and `plan` check no types. An instance of a program's own class may have further fields. */
+function unknownArguments(given: object, known: readonly string[]): string[] {
+  if (inheritedKeys(given).length > 0) return [];
+  const unknown = Object.entries(given).filter(([key, value]) => value !== undefined && !known.includes(key));
+  return unknown.map(([key]) => {
+    const meant = suggestion(usualNames.get(key) ?? key, known);
+    const fix = meant === undefined ? "remove it, or look it up in docs/reference/api.md" : `did you mean ${meant}?`;
+    return `${key}: is no argument, so it is ignored: ${fix}`;
+  });
 }
 
 /** Arguments may be an instance of a program's own class, with getters. A spread would drop their values. */

@@ -14,6 +14,7 @@ import type { ExistingWorkload } from "./existing-workload";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import type { OtherService } from "./other-service";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import { present } from "./present";
 import { inMesh, relationsOf } from "./relations";
@@ -161,7 +162,7 @@ export class Service extends MeshComponent {
     assertRequired(title, given, { image: "registry.example.com/web:1.0.0" });
     assertUsable(title, given);
     super("omega:index:Service", resourceName, {}, inMesh(given.mesh, options));
-    const { nameOverride: name = resourceName, ...args } = ownArguments(title, given);
+    const { nameOverride: name = resourceName, ...args } = ownArguments(title, given, argumentNames.Service);
     const relations = relationsOf(args.mesh);
     const service = { ...declareWorkload(name, args), resource: this, resourceName };
     const { workload } = service;

@@ -14,6 +14,7 @@ import type { DeclaredService } from "./declarations";
 import { MeshComponent } from "./member";
 import type { MemberArgs } from "./mesh";
 import { type OtherService, ServiceOfOtherStack } from "./other-service";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import { assertPlain } from "./plain";
 import { inMesh, nameProblems, relationsOf } from "./relations";
@@ -105,7 +106,7 @@ export class Team extends MeshComponent {
     const lists = { routes: given.routes ?? [], clients: given.clients ?? [] };
     assertRequired(title, lists, { routes: [{ path: "/orders" }], clients: [{ service: "order" }] });
     super("omega:index:Team", resourceName, {}, inMesh(given.mesh, options));
-    const args = { name: resourceName, ...ownArguments(title, given) };
+    const args = { name: resourceName, ...ownArguments(title, given, argumentNames.Team) };
     const { name, stack, awsRole, routes = [], bulkheads = teamDefaults.bulkheads, restricted = true } = args;
     const relations = relationsOf(args.mesh);
     const namespace = teamNamespace(relations.mesh.namespace, name);

@@ -9,6 +9,7 @@ import { applyDefaults } from "../shared/arguments";
 import type { WithLiterals } from "../shared/literals";
 import { MeshComponent } from "./member";
 import type { StoreArgs } from "./mesh";
+import { argumentNames } from "./argument-names";
 import { ownArguments } from "./own-arguments";
 import { inMesh, nameProblems, relationsOf } from "./relations";
 import type { Use } from "./uses";
@@ -63,7 +64,7 @@ export class TieredCache extends MeshComponent {
     const title = `TieredCache "${resourceName}"`;
     assertPlain(title, given, ["nameOverride", "namespace", "engine", "tiers", "countersName"]);
     super("omega:index:TieredCache", resourceName, {}, inMesh(given.mesh, options));
-    const { nameOverride: name = resourceName, ...args } = ownArguments(title, given);
+    const { nameOverride: name = resourceName, ...args } = ownArguments(title, given, argumentNames.TieredCache);
     const relations = relationsOf(args.mesh);
     const clientsNamespace = relations.mesh.namespace;
     const { mesh: _mesh, namespace = `${clientsNamespace}-${name}`, protectData = false, ...others } = args;
