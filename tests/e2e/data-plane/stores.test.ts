@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { connect as connectTcp, createServer as createTcpServer, type Server, type Socket } from "node:net";
 import { connect as connectTls, createServer as createTlsServer } from "node:tls";
 import { CounterStore, ExternalStore, type StoreConnection, type StoreEndpoint } from "../../../components";
+import { proxyAnnotations } from "../../../components/service/pod";
 import { adapt, withoutIdentities, workloads } from "../../harness/mesh/adapt";
 import { CertificateAuthority } from "../../../cli/rehearsal/shared/certificates";
 import { emitted } from "./emitted";
@@ -56,6 +57,13 @@ async function externalStore(name: string, endpoint: StoreEndpoint, own: number)
   return objects.map((object) => at(object, own));
 }
 
+/** What istio-agent reports to istiod for a service's pod. */
+function metadataOfPods(): Record<string, unknown> {
+  const { proxyMetadata } = JSON.parse(proxyAnnotations["proxy.istio.io/config"]);
+  const entries = Object.entries(proxyMetadata).map(([name, value]) => [name.replace("ISTIO_META_", ""), value]);
+  return Object.fromEntries(entries);
+}
+
 beforeAll(async () => {
   await mesh.start();
   const authority = new CertificateAuthority(mesh.folder("authority"));
@@ -88,7 +96,7 @@ beforeAll(async () => {
       [{ name, stores: [store] }],
       { [name]: { address: addresses[name] } },
       [],
-      {},
+      { metadata: metadataOfPods() },
       listener,
     );
     return proxy[name]?.proxy as Envoy;
@@ -128,6 +136,20 @@ test("a host of the same kind that is none of the stores is not reached", async 
 test("a service reaches no other service's stores", async () => {
   const client = connectTcp({ host: addresses.order, port: port.database });
   await expect(once(client, "connect")).rejects.toThrow("ECONNREFUSED");
+});
+
+test.each([
+  ["order", brokers],
+  ["cart", [database]],
+] as const)("the proxy of %s keeps an idle connection to a store for a day, not Envoy's hour", async (name, hosts) => {
+  const { body } = await proxies[name].admin("/config_dump?resource=dynamic_listeners");
+  const timeouts = new Map<string, unknown>();
+  JSON.parse(body, (key, value) => {
+    const isTcpProxy = key === "typed_config" && value["@type"].endsWith(".TcpProxy");
+    if (isTcpProxy) timeouts.set(value.cluster.split("|").at(-1), value.idle_timeout);
+    return value;
+  });
+  expect(hosts.map((host) => timeouts.get(host))).toEqual(hosts.map(() => "86400s"));
 });
 
 test("one connection more than the service declared is refused at once, and let in when one has ended", async () => {
