@@ -13,7 +13,8 @@ const rbac = "rbac.authorization.k8s.io";
 const labels = { app: name };
 const resources = { requests: { cpu: "100m", memory: "128Mi" }, limits: { memory: "128Mi" } };
 const container = { name, image: "planetscale/vitess-operator", args: ["-v=1"], resources };
-const pod = { metadata: { labels }, spec: { serviceAccountName: name, containers: [container] } };
+const priorityClassName = `${name}-control-plane`;
+const pod = { metadata: { labels }, spec: { serviceAccountName: name, priorityClassName, containers: [container] } };
 
 const madeUpFiles: Record<string, object[]> = {
   "operator.yaml": [
@@ -46,7 +47,7 @@ const madeUpFiles: Record<string, object[]> = {
     kind: "ServiceAccount",
     metadata,
   })),
-  "priority.yaml": ["vitess", `${name}-control-plane`].map((each) => ({
+  "priority.yaml": ["vitess", priorityClassName].map((each) => ({
     apiVersion: "scheduling.k8s.io/v1",
     kind: "PriorityClass",
     metadata: { name: each },
