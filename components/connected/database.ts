@@ -188,8 +188,6 @@ export class Database extends MeshComponent {
   }
 }
 
-/** JavaScript programs and `plan` get past the types. */
-
 const plainKeys = [
   "nameOverride",
   "namespace",
