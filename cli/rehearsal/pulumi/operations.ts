@@ -5,6 +5,7 @@ import { type Observation, observer, type Verbs } from "./progress";
 import type { Session } from "./session";
 import type { StoredResource } from "../../plan/stored-state";
 import { addUnanswered } from "./unanswered";
+import { listedViolations } from "./violations";
 
 type Run = (options: {
   onEvent(event: EngineEvent): void;
@@ -89,7 +90,7 @@ async function follow(
   const violations = observation.violations.filter(({ mandatory }) => mandatory);
   if (violations.length > 0) {
     const before = isPreview ? " before anything was created" : "";
-    const listed = violations.map(({ policy, message }) => `  ${policy}: ${message.replaceAll("\n", "\n    ")}`);
+    const listed = listedViolations(violations);
     throw new UserError(`The policy pack stopped the ${operation}${before}:\n${listed.join("\n")}`);
   }
   const errors = observation.errors.length > 0 ? observation.errors : [engineMessage(failure)];
