@@ -1,4 +1,4 @@
-/** The arguments of each class, for programs whose types nobody checks. `ownArguments` doesn't compile if one is missing here. */
+/** The arguments of each class, for programs whose types nobody checks. `ownArguments` doesn't compile unless these are exactly its keys. */
 export const argumentNames = {
   ApiGateway: {
     acme: true,

@@ -101,8 +101,7 @@ export class Edge extends MeshComponent {
     assertRequired(titleOf(name), given, requiredAtCloudflare);
     if ("origins" in given) assertNoProblems(titleOf(name), originProblems(given));
     super("omega:index:Edge", name, {}, options);
-    const ofBothForms: Record<keyof EdgeArgs | keyof EdgeOriginsArgs, true> = argumentNames.Edge;
-    const args = ownArguments(titleOf(name), given, ofBothForms);
+    const args = ownArguments(titleOf(name), given, argumentNames.Edge);
     const output = "origins" in args ? beforeOrigins(this, name, args) : beforeGateway(this, name, args);
     this.worker = output(({ worker }) => worker);
     this.zone = output(({ zone }) => zone);

@@ -2,14 +2,17 @@ import * as pulumi from "@pulumi/pulumi";
 import { copied, hasParts, isPending } from "../shared/inputs";
 import { suggestion } from "../shared/suggestion";
 
+/** The keys of every member of a union. */
+type KeyOf<Args> = Args extends object ? keyof Args : never;
+
 /**
  * A copy of a constructor's arguments. What the program changes in them before its next `await` gets a warning, because programs written
  * for 0.4.0 may rely on it. So does an argument that isn't among the known ones.
  */
-export function ownArguments<Args extends object>(
+export function ownArguments<Args extends object, Known extends Record<KeyOf<Args>, true>>(
   title: string,
   given: Args,
-  known: Record<keyof NoInfer<Args>, true>,
+  known: Known & Record<Exclude<keyof Known, KeyOf<Args>>, never>,
 ): Args {
   const unknown = unknownArguments(given, Object.keys(known)).map((line) => `${title}: ${line}`);
   if (unknown.length > 0) void pulumi.log.warn(unknown.join("\n"));
