@@ -65,10 +65,12 @@ describe("the SaaS stack", () => {
     change("stark", { suspended: true });
     // A second update changes nothing else.
     const changed = (await update()).match(/^ {2}(create|update|replace|delete) .*/gm) ?? [];
-    expect(changed.filter((line) => !line.startsWith("  update WorkersKv tenants-part-"))).toEqual([
+    const isAtEdge = (line: string) => line.startsWith("  update WorkersKv tenants-part-");
+    expect(changed.filter((line) => !isAtEdge(line))).toEqual([
       expect.stringContaining("update EnvoyFilter gateway-requests"),
     ]);
-    expect(changed).toHaveLength(2);
+    // At the edge, the tenant has one entry for its name in tokens and one for its host.
+    expect(changed.filter(isAtEdge)).toHaveLength(2);
 
     change("stark", { offboarding: { exportTo } });
     await update();
