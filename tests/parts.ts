@@ -86,8 +86,7 @@ export const longParts: Record<string, LongPart> = {
     variables: { PULUMI_SDK: "latest" },
   },
   stacks: {
-    covers:
-      "teams, tenants, the sample production, a component's arguments, `doctor`, or how a rehearsal starts and recovers",
+    covers: "teams, tenants, the sample production, `doctor`, or how a rehearsal starts and recovers",
     paths: [
       "stacks/teams/",
       "stacks/tenancy/",
@@ -105,7 +104,6 @@ export const longParts: Record<string, LongPart> = {
       "control-plane",
       "two-clusters",
       "doctor",
-      "conventions",
       "edge/global",
       "edge/files",
     ],

@@ -110,7 +110,7 @@ export interface RegionalCacheArgs {
   /** `app.kubernetes.io/name` of the clients' pods; no others are let in. */
   clients: DeepInput<string[]>;
   /** Clients that its NetworkPolicy leaves out, because another one admits their pods. @default none */
-  unlistedClients?: string[];
+  unlistedClients?: DeepInput<string[]>;
   /** Whether clients also get `CACHE_URL`, which contains the password. @default false */
   hasUrl?: boolean;
   /**

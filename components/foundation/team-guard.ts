@@ -27,7 +27,7 @@ export interface TeamLimits {
    */
   restricted?: pulumi.Input<boolean>;
   /** Whether it may have Rollouts of Argo Rollouts, which release its Deployments. @default false */
-  canaries?: boolean;
+  canaries?: pulumi.Input<boolean>;
 }
 
 /** Kinds that the validations look at, by API group. */

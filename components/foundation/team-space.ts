@@ -61,6 +61,30 @@ const ofCanaries = [
   { apiGroups: ["argoproj.io"], resources: ["analysisruns"], verbs: ["get", "list", "watch"] },
 ];
 
+function roleRules(hasCanaries: boolean): kubernetes.types.input.rbac.v1.PolicyRule[] {
+  return [
+    ...Object.entries(objects).map(([group, resources]) => ({ apiGroups: [group], resources, verbs: all })),
+    ...Object.entries(readable).map(([group, resources]) => ({
+      apiGroups: [group],
+      resources,
+      verbs: ["get", "list", "watch"],
+    })),
+    ...byHand,
+    ...(hasCanaries ? ofCanaries : []),
+  ];
+}
+
+/** The requests that the admission policy looks at. */
+function guardedRules(hasCanaries: boolean): kubernetes.types.input.admissionregistration.v1.NamedRuleWithOperations[] {
+  const guarded = hasCanaries ? { ...guardedResources, "argoproj.io": ["rollouts"] } : guardedResources;
+  return Object.entries(guarded).map(([apiGroup, resources]) => ({
+    apiGroups: [apiGroup],
+    apiVersions: ["*"],
+    operations: ["CREATE", "UPDATE", "DELETE"],
+    resources,
+  }));
+}
+
 /**
  * Where one team's stack lives: a namespace in the mesh, a quota, and a role that can change what services are made of there and
  * nothing else. What RBAC can't say, such as the paths of a route, an admission policy does.
@@ -126,23 +150,7 @@ export class TeamSpace extends pulumi.ComponentResource {
       child,
     );
 
-    const role = new kubernetes.rbac.v1.Role(
-      `${name}-role`,
-      {
-        metadata,
-        rules: [
-          ...Object.entries(objects).map(([group, resources]) => ({ apiGroups: [group], resources, verbs: all })),
-          ...Object.entries(readable).map(([group, resources]) => ({
-            apiGroups: [group],
-            resources,
-            verbs: ["get", "list", "watch"],
-          })),
-          ...byHand,
-          ...(canaries ? ofCanaries : []),
-        ],
-      },
-      child,
-    );
+    const role = new kubernetes.rbac.v1.Role(`${name}-role`, { metadata, rules: derived(canaries, roleRules) }, child);
     const group = derived(args.namespace, teamGroup);
     new kubernetes.rbac.v1.RoleBinding(
       `${name}-members`,
@@ -160,20 +168,12 @@ export class TeamSpace extends pulumi.ComponentResource {
       new aws.eks.AccessEntry(`${name}-access`, entry, { ...child, ...disposable });
     }
 
-    const guarded = canaries ? { ...guardedResources, "argoproj.io": ["rollouts"] } : guardedResources;
     const guard = new kubernetes.admissionregistration.v1.ValidatingAdmissionPolicy(
       `${name}-guard`,
       {
         metadata: { name: text`omega-${args.namespace}` },
         spec: {
-          matchConstraints: {
-            resourceRules: Object.entries(guarded).map(([apiGroup, resources]) => ({
-              apiGroups: [apiGroup],
-              apiVersions: ["*"],
-              operations: ["CREATE", "UPDATE", "DELETE"],
-              resources,
-            })),
-          },
+          matchConstraints: { resourceRules: derived(canaries, guardedRules) },
           matchConditions: [{ name: "of-the-team", expression: text`"${group}" in request.userInfo.groups` }],
           validations: derived(
             picked(args, "namespace", "routes", "bulkheads", "hasDedicatedNodes", "restricted", "canaries"),

@@ -43,7 +43,7 @@ export interface ServiceTrafficArgs {
   /** Namespaces of services that are in another one, by name. @default none */
   dependencyNamespaces?: DeepInput<Record<string, string>>;
   /** Those among them whose VirtualService is in this namespace all the same. @default none */
-  routedHere?: string[];
+  routedHere?: DeepInput<string[]>;
   /** Egress: external hosts that it calls, each an `ExternalHost` of its namespace. @default none */
   externalHosts?: pulumi.Input<pulumi.Input<string>[]>;
   /** Databases, caches and brokers that it connects to. @default none */
@@ -95,10 +95,10 @@ export class ServiceTraffic extends pulumi.ComponentResource {
     });
     const host = pulumi.interpolate`${service}.${namespace}.svc.cluster.local`;
     const reaching = derived(bulkhead, (own) => reachingBulkheads(callers, own));
-    const called = derived([dependencies, dependencyNamespaces], ([names, homes]) =>
+    const called = derived([dependencies, dependencyNamespaces, args.routedHere ?? []], ([names, homes, routedHere]) =>
       names.flatMap((each) => {
         // A proxy takes a host's routes only from the namespaces that are listed with it.
-        const sources = [homes[each] ?? ".", ...(args.routedHere?.includes(each) === true ? ["."] : [])];
+        const sources = [homes[each] ?? ".", ...(routedHere.includes(each) ? ["."] : [])];
         return sources.map(
           (source) => pulumi.interpolate`${source}/${each}.${homes[each] ?? namespace}.svc.cluster.local`,
         );

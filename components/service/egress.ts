@@ -54,7 +54,7 @@ export function publicNetworks(clusterCidrs: readonly string[] = []): string[] {
 interface Pods extends EgressArgs {
   inMesh?: boolean;
   stores?: StoreConnection[];
-  dependencyPods?: Record<string, SelectedPods>;
+  dependencyPods?: DeepInput<Record<string, SelectedPods>>;
   hasAwsRole?: pulumi.Input<boolean>;
   /** Annotations of the objects that select the pods. */
   selecting?: Record<string, string>;
@@ -98,7 +98,10 @@ export function createEgressPolicy(
     endpoints: store.endpoints.filter((endpoint) => endpoint.pods !== undefined || endpoint.cidrBlock !== undefined),
   }));
   // Without a mesh nobody declares calls, so the pods of its namespace stay reachable.
-  const called = [{ podSelector: {} }, ...Object.values(pods.dependencyPods ?? {}).map(selectedPeer)];
+  const called = derived(pods.dependencyPods ?? {}, (known) => [
+    { podSelector: {} },
+    ...Object.values(known).map(selectedPeer),
+  ]);
   const inside = (hasAwsRole?: boolean) => (inMesh ? [] : [toDns, { to: called }, ...storeEgress(located, hasAwsRole)]);
   const policy = new kubernetes.networking.v1.NetworkPolicy(
     `${name}-public-egress`,

@@ -336,7 +336,8 @@ export function createDisruptionBudget({ name, selector, metadata, child, ...ser
 /** Who reaches its pods, and what they reach. */
 export function createNetworkPolicy(service: ServiceObjects): kubernetes.networking.v1.NetworkPolicy {
   const { name, selector, metadata, child } = service;
-  const spec = derived(picked(service, "ports", "dependencies", "dependencyNamespaces", "hasAwsRole"), (known) => {
+  const inputs = picked(service, "ports", "dependencies", "dependencyNamespaces", "dependencyPods", "hasAwsRole");
+  const spec = derived(inputs, (known) => {
     const [port = noPort, ...furtherPorts] = known.ports.map(({ targetPort }) => targetPort);
     return networkPolicySpec({
       ...known,
@@ -344,7 +345,6 @@ export function createNetworkPolicy(service: ServiceObjects): kubernetes.network
       port,
       furtherPorts,
       callers: service.callers ?? [],
-      dependencyPods: service.dependencyPods,
       reachesOutside: service.externalHosts.length > 0,
       toStores: [...storeEgress(service.stores, known.hasAwsRole), ...roleEgress(service.awsRole)],
       reportsRequests: service.targetConcurrency !== undefined,
@@ -373,7 +373,7 @@ export function createTraffic({ name, metadata, ports, child, ...service }: Serv
       allowsPlaintext: service.allowsPlaintext,
       dependencies: service.dependencies,
       dependencyNamespaces: service.dependencyNamespaces ?? {},
-      routedHere: Object.keys(service.dependencyPods ?? {}),
+      routedHere: unwrapped(service.dependencyPods ?? {}, Object.keys),
       externalHosts: withRoleHosts(service.externalHosts, service),
       stores: service.stores,
       breaker: service.breaker ?? {},

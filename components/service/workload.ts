@@ -83,7 +83,7 @@ export interface WorkloadArgs extends SecretArgs, AwsRoleArgs, EgressArgs, Start
   /** Namespaces of the called services that are in another one, by name. @default none */
   dependencyNamespaces?: DeepInput<Record<string, string>>;
   /** Those among them whose pods have labels of their own, by name. Their routes are in this namespace. @default none */
-  dependencyPods?: Record<string, SelectedPods>;
+  dependencyPods?: DeepInput<Record<string, SelectedPods>>;
   /** Nodes on which its pods must run. @default any */
   placement?: DeepInput<DedicatedPlacement>;
   /** PriorityClass of its pods, or "" for none. @default see the component */

@@ -26,7 +26,7 @@ export interface DragonflyEngineArgs extends CacheEngineArgs {
   clientsNamespace: pulumi.Input<string>;
   clientNamespaces?: Readonly<Record<string, string>>;
   clients: DeepInput<string[]>;
-  unlistedClients?: string[];
+  unlistedClients?: DeepInput<string[]>;
   issuer: pulumi.Input<IssuerReference>;
   monitoring?: DeepInput<CacheMonitoring>;
 }
@@ -146,8 +146,8 @@ export class DragonflyEngine extends pulumi.ComponentResource {
         spec: {
           podSelector: { matchLabels: pods },
           policyTypes: ["Ingress"],
-          ingress: derived(args.clients, (clients) => {
-            const listed = listedClients(clients, args.unlistedClients);
+          ingress: derived([args.clients, args.unlistedClients], ([clients, unlisted]) => {
+            const listed = listedClients(clients, unlisted);
             const from = clientPeers(args.clientsNamespace, listed, args.clientNamespaces);
             // An empty `from` would admit everybody.
             return from.length === 0 ? [] : [{ from, ports: [{ port, protocol: "TCP" }] }];

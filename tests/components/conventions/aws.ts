@@ -81,7 +81,7 @@ export const awsSamples = [
       access: { clusterName: mark("shop"), roleArn: mark(roleArn) },
       imageRegistry: { server: "registry.example.com", username: "shop", password: "pull" },
     }),
-    { access: undefined, retainOnDelete: false, canaries: false },
+    { access: undefined, retainOnDelete: false },
   ),
   sample(
     omega.DataKeys,

@@ -13,7 +13,7 @@ const isComponent = (value: unknown) =>
 const sampleOf = (component: unknown) =>
   samples.find((each) => each.component === component || Object.getPrototypeOf(each.component) === component);
 
-/** Each public component by its name, with its sample if it has one. tests/e2e/conventions.test.ts runs the samples. */
+/** Each public component by its name, with its sample if it has one. arguments.slow.test.ts runs the samples. */
 export const components = Object.entries(omega)
   // The children of connected components depend on the whole program: tests/components/connected has them.
   .filter(([name, value]) => isComponent(value) && !(name in connected))

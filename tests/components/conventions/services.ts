@@ -42,6 +42,7 @@ const workload = (mark: Mark): omega.WorkloadArgs => ({
   runAsUser: 1000,
   stores: [store(mark)],
   dependencyNamespaces: { stock: mark("warehouse") },
+  dependencyPods: { stock: { namespace: mark("warehouse"), matchLabels: { app: mark("stock") } } },
   hasAwsRole: true,
   placement: omega.dedicatedPlacement("api"),
   priorityClassName: "high",
@@ -52,7 +53,6 @@ const workload = (mark: Mark): omega.WorkloadArgs => ({
 const publicEgress = (mark: Mark) => ({ egress: omega.Egress.Public, clusterCidrs: [mark("203.0.113.0/24")] });
 
 const otherWorkload = {
-  dependencyPods: {},
   inMesh: false,
   files: [{ path: "/etc/motd", text: "hello" }],
   stores: [],
@@ -176,6 +176,7 @@ export const serviceSamples = [
       callers: callers(mark),
       dependencies: [mark("stock")],
       dependencyNamespaces: { stock: mark("warehouse") },
+      routedHere: [mark("stock")],
       externalHosts: [mark("api.example.com")],
       stores: [store(mark)],
       faults: omega.requestFaults({}),
@@ -185,7 +186,6 @@ export const serviceSamples = [
       port: 0,
       callers: [],
       allowsPlaintext: true,
-      routedHere: [],
       stores: [],
       adaptive: { admissionControl: true },
     },

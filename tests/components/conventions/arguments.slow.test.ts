@@ -1,10 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
-import { holdsData, isReplacedByUpdates } from "../components/conventions/protection";
-import { type Registered, registered, revealed, unknown } from "../components/conventions/run";
-import { Because, type Mark } from "../components/conventions/sample";
-import { components } from "../components/conventions/samples";
+import { holdsData, isReplacedByUpdates } from "./protection";
+import { type Registered, registered, revealed, unknown } from "./run";
+import { Because, type Mark } from "./sample";
+import { components } from "./samples";
 
-// It needs no engine, but its many programs take too long for a unit test.
 jest.setTimeout(300_000);
 
 const plain: Mark = (value) => value;
