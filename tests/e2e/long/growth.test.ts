@@ -221,7 +221,7 @@ function growth(): void {
     expect(new Set(results.split(" "))).toEqual(new Set(["Successful"]));
   });
 
-  step("the edge plans without a replacement", async () => {
+  step("the edge plans no replacement but another run of the migration", async () => {
     const { certificate, key } = authority.issue("DNS:edge", "/CN=edge");
     add(editOfPage("Add the edge"));
     add({
@@ -233,6 +233,7 @@ function growth(): void {
     await project.type("echo made-up | npx omega-platform rehearse config set --secret omega:acmeCloudflareToken");
     const preview = await project.type("npx omega-platform rehearse preview");
     expect(preview).toMatch(/^ {2}create EdgeZone edge$/m);
-    expect(preview).not.toMatch(/^ {2}\S*replace/m);
+    // The cache's clients get a variable for the edge, and a job runs again when its variables change.
+    expect(preview.match(/^ {2}replace \S+ [^\s:]+/gm)).toEqual(["  replace Job migrate-run"]);
   });
 }
