@@ -103,7 +103,7 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
       if (lost.has(resOpFailedEvent.metadata.urn)) observation.unanswered.push(...createIn(resOpFailedEvent));
     }
     if (diagnosticEvent && isOfUpdate(diagnosticEvent)) {
-      log(plain(diagnosticEvent.message));
+      for (const line of plain(diagnosticEvent.message).split("\n")) log(line);
     } else if (diagnosticEvent?.ephemeral) {
       const { urn = "" } = diagnosticEvent;
       const [line = ""] = plain(diagnosticEvent.message).split("\n");
