@@ -66,7 +66,7 @@ async function reportOf(target: Target, names: string[]): Promise<Report> {
   const workloads = isWhole ? target.workloads : names.map((name) => workloadNamed(name, target.workloads));
   const ofWorkloads = await liveWorkloadRows(workloads, target);
   if (isWhole) ofWorkloads.push(...(await platformRows(target)), ...(await unreadyRows(target)));
-  const ofStores = isWhole ? await storeRows(storesIn(target.resources), target.kubectl, Date.now()) : [];
+  const ofStores = isWhole ? await storeRows(storesIn(target.resources), target, Date.now()) : [];
   const addresses = isWhole ? await addressRows(target) : [];
   const tables = [
     ...(ofWorkloads.length === 0 ? [] : [workloadTable(ofWorkloads)]),

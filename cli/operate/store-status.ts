@@ -15,12 +15,17 @@ import {
 } from "./stores";
 import { type HealthRow, isForbidden } from "./health";
 import { age, table } from "./table";
+import type { Target } from "./targets";
+
+type Cluster = Pick<Target, "kubectl" | "hasEmulatedOperators">;
 
 /** What an operator's object asks for, and says about its backups. */
 interface Wanted {
   /** Of the instances' pods. */
   selector: string;
   instances: number;
+  /** How many of them the emulated operator of a rehearsal starts. Default: all. */
+  emulatedInstances?: number;
   /** Of each instance's volume. */
   size: unknown;
   backup: string;
@@ -35,9 +40,9 @@ export const storeTable = (rows: readonly HealthRow[]): string =>
   table(["STORE", "NAMESPACE", "ENGINE", "STATUS", "DISK", "LAST BACKUP"], rows);
 
 /** @param now in milliseconds */
-export function storeRows(stores: readonly Store[], kubectl: Kubectl, now: number): Promise<HealthRow[]> {
+export function storeRows(stores: readonly Store[], cluster: Cluster, now: number): Promise<HealthRow[]> {
   const rows = stores.map(async (store): Promise<HealthRow> => {
-    const state = await stateOf(store, kubectl, now).catch((error: unknown): HealthRow => {
+    const state = await stateOf(store, cluster, now).catch((error: unknown): HealthRow => {
       if (!(error instanceof UserError)) throw error;
       return { cells: ["unknown"], notes: [error.message], health: isForbidden(error) ? "healthy" : "pending" };
     });
@@ -46,17 +51,18 @@ export function storeRows(stores: readonly Store[], kubectl: Kubectl, now: numbe
   return Promise.all(rows);
 }
 
-async function stateOf(store: Store, cluster: Kubectl, now: number): Promise<HealthRow> {
+async function stateOf(store: Store, cluster: Cluster, now: number): Promise<HealthRow> {
   if (store.namespace === undefined) {
     return { cells: ["managed by AWS", ...ofManaged[store.engine](store.resource.outputs ?? {})], health: "healthy" };
   }
-  const kubectl = cluster.in(store.namespace);
+  const kubectl = cluster.kubectl.in(store.namespace);
   const [, group, kind] = /^kubernetes:(.+)\/.+:(.+)$/.exec(store.resource.type) ?? [];
   const [object] = await kubectl.get<object>(`${kind}.${group}`, store.name);
   if (object === undefined) return { cells: ["missing"], notes: [`its ${kind} was deleted`], health: "failed" };
   const {
     selector,
     instances,
+    emulatedInstances = instances,
     size,
     backup,
     notes = [],
@@ -72,8 +78,9 @@ async function stateOf(store: Store, cluster: Kubectl, now: number): Promise<Hea
   const own = ofKind("PersistentVolumeClaim", claims).filter(({ metadata }) => used.includes(metadata?.name));
   const disk = diskOf(own, size);
   const ready = pods.filter(isReady).length;
+  const awaited = cluster.hasEmulatedOperators === true ? emulatedInstances : instances;
   return {
-    health: (readyInstances ?? ready) >= instances && !isChanging ? "healthy" : "pending",
+    health: (readyInstances ?? ready) >= awaited && !isChanging ? "healthy" : "pending",
     cells: [`${ready}/${instances} ready`, disk.text, backup],
     notes: [
       ...podNotes(
@@ -133,6 +140,7 @@ const ofOperator: Record<ClusterEngine, (object: object, kubectl: Kubectl, now: 
     return {
       selector: `${own},planetscale.com/component=vttablet`,
       instances: pools.reduce<number>((sum, pool) => sum + Number(valueAtPath(pool, "replicas")), 0),
+      emulatedInstances: shards.length,
       size: valueAtPath(pools.at(-1), "dataVolumeClaimTemplate.resources.requests.storage"),
       ...shardBackups(states, now),
     };
@@ -140,12 +148,15 @@ const ofOperator: Record<ClusterEngine, (object: object, kubectl: Kubectl, now: 
   Kafka: async (object) => ({
     selector: `${storePods.Kafka(textAt(object, 'metadata.labels["strimzi.io/cluster"]') ?? "")},strimzi.io/pool-name=${textAt(object, "metadata.name")}`,
     instances: Number(valueAtPath(object, "spec.replicas")),
+    // The emulated brokers are their own controllers.
+    ...(listAt(object, "spec.roles").includes("broker") ? {} : { emulatedInstances: 0 }),
     size: valueAtPath(object, "spec.storage.volumes[0].size"),
     backup: "-",
   }),
   Dragonfly: async (object) => ({
     selector: storePods.Dragonfly(textAt(object, "metadata.name") ?? ""),
     instances: Number(valueAtPath(object, "spec.replicas")),
+    emulatedInstances: 1,
     size: valueAtPath(object, "spec.snapshot.persistentVolumeClaimSpec.resources.requests.storage"),
     isChanging: textAt(object, "status.phase") !== "Ready" || valueAtPath(object, "status.isRollingUpdate") === true,
     backup: "-",

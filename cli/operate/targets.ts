@@ -21,6 +21,8 @@ export interface Target {
   withoutContainers?: string | undefined;
   /** Whether its clouds are simulated. */
   isRehearsed: boolean;
+  /** Whether the operators of Kafka, Vitess and Dragonfly are emulated, as on a rehearsal's real nodes. */
+  hasEmulatedOperators?: boolean;
   /** Returns the name by which the nodes get one of the platform's images. */
   platformImage(image: string): Promise<string>;
 }
@@ -96,13 +98,14 @@ export async function rehearsedTarget({ stack: given }: TargetOptions): Promise<
       `the rehearsal has no services or stores of stack ${stack}: ${commandLine("rehearse up", { stack })}`,
     );
   }
-  const { provideImage, rehearsedCluster } = await import("../rehearsal/environment.js");
+  const { hasRealNodes, provideImage, rehearsedCluster } = await import("../rehearsal/environment.js");
   const { program, kubeconfig, isSimulated } = await rehearsedCluster(paths, stack);
   const real = `${commandLine("rehearse down", { stack })}, and then ${commandLine("rehearse up", { stack, nodes: "real" })}. Without root on Linux, use ${option("nodes", "kind")}`;
   return {
     resources,
     workloads: workloadsIn(resources),
     isRehearsed: true,
+    hasEmulatedOperators: hasRealNodes(paths, stack),
     platformImage: async (image) => {
       const name = mirrored(stack, image);
       await provideImage(paths, stack, name);

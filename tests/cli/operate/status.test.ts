@@ -102,7 +102,7 @@ describe("stores", () => {
   const postgres = stored("kubernetes:postgresql.cnpg.io/v1:Cluster", cluster);
 
   /** @param answers by the first word of what kubectl is asked for. Others are forbidden */
-  async function report(resource: StoredResource, answers: Record<string, object[]>): Promise<string[]> {
+  function answering(answers: Record<string, object[]>): Kubectl {
     const kubectl = new Kubectl("kubectl", []);
     kubectl.in = () => kubectl;
     kubectl.get = async <Found>(kind = "") => {
@@ -110,9 +110,12 @@ describe("stores", () => {
       if (found === undefined) throw new UserError("Forbidden");
       return found as Found[];
     };
-    return storeTable(await storeRows(storesIn([resource]), kubectl, now))
-      .split("\n")
-      .slice(1);
+    return kubectl;
+  }
+
+  async function report(resource: StoredResource, answers: Record<string, object[]>): Promise<string[]> {
+    const rows = await storeRows(storesIn([resource]), { kubectl: answering(answers) }, now);
+    return storeTable(rows).split("\n").slice(1);
   }
 
   const running = { pods: [pod], persistentvolumeclaims: [claim] };
@@ -151,6 +154,23 @@ describe("stores", () => {
     expect((await report(resource, { ...running, VitessCluster: [vitess], vitessshards }))[0]).toMatch(
       /Vitess +1\/6 ready +1Gi +6h ago$/,
     );
+  });
+
+  const oneShard = { equal: { parts: 1, shardTemplate: { tabletPools: [{ replicas: 3 }] } } };
+  test.each([
+    ["dragonflydb.io/v1alpha1", "Dragonfly", { replicas: 2 }, [pod]],
+    ["planetscale.com/v2", "VitessCluster", { keyspaces: [{ partitionings: [oneShard] }] }, [pod]],
+    ["kafka.strimzi.io/v1", "KafkaNodePool", { replicas: 3, roles: ["controller"] }, []],
+  ])("a rehearsal doesn't wait for pods that its emulated operator never starts: %s", async (api, kind, spec, pods) => {
+    const object = { metadata: cluster.metadata, spec, status: { phase: "Ready" } };
+    const stores = storesIn([stored(`kubernetes:${api}:${kind}`, object)]);
+    const kubectl = answering({ ...running, pods, [kind]: [object] });
+    const healthOf = async (hasEmulatedOperators: boolean) => {
+      const rows = await storeRows(stores, { kubectl, hasEmulatedOperators }, now);
+      return rows.map(({ health }) => health);
+    };
+    expect(await healthOf(true)).toEqual(["healthy"]);
+    expect(await healthOf(false)).toEqual(["pending"]);
   });
 
   test("one that AWS manages has what the state knows", async () => {

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { ProjectCopy, succeeded } from "../support";
+import { ProjectCopy, run, succeeded } from "../support";
 
 // On nodes that run containers. Stand-ins for the operators start the real engines in pods.
 
@@ -48,4 +48,11 @@ test("Kafka, Vitess and a cache start for their custom resources", async () => {
   expect(log).toContain("shop: the tables are as declared");
   expect(await kubectl("stores-database", ...control, "GetSchema", "local1a-100")).toContain("orders");
   await kubectl("stores-cache", "wait", "--for=condition=Ready", "pod/cache-0");
+});
+
+test("`status --wait` finds them healthy, although the emulated operators start no replicas", async () => {
+  const argv = ["bin/omega-platform.js", "rehearse", "status", "--stack=stores", "--wait", "--timeout=2m"];
+  const output = await succeeded(run(process.execPath, argv, { cwd: project.root, env: project.environment() }));
+  expect(output).toMatch(/ Dragonfly +1\/2 ready /);
+  expect(output).toMatch(/ Vitess +1\/\d ready /);
 });
