@@ -50,9 +50,10 @@ test("Kafka, Vitess and a cache start for their custom resources", async () => {
   await kubectl("stores-cache", "wait", "--for=condition=Ready", "pod/cache-0");
 });
 
-test("`status --wait` finds them healthy, although the emulated operators start no replicas", async () => {
+test("`status --wait` finds them healthy, although the emulated operators start fewer pods", async () => {
   const argv = ["bin/omega-platform.js", "rehearse", "status", "--stack=stores", "--wait", "--timeout=2m"];
   const output = await succeeded(run(process.execPath, argv, { cwd: project.root, env: project.environment() }));
-  expect(output).toMatch(/ Dragonfly +1\/2 ready /);
-  expect(output).toMatch(/ Vitess +1\/\d ready /);
+  expect(output).toMatch(/ Dragonfly +1\/3 ready /);
+  expect(output).toMatch(/ Vitess +1\/4 ready /);
+  expect(output).toMatch(/^controller .* 0\/3 ready /m);
 });
