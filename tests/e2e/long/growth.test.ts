@@ -82,8 +82,12 @@ function growth(): void {
     await project.remove();
   });
 
-  /** After a failed update the others would only wait for their timeouts. */
-  const step = (name: string, run: () => Promise<void>) =>
+  /**
+   * After a failed update the others would only wait for their timeouts.
+   *
+   * @param lostQueries how many requests may get the application's own 500
+   */
+  const step = (name: string, run: () => Promise<void>, lostQueries = 0) =>
     test(name, async () => {
       if (hasFailed) throw new Error("An earlier update has failed.");
       await run();
@@ -93,7 +97,8 @@ function growth(): void {
       const acknowledged = [...visitors.notes];
       const before = storesBefore;
       storesBefore = await stores();
-      expect(failures).toEqual([]);
+      const excused = failures.filter((failure) => / (gets|answers) 500\b/.test(failure)).slice(0, lostQueries);
+      expect(failures).toEqual(excused);
       expect(requests).toBeGreaterThan(0);
       expect(storesBefore).toEqual(expect.arrayContaining(before));
       expect(await storedNotes()).toEqual(expect.arrayContaining(acknowledged));
@@ -185,7 +190,8 @@ function growth(): void {
     expect(left).not.toMatch(/ingress|plaintext|without-sidecar/);
   });
 
-  step("alerts", async () => {
+  async function addAlerts(): Promise<void> {
+    const since = `--since-time=${new Date().toISOString()}`;
     add(editOfPage("Add alerts"));
     await up();
     await surroundings.startPrometheus(namespace);
@@ -197,7 +203,12 @@ function growth(): void {
     const rules = (await surroundings.askPrometheus<Rules>("rules")).groups.flatMap((group) => group.rules);
     expect(rules.map(({ name }) => name)).toContain("AvailabilityBudgetBurn");
     expect(rules.filter(({ lastError }) => lastError !== undefined)).toEqual([]);
-  });
+    const logOfWorker = () => kubectl("logs", "deployment/worker", "--container=worker", since);
+    await eventually("the closed connection", async () => (await logOfWorker()).includes("Connection terminated"));
+  }
+
+  // The sidecars close their connections to the stores once, as limits.md says. Each of web's two pods may lose a query.
+  step("alerts", addAlerts, 2);
 
   const rollout = (field: string) => kubectl("get", "rollout/web", `--output=jsonpath={${field}}`);
 
