@@ -1,11 +1,13 @@
 // Runs tests: `node tests/run.js <names, with commas between them> [options for jest]`. A name is a project of jest.config.js, or a
-// part or level of parts.ts. Ends with the slowest files, the names of skipped and failed tests, and one line that counts all
-// tests. A project or part that runs no test fails.
+// part or level of parts.ts. Ends with the slowest files, the skipped tests, the failed ones with their reasons, and one line that
+// counts all tests. A project or part that runs no test fails.
 const { spawnSync } = require("node:child_process");
 const { existsSync, mkdtempSync, readFileSync, rmSync } = require("node:fs");
 const { tmpdir } = require("node:os");
 const { join, relative } = require("node:path");
-const { stripVTControlCharacters } = require("node:util");
+const typescript = require("tsx/cjs/api");
+
+const { failureLines } = typescript.require("./failure-lines", __filename);
 
 const quiet = `--reporters=${join(__dirname, "failure-reporter.js")}`;
 // A worker keeps the modules of its files: a new one takes over before Node's heap is full.
@@ -32,7 +34,7 @@ let failed = 0;
 
 function runsOf(name) {
   if (Object.hasOwn(projects, name)) return [{ name, project: name, options: projects[name] }];
-  const { ciParts, longParts, levels, filesOf } = require("tsx/cjs/api").require("./parts", __filename);
+  const { ciParts, longParts, levels, filesOf } = typescript.require("./parts", __filename);
   if (name === "long") return runsOf("release");
   if (Object.hasOwn(levels, name)) return levels[name].flatMap(runsOf);
   const part = new Map(Object.entries({ ...ciParts, ...longParts })).get(name);
@@ -91,15 +93,13 @@ function count(run, { numPassedTests, numFailedTests, numFailedTestSuites, testR
     failures.push(`${run}: no test ran. ${advice}`);
     failed += 1;
   }
-  for (const { name, startTime, endTime, status: result, assertionResults, message } of testResults) {
+  for (const result of testResults) {
+    const { name, startTime, endTime, assertionResults } = result;
     const file = relative(__dirname, name);
     times.push([Math.max(0, endTime - startTime) / 1000, file]);
     const notRun = assertionResults.filter(({ status }) => status !== "passed" && status !== "failed");
     skips.push(...notRun.map(({ fullName }) => `${file}: ${fullName}`));
-    const titles = assertionResults.filter(({ status }) => status === "failed").map(({ fullName }) => fullName);
-    const outside = /Test suite failed to run\s+(.*)/.exec(stripVTControlCharacters(message))?.[1];
-    if (outside !== undefined || titles.length === 0) titles.push(`outside its tests: ${outside ?? "no reason given"}`);
-    if (result === "failed") failures.push(...titles.map((test) => `${file}: ${test}`));
+    failures.push(...failureLines(result).map((line) => `${file}: ${line}`));
   }
 }
 
