@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
 import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { createConnection, type RowDataPacket } from "mysql2/promise";
 import { serverOptions } from "../../cli/rehearsal/operators/vitess-settings";
+import { isListening } from "../../cli/rehearsal/shared/ports";
 import { provideTools } from "../../cli/rehearsal/toolchain";
 import type { Workplace } from "./workplace";
 
@@ -44,7 +44,7 @@ export class MySqlServers {
     const network = [...tcp, "--mysqlx=OFF", `--socket=${socket}`];
     const start = () =>
       this.place.start(name, this.program, [...serverOptions, `--datadir=${data}`, ...network, ...further], () =>
-        existsSync(socket),
+        isListening(socket),
       );
     let running = await start();
     return new MySqlServer(socket, async (whileDown) => {
@@ -65,7 +65,7 @@ export class MySqlServer {
 
   /** Behind the back of Vitess. */
   async query(query: string): Promise<RowDataPacket[]> {
-    // A server has its socket before it has started, and answers only then.
+    // A server listens before it has started, and answers only then.
     const connection = await createConnection({ socketPath: this.socket, user: "vt_dba", connectTimeout: 300_000 });
     try {
       const [rows] = await connection.query<RowDataPacket[]>(query);

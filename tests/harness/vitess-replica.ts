@@ -5,7 +5,7 @@ import { waitFor } from "../../cli/rehearsal/cluster/api/wait";
 import { serverOptions } from "../../cli/rehearsal/operators/vitess-settings";
 import type { MySqlServers } from "./mysql";
 import type { Workplace } from "./workplace";
-import { freePort } from "../../cli/rehearsal/shared/ports";
+import { freePort, isListening } from "../../cli/rehearsal/shared/ports";
 
 /** A MySQL that its tablet stops and starts, as backups and restores need it. Hooks stand in for mysqlctld. */
 export interface ManagedMySql {
@@ -48,7 +48,7 @@ export async function startManagedMySql(place: Workplace, stores: MySqlServers, 
     chmodSync(place.file(`${name}/vthook/${hook}`, `#!/bin/sh\n${script}\n`), 0o755);
   }
   spawn(stores.program, [`--defaults-file=${file}`], { stdio: "ignore", ...place.identity }).unref();
-  await waitFor("MySQL", () => Promise.resolve(existsSync(options.socket)), 300);
+  await waitFor("MySQL", () => isListening(options.socket), 300);
   return {
     socket: options.socket,
     flags: [`--mycnf-file=${file}`],

@@ -22,8 +22,9 @@ export function isPortFree(port: number): Promise<boolean> {
   });
 }
 
-export function isListening(port: number): Promise<boolean> {
-  const socket = connect(port, "127.0.0.1");
+/** @param address a port of loopback, or the path of a Unix socket. A socket's file exists before its server listens. */
+export function isListening(address: number | string): Promise<boolean> {
+  const socket = typeof address === "number" ? connect(address, "127.0.0.1") : connect({ path: address });
   return new Promise<boolean>((resolve) => {
     socket.on("connect", () => resolve(true)).on("error", () => resolve(false));
   }).finally(() => socket.destroy());

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import type { KubernetesApi, KubernetesObject } from "../api/client";
 import type { Placement } from "../control-plane/components";
-import { isPortFree } from "../../shared/ports";
+import { isListening, isPortFree } from "../../shared/ports";
 import { nodesOf } from "../control-plane/nodes";
 import { ProcessGroup } from "../control-plane/processes";
 import { waitFor } from "../api/wait";
@@ -256,11 +256,7 @@ export async function startNodes(cluster: Cluster, { count, tools }: RealNodes, 
       await waitFor(`a node's first process (log: ${log})`, async () => pidOf(own) !== undefined, 30);
       const isNew = await startProgram("containerd");
       const socket = containerdSocket(pidOf(own));
-      await waitFor(
-        `containerd (log: ${processes.logFile(`${process}-containerd`)})`,
-        async () => existsSync(socket),
-        30,
-      );
+      await waitFor(`containerd (log: ${processes.logFile(`${process}-containerd`)})`, () => isListening(socket), 30);
       return isNew;
     }),
   );

@@ -1,4 +1,4 @@
-import { existsSync, symlinkSync } from "node:fs";
+import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { type Outcome, run } from "../../../../cli/rehearsal/shared/outcome";
 import { freePort, isListening } from "../../../../cli/rehearsal/shared/ports";
@@ -45,7 +45,7 @@ export class DrillPod {
 
     const [agent, tablet] = this.containers;
     const ofAgent = [`--mysql-port=${await freePort()}`, "--bind-address=127.0.0.1"];
-    await this.start("mysqlctld", agent!, ofAgent, () => existsSync(join(sockets, "mysqlctl.sock")));
+    await this.start("mysqlctld", agent!, ofAgent, () => isListening(join(sockets, "mysqlctl.sock")));
     const grpc = await freePort();
     const ofTablet = [...loopback(await freePort(), grpc), `--topo-global-server-address=${updates.control.TOPOLOGY}`];
     await this.start("vttablet", tablet!, ofTablet, () => isListening(grpc));

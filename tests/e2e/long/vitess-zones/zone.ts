@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { run } from "../../../../cli/rehearsal/shared/outcome";
 import { freePort, isListening } from "../../../../cli/rehearsal/shared/ports";
@@ -58,7 +58,7 @@ export class Zone {
       "socket-file": agentSocket,
       "init-db-sql-file": place.file("init.sql", this.declared.initScript),
     });
-    await this.start("mysqlctld", ofAgent, () => existsSync(agentSocket), variables);
+    await this.start("mysqlctld", ofAgent, () => isListening(agentSocket), variables);
 
     for (const { mountPath, files } of keyspace.mounts) {
       for (const [name, text] of Object.entries(files)) place.file(join(mountPath, name), text);
