@@ -11,6 +11,7 @@ const rehearsed = (stack: string, command: string): string => `npx omega-platfor
 export const withOwnCommands = (text: string, stack: string, workloads: readonly string[]): string =>
   text
     .replaceAll("omega-platform status", "omega-platform rehearse status")
+    .replaceAll("pulumi up again", "the update again")
     .replace(
       /kubectl (-n \S+ logs \S+ -c ([\w-]+)( --previous)?)/g,
       (_, argv: string, container: string, previous: string = "") =>

@@ -59,11 +59,14 @@ export async function up(stack: string, flags: RunFlags): Promise<void> {
   const [lastFingerprint, lastImages = "{}"] = readFileIfExists(lastUpdate)?.split("\n") ?? [];
   // A preview would show only the new images, and the policy pack checks the update too.
   const isOnlyRebuilt = lastFingerprint === fingerprint && lastImages !== JSON.stringify(images);
+  const workloads = workloadNames(plan.resources);
+  const log = logFor(stack, workloads);
   let isChecked = false;
+  let takesTwoUpdates = false;
   // The same variable as for `pulumi up --skip-preview`.
   if (process.env.PULUMI_OPTION_SKIP_PREVIEW !== "true" && !isOnlyRebuilt) {
     step("Preview, with the policy pack");
-    const previewed = await times.measure("preview", () => report(engine.preview(session, planned)));
+    const previewed = await times.measure("preview", () => report(engine.preview(session, planned, log)));
     resources = previewed.resources;
     isChecked = previewed.changes.length === 0;
   }
@@ -74,9 +77,7 @@ export async function up(stack: string, flags: RunFlags): Promise<void> {
   } else {
     step(isChecked ? "Update" : "Update, with the policy pack");
     rmSync(lastUpdate, { force: true });
-    const workloads = workloadNames(plan.resources);
-    const log = (line: string) => screen.log(withOwnCommands(line, stack, workloads));
-    await times
+    const updated = await times
       .measure("update", () => withLoadBalancers(report(engine.update(session, resources, isChecked, log)), kind))
       .catch((error: unknown) => {
         if (!(error instanceof UserError)) throw error;
@@ -84,19 +85,27 @@ export async function up(stack: string, flags: RunFlags): Promise<void> {
         throw new UserError([withOwnCommands(error.message, stack, workloads), ...advice].join("\n"));
       });
     writePrivateFile(lastUpdate, `${fingerprint}\n${JSON.stringify(images)}`);
+    takesTwoUpdates = updated.takesTwoUpdates;
   }
   forgetOrphans(session);
   console.log(`\n${times}`);
-  if (flags.part) return;
-  console.log(summary(stack, storedResources(rehearsalPaths(), stack), environment));
-  const nodes = kind ?? realNodes?.tools;
-  if (nodes) console.log(await addresses(rehearsalPaths(), stack, plan.resources, nodes));
+  if (!flags.part) {
+    console.log(summary(stack, storedResources(rehearsalPaths(), stack), environment));
+    const nodes = kind ?? realNodes?.tools;
+    if (nodes) console.log(await addresses(rehearsalPaths(), stack, plan.resources, nodes));
+  }
+  if (takesTwoUpdates) console.log(`\nThe change of ${stack} takes a second update: run the same command again.`);
+}
+
+function logFor(stack: string, workloads: readonly string[]): (line: string) => void {
+  return (line) => screen.log(withOwnCommands(line, stack, workloads));
 }
 
 export async function preview(stack: string, flags: RunFlags): Promise<void> {
   const { session, plan } = await prepare(stack, flags, true);
   step("Preview, with the policy pack");
-  const { changes } = await report(engine.preview(session, plan.resources.length));
+  const log = logFor(stack, workloadNames(plan.resources));
+  const { changes } = await report(engine.preview(session, plan.resources.length, log));
   for (const { operation, type, name, properties } of changes) {
     console.log(`  ${operation} ${type} ${name}${properties.length > 0 ? `: ${properties.join(", ")}` : ""}`);
   }

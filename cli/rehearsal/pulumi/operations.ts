@@ -18,19 +18,18 @@ type Run = (options: {
  * Previews the update, and creates nothing.
  *
  * @param expected approximate number of the stack's resources, here and below
+ * @param log gets the lines about its progress, here and below
  */
-export function preview(session: Session, expected: number): Promise<Observation> {
+export function preview(session: Session, expected: number, log = screen.log): Promise<Observation> {
   const { stack, policyPack, policyPackConfigs } = session;
-  return follow(session, "preview", expected, (options) =>
-    stack.preview({ ...options, policyPacks: [policyPack], policyPackConfigs }),
-  );
+  const run: Run = (options) => stack.preview({ ...options, policyPacks: [policyPack], policyPackConfigs });
+  return follow(session, "preview", expected, run, engineVerbs, log);
 }
 
 /**
  * Makes the stack what the program says.
  *
  * @param isChecked whether the policy pack has seen all values. After a preview with changes some were unknown
- * @param log gets the lines about its progress
  */
 export function update(session: Session, expected: number, isChecked: boolean, log = screen.log): Promise<Observation> {
   const { stack, policyPack, policyPackConfigs } = session;

@@ -21,6 +21,8 @@ export interface Observation {
   unanswered: StateResource[];
   /** Resources that were removed from the stack but not deleted, because they have data. */
   kept: NamedResource[];
+  /** Whether the program has kept something for the running pods, which a second update removes. */
+  takesTwoUpdates: boolean;
   /** Number of processed resources, including unchanged ones. */
   resources: number;
 }
@@ -53,6 +55,7 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
     violations: [],
     unanswered: [],
     kept: [],
+    takesTwoUpdates: false,
     resources: 0,
   };
   const started = new Map<string, number>();
@@ -104,6 +107,7 @@ export function observer(log: (line: string) => void, preview: boolean, verbs: V
     }
     if (diagnosticEvent && isOfUpdate(diagnosticEvent)) {
       for (const line of plain(diagnosticEvent.message).split("\n")) log(line);
+      if (diagnosticEvent.message.includes("This change takes two updates")) observation.takesTwoUpdates = true;
     } else if (diagnosticEvent?.ephemeral) {
       const { urn = "" } = diagnosticEvent;
       const [line = ""] = plain(diagnosticEvent.message).split("\n");

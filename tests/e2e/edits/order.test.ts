@@ -20,7 +20,7 @@ const shop: Sketch = {
     { name: "mail", consumes: ["order.created", "cart.updated"], keyspace: "app" },
   ],
 };
-const twoUpdates = "Run pulumi up again";
+const twoUpdates = "This change takes two updates";
 
 describe("a stack file that 0.4.0 deployed", () => {
   const project = new EditedProject("stack file");
@@ -94,9 +94,12 @@ describe("a stack file that 0.4.0 deployed", () => {
   test("takes two updates to swap a subscription, and says so in a preview that the policies pass", async () => {
     const swapped = withService(sketch, "mail", { consumes: ["cart.updated"] });
     expect(await succeeded(project.write(swapped).omega("preview"))).toContain("the old rules of KafkaUser mail");
-    await update(swapped);
+    const first = await update(swapped);
+    expect(first.trimEnd()).toMatch(/takes a second update: run the same command again\.$/);
+    // That command wouldn't reach the rehearsal.
+    expect(first).not.toContain("pulumi up again");
     expect(await textOf("kafkauser/mail")).toMatch(/"carts".*"orders"/);
-    expect(await update(sketch)).not.toContain(twoUpdates);
+    expect(await update(sketch)).not.toMatch(/takes two updates|takes a second update/);
     expect(await textOf("kafkauser/mail")).not.toContain('"orders"');
   });
 
