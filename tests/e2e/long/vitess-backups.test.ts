@@ -14,11 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => updates.remove());
 
-/** By their files: SeaweedFS goes on listing an empty folder for a while, which S3 doesn't. */
-async function backups(): Promise<string[]> {
-  const files = await updates.bucket.s3("ls", "--recursive", updates.bucket.url(`${shard}/`));
-  return [...new Set(files.match(/(?<=\/-\/)[^/\n]+(?=\/.)/g))];
-}
+const backups = () => updates.bucket.backupsOf(shard);
 const daysAgo = (days: number, tablet: string) =>
   `${new Date(Date.now() - days * 86_400_000).toISOString().slice(0, 19).replace("T", ".").replaceAll(":", "")}.${tablet}`;
 const rename = (from: string, to: string) =>

@@ -61,7 +61,7 @@ async function onEachShard<Result>(work: (path: string) => Promise<Result>): Pro
 }
 
 const catchUp = () => onEachShard((path) => updates.vitess.awaitReplica(path));
-const backups = () => onEachShard((path) => updates.vitess.vtctld("GetBackups", path));
+const backups = () => onEachShard((path) => updates.bucket.backupsOf(path));
 
 async function backUp(): Promise<void> {
   await catchUp();
@@ -81,6 +81,7 @@ test("deleted rows come back, also those that no backup has, and later writes st
   await backUp();
   const kept = await allCustomers();
   const stored = await backups();
+  expect(stored.map((names) => names.length)).toEqual([2, 2]);
 
   for (const shard of shards) await follow("Get back deleted rows", { shard, before });
 

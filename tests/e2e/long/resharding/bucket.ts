@@ -71,6 +71,17 @@ export class Bucket {
     return `s3://${name}/${folder}/database/${path}`;
   }
 
+  /**
+   * The names of a shard's backups, by their files. SeaweedFS goes on listing an emptied folder for a while, which S3 doesn't. So
+   * `GetBackups` may still name a removed backup.
+   *
+   * @param shard `<keyspace>/<shard>`
+   */
+  async backupsOf(shard: string): Promise<string[]> {
+    const files = await this.s3("ls", "--recursive", this.url(`${shard}/`));
+    return [...new Set(files.match(new RegExp(`(?<=/${shard}/)[^/\\n]+(?=/.)`, "g")))];
+  }
+
   async s3(...argv: string[]): Promise<string> {
     const env = { ...this.environment, AWS_ENDPOINT_URL: this.endpoint, AWS_DEFAULT_REGION: "us-east-1" };
     const { code, output } = await run(this.client, ["s3", ...argv], { env });
