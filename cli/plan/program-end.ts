@@ -15,7 +15,8 @@ export interface Run {
 }
 
 let isAlone = false;
-let isAbandoned = false;
+/** Programs that have failed, or still run. */
+let unfinished = 0;
 
 /**
  * Says that this process does nothing else while a program runs. A program then ends exactly as under Pulumi's language host: when
@@ -25,8 +26,8 @@ export function leaveProcessToPrograms(): void {
   isAlone = true;
 }
 
-/** Whether a failed program's work may keep this process alive. */
-export const hasAbandonedProgram = (): boolean => isAbandoned;
+/** Whether a program's work may keep this process alive after a failure. A program whose engine has died neither fails nor ends. */
+export const hasAbandonedProgram = (): boolean => unfinished > 0;
 
 /**
  * Runs a program until it has nothing left to do, also if it exports no promise of that.
@@ -65,11 +66,10 @@ export async function runToEnd(run: Run): Promise<void> {
       throw new UserError(`the program set process.exitCode to ${process.exitCode}, which is a failure for Pulumi`);
     }
   };
+  unfinished += 1;
   try {
     await Promise.race([ended(), aborted]);
-  } catch (error) {
-    isAbandoned = true;
-    throw error;
+    unfinished -= 1;
   } finally {
     for (const undo of undos) undo();
     for (const listener of ownListeners()) process.off("beforeExit", listener as () => void);
@@ -110,7 +110,8 @@ function refuseExit(fail: (reason: unknown) => void): () => void {
   // eslint-disable-next-line @typescript-eslint/unbound-method -- it is put back as it was
   const { exit } = process;
   process.exit = (code) => {
-    if (!isAlone && !isInProgram()) return exit.call(process, code);
+    // Node takes an explicit undefined for 0.
+    if (!isAlone && !isInProgram()) return exit.call(process, code ?? process.exitCode);
     const error = new UserError(
       `the program calls process.exit(${code ?? ""}), so Pulumi may miss resources. Let it end by itself, or throw an error`,
     );

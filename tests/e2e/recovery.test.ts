@@ -1,3 +1,5 @@
+import { copyFileSync, existsSync } from "node:fs";
+import { join } from "node:path";
 import type { Fault } from "../../cli/rehearsal/providers/faults";
 import { engine, InterruptedProject, kill, providerOf, until } from "./interrupted-project";
 import { type Outcome, succeeded } from "./support";
@@ -118,5 +120,21 @@ describe("after the AWS provider was killed", () => {
     expect(roles()).toEqual(expect.arrayContaining(known));
     expect(vpcs()).toHaveLength(2);
     expect((await project.omega("preview", { stack })).output).not.toContain("without the state knowing");
+  });
+});
+
+describe("after the engine was killed", () => {
+  const project = new InterruptedProject().reduce();
+  afterAll(() => project.remove());
+
+  // Pulumi's SDK leaves such a timer if the engine dies while its server for callbacks starts: it tries to connect forever.
+  test("the command ends as a failure, although its program has a timer and no call that could fail", async () => {
+    copyFileSync(join(__dirname, "idle-program.ts"), join(project.root, "index.ts"));
+    const { outcome } = project.start([]);
+    await until(() => existsSync(join(project.root, "idle")));
+    kill(project.process(engine));
+    const { code, output } = await outcome;
+    expect(output).toContain("engine was killed (SIGKILL)");
+    expect(code).toBe(1);
   });
 });
