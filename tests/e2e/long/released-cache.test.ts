@@ -5,7 +5,7 @@ import type { RunningProgram } from "../../../cli/rehearsal/shared/processes";
 import { ServiceCache } from "../../../runtime/service/cache";
 import { sourceOf } from "../../harness/libraries";
 import { Workplace } from "../../harness/workplace";
-import { cacheSettings, stopClock } from "../../runtime/service/cache/fixture";
+import { cacheSettings, simulateTime } from "../../runtime/service/cache/fixture";
 import { brokenPromises } from "../../runtime/service/cache/model";
 import { current, type Library, Simulation, type World } from "../../runtime/service/cache/simulation";
 import { staleReads, TierSimulation } from "../../runtime/service/cache/tier-simulation";
@@ -30,7 +30,7 @@ beforeAll(async () => {
   program = await startRedis(place.folder("redis"), port);
   client = new Redis(port, "127.0.0.1");
   farClient = new Redis(port, "127.0.0.1", { db: 1 });
-  advanceClock = stopClock();
+  advanceClock = simulateTime();
 });
 afterAll(async () => {
   jest.restoreAllMocks();

@@ -1,3 +1,4 @@
+import timers from "node:timers/promises";
 import type { Redis } from "ioredis";
 import type { CacheSettings } from "../../../../runtime/service/settings";
 
@@ -26,6 +27,15 @@ export function stopClock(): (seconds: number) => void {
   return (seconds) => {
     now += 1_000 * seconds;
   };
+}
+
+/**
+ * Like `stopClock`, but a replica that waits for a lock asks again at once. A real pause would last for as many simulated seconds as
+ * the machine gets through meanwhile.
+ */
+export function simulateTime(): (seconds: number) => void {
+  jest.spyOn(timers, "setTimeout").mockImplementation(() => timers.setImmediate());
+  return stopClock();
 }
 
 /** One replica's connection, whose commands fail while it is cut off. It has no events. */

@@ -1,21 +1,15 @@
 import { setImmediate } from "node:timers/promises";
 import { FakeRedis } from "./fake-redis";
-import { cacheSettings, stopClock } from "./fixture";
+import { cacheSettings, simulateTime } from "./fixture";
 import { brokenPromises, type Read, secondsPastExpiry } from "./model";
 import { current, Simulation, type World } from "./simulation";
 
 // tests/e2e/long/released-cache runs the same on real Redis.
 
-// A replica that waits for a lock asks again after each step.
-jest.mock("node:timers/promises", () => {
-  const timers = jest.requireActual<{ setImmediate: typeof setImmediate }>("node:timers/promises");
-  return { ...timers, setTimeout: () => timers.setImmediate() };
-});
-
 afterEach(() => jest.restoreAllMocks());
 
 test("no read is older than promised, under writes, errors, outages, evictions and a rollout", async () => {
-  const advance = stopClock();
+  const advance = simulateTime();
   const reads: Read[] = [];
   for (let seed = 1; seed <= 20; seed += 1) {
     const { client, entries } = new FakeRedis();

@@ -2,24 +2,18 @@ import { setImmediate } from "node:timers/promises";
 import { InvalidationFeed } from "../../../../runtime/service/invalidation-feed";
 import { InvalidationFollower } from "../../../../runtime/service/invalidation-follower";
 import { FakeRedis } from "./fake-redis";
-import { stopClock } from "./fixture";
+import { simulateTime } from "./fixture";
 import { current } from "./simulation";
 import { staleReads, type TierRead, TierSimulation } from "./tier-simulation";
 
 // tests/e2e/long/released-cache runs the same on real Redis, and with 0.6.0 among the replicas.
-
-// A replica that waits for a lock asks again after each step.
-jest.mock("node:timers/promises", () => {
-  const timers = jest.requireActual<{ setImmediate: typeof setImmediate }>("node:timers/promises");
-  return { ...timers, setTimeout: () => timers.setImmediate() };
-});
 
 jest.setTimeout(300_000);
 
 afterEach(() => jest.restoreAllMocks());
 
 async function readsOf(seed: number): Promise<TierRead[]> {
-  const advance = stopClock();
+  const advance = simulateTime();
   const settle = async (): Promise<void> => {
     for (let turn = 0; turn < 3; turn += 1) await setImmediate();
   };
@@ -38,6 +32,10 @@ test("no tier shows a change later than promised, under lag, evictions, a 429 an
   // An edge that keeps nothing would break no promise either.
   const judgedHits = reads.filter(({ isHit, promised }) => isHit && promised > 0);
   expect(judgedHits.length).toBeGreaterThan(reads.length / 20);
+});
+
+test("a seed gives the same reads each time", async () => {
+  expect(await readsOf(2)).toEqual(await readsOf(2));
 });
 
 test.each([
