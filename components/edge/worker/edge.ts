@@ -17,7 +17,7 @@ import { LiveSettingsReader } from "./live-settings";
 import { Lookup, StoreUnavailable } from "./lookup";
 import { Memory } from "./memory";
 import { askModule, forOneCaller } from "./modules";
-import { askRegions, type RegionalRequest, timeoutsOf } from "./origin";
+import { askRegions, deadlineOf, type RegionalRequest, timeoutsOf } from "./origin";
 import { OwnWrites } from "./own-writes";
 import { failure, problem, problemOf } from "./problems";
 import { Purges } from "./purges";
@@ -30,6 +30,7 @@ import {
   isRead,
   isRepeatable,
   mayWrite,
+  moduleOf,
   normalQuery,
   placeOf,
   readRequest,
@@ -116,7 +117,7 @@ export class Edge {
         return await this.answerFlags(request, invocation);
       }
       const route = routeFor(routes, read.path, read.host);
-      const module = route && this.settings.modules?.find(({ path }) => path === (route.module ?? route.path));
+      const module = moduleOf(this.settings, route);
       const demand: KeyDemand = { waitUntil: invocation.waitUntil, isPatient: module !== undefined };
       const caller = await this.tenants.callerOf(request, read, this.bindings, demand);
       if (caller instanceof Response) return caller;
@@ -286,7 +287,7 @@ export class Edge {
   ): Promise<Response | undefined> {
     const { request, read, route, module, invocation } = exchange;
     const { regionMilliseconds } = this.settings.timeouts;
-    const deadline = module?.timeoutMilliseconds ?? timeoutsOf(this.settings, route).deadlineMilliseconds;
+    const deadline = deadlineOf(this.settings, route);
     // A HEAD request has no body to cache, so nobody waits for it.
     const end = request.method === "HEAD" ? undefined : this.flights.begin(key, deadline + regionMilliseconds);
     let landing = Landing.Failed;

@@ -1,6 +1,7 @@
 import { consistencyHeader } from "../../gateway/headers";
 import type { EdgeRegion, EdgeRoute, EdgeSettings } from "./bindings";
 import type { Breaker } from "./breaker";
+import { moduleOf } from "./requests";
 import { watchUpload } from "./upload";
 
 /** The request that regions get. */
@@ -54,6 +55,10 @@ export function timeoutsOf({ timeouts }: EdgeSettings, route: EdgeRoute | undefi
   const wait = route?.waitMilliseconds;
   return wait === undefined ? timeouts : { regionMilliseconds: wait, deadlineMilliseconds: wait };
 }
+
+/** Milliseconds until a route's answer must begin, whether a region or a module gives it. */
+export const deadlineOf = (settings: EdgeSettings, route: EdgeRoute | undefined): number =>
+  moduleOf(settings, route)?.timeoutMilliseconds ?? timeoutsOf(settings, route).deadlineMilliseconds;
 
 /**
  * Sends a request to the first region, and to the next one too when a region fails or is slow: the first one after t, the second

@@ -1,7 +1,7 @@
-import type { Bindings, DurableStorage } from "./bindings";
-import { holdOffSeconds } from "./edge-cache";
+import type { Bindings, DurableStorage, EdgeSettings } from "./bindings";
 import { LastingFailure } from "./lasting-failure";
 import { purgeTags, requestsPerSecond, tagsPerRequest } from "./purge-api";
+import { purgeDelays } from "./purge-delays";
 import { anything, everything, scoped } from "./purge-tags";
 
 /** More of one owner would take over five seconds. One tag then purges all of its answers. */
@@ -25,20 +25,17 @@ export class PurgeQueue {
   private nextAttempt = 0;
 
   constructor(
+    private readonly settings: EdgeSettings,
     private readonly storage: DurableStorage,
     private readonly bindings: Pick<Bindings, "PURGE_ZONE_ID" | "PURGE_TOKEN">,
   ) {}
 
-  /**
-   * Each tag is purged twice. The second time removes what a lagging source, or a request in flight, has put back.
-   *
-   * @param delaySeconds before the first time
-   */
+  /** @param delaySeconds before the first of the tags' purges */
   async add(owner: string, tags: readonly string[], delaySeconds = 0): Promise<void> {
     // Never a second that `send` may be working on.
     const first = Math.floor(Date.now() / 1000) + 1 + Math.ceil(delaySeconds);
-    for (const second of [first, first + holdOffSeconds]) {
-      const key = startOf(second) + owner;
+    for (const delay of purgeDelays(this.settings, owner)) {
+      const key = startOf(first + delay) + owner;
       const known = (await this.storage.get<string[]>(key)) ?? [anything];
       await this.storage.put(key, merged(known, tags));
     }

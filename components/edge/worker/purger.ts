@@ -11,11 +11,11 @@ export class StoredPurger implements Purger {
   private isInRound = false;
 
   constructor(
-    private readonly settings: Pick<EdgeSettings, "regions" | "owners">,
+    private readonly settings: EdgeSettings,
     private readonly storage: DurableStorage,
     bindings: Pick<Bindings, "PURGE_ZONE_ID" | "PURGE_TOKEN">,
   ) {
-    this.queue = new PurgeQueue(storage, bindings);
+    this.queue = new PurgeQueue(settings, storage, bindings);
     this.feeds = new PurgeFeeds(settings, storage, this.queue);
   }
 

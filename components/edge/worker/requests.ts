@@ -1,6 +1,6 @@
 import { edgeHeaders, platformPrefix, proxyHeaders, tenantHeader, tierHeader } from "../../gateway/headers";
 import { encodedSlash, neverInPaths, pathRefusal, rawPrefix, traversal } from "../../gateway/paths";
-import type { EdgeRoute, EdgeSettings } from "./bindings";
+import type { EdgeRoute, EdgeSettings, ModuleSettings } from "./bindings";
 import { problem } from "./problems";
 
 /** The parts of a valid request. */
@@ -160,6 +160,10 @@ export function routeFor<Route extends Pick<EdgeRoute, "host" | "path">>(
   }
   return best;
 }
+
+/** The module that answers a route in place of the regions. */
+export const moduleOf = ({ modules }: EdgeSettings, route: EdgeRoute | undefined): ModuleSettings | undefined =>
+  route && modules?.find(({ path }) => path === (route.module ?? route.path));
 
 /** Tells routes apart, e.g. for their circuit breakers. */
 export const routeKey = (route: EdgeRoute | undefined): string => (route?.host ?? "") + (route?.path ?? "");

@@ -2,13 +2,15 @@ import { setImmediate } from "node:timers/promises";
 import { CacheProfile } from "../../../../components/cache/tiers";
 import type { Bindings } from "../../../../components/edge/worker/bindings";
 import { holdOffSeconds } from "../../../../components/edge/worker/edge-cache";
-import { anything, everything, listed } from "../../../../components/edge/worker/purge-tags";
+import { purgeDelays } from "../../../../components/edge/worker/purge-delays";
+import { anything, everything, listed, ownerName } from "../../../../components/edge/worker/purge-tags";
 import { replay } from "../../../../components/edge/worker/replay";
+import { routeFor } from "../../../../components/edge/worker/requests";
 import { edgeTags } from "../../../../runtime/service/cache-keys";
 import { holdOffSeconds as ofLibrary } from "../../../../runtime/service/cache-store";
 import { refusals } from "../../../harness/cloudflare/purge-api";
 import { stopClock } from "../../../runtime/service/cache/fixture";
-import { PurgingEdge } from "./purging-edge";
+import { PurgingEdge, type PurgingMocks } from "./purging-edge";
 
 afterEach(() => jest.restoreAllMocks());
 
@@ -20,19 +22,21 @@ const services = [
 const host = "www.site.test";
 
 /** Services that answer their edition, and send the query's `tags` and `purge` as headers. */
-function site() {
+function site(mocks: Partial<PurgingMocks> = {}) {
   const advance = stopClock();
-  const source = { edition: "old" };
-  const region = ({ url }: Request): Response => {
+  const source = { edition: "old", rendered: Promise.resolve() };
+  const region = async ({ url, method }: Request): Promise<Response> => {
     const query = new URL(url).searchParams;
     const headers = {
       "cache-control": "public, s-maxage=3600",
       "x-omega-cache-tag": query.get("tags") ?? "",
       "x-omega-purge": query.get("purge") ?? "",
     };
-    return new Response(source.edition, { headers });
+    const answer = new Response(source.edition, { headers });
+    if (method === "GET") await source.rendered;
+    return answer;
   };
-  const edge = new PurgingEdge({ services, region });
+  const edge = new PurgingEdge({ services, region, ...mocks });
   const wait = async (seconds: number): Promise<void> => {
     for (let second = 0; second < seconds; second += 1) {
       await setImmediate();
@@ -105,6 +109,56 @@ test("what a lagging source has put back is purged again", async () => {
   source.edition = "new";
   await wait(7);
   expect(await read("/books/1?tags=book-1")).toBe("new");
+});
+
+const slowBooks = {
+  name: "books",
+  cache,
+  routes: [{ path: "/books", isPublic: true, timeoutMilliseconds: 60_000 }, { path: "/admin" }],
+};
+
+test.each([
+  ["its route's timeout", { services: [slowBooks] }],
+  ["the edge's deadline", { behaviour: { regionMilliseconds: 60_000, deadlineMilliseconds: 60_000 } }],
+])("what a slow request has put back is purged again after %s", async (_, mocks) => {
+  const { edge, source, wait, read, write } = site(mocks);
+  await write("/admin", "book-1");
+  await wait(holdOffSeconds - 1);
+  let finish!: () => void;
+  source.rendered = new Promise((resolve) => (finish = resolve));
+  const slow = read("/books/1?tags=book-1");
+  await wait(60);
+  source.edition = "new";
+  finish();
+  expect(await slow).toBe("old");
+  await wait(8);
+  expect([await read("/books/1?tags=book-1"), edge.isIdle]).toEqual(["new", true]);
+});
+
+test("only the owner of a slow cached route gets a third purge", async () => {
+  const routes = [
+    { path: "/news", isPublic: true },
+    { path: "/export", timeoutMilliseconds: 60_000 },
+  ];
+  const { edge, wait, write } = site({ services: [slowBooks, { name: "news", cache, routes }] });
+  await write("/admin", "all");
+  await write("/export", "all");
+  await wait(120);
+  const purged = edge.api.purged.flat().filter((tag) => tag.endsWith(":all"));
+  expect(purged.sort()).toEqual(["books:all", "books:all", "books:all", "news:all", "news:all"]);
+});
+
+test("a module's own timeout decides about its third purge", () => {
+  const modules = [
+    { path: "/slow", file: "page.ts", isPublic: true, timeoutMilliseconds: 40_000 },
+    { path: "/quick", file: "page.ts", isPublic: true },
+  ];
+  const settings = { ...site({ behaviour: { modules } }).edge.settings, version: "1" };
+  const delays = modules.map(({ path }) => purgeDelays(settings, ownerName(routeFor(settings.owners!, path)!)));
+  expect(delays).toEqual([
+    [0, 15, 55],
+    [0, 15],
+  ]);
 });
 
 test("an answer with more tags than Cloudflare keeps ends at each purge of its service", async () => {

@@ -89,7 +89,7 @@ export class PurgingEdge {
   }
 
   private newPurger(): StoredPurger {
-    return new StoredPurger(this.settings, this.storage, bindings);
+    return new StoredPurger({ ...this.settings, version: "1" }, this.storage, bindings);
   }
 
   private newCentre(name: string): Visit {
