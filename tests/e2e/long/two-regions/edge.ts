@@ -28,6 +28,8 @@ const deadLettersHost = "dead-letters.test";
 export class DataCentre {
   /** Idempotency keys of the writes in the queue of dead letters. */
   readonly deadLetters = new Set<string>();
+  /** By path and query: what became of the Worker's last request to each region. */
+  private readonly outcomes = new Map<string, Map<string, string>>();
   private runtime: Miniflare | undefined;
   private location: object = {};
   private readonly cache: PurgedCache;
@@ -84,6 +86,12 @@ export class DataCentre {
     return this.runtime.dispatchFetch(`https://api.shop.example${path}`, { ...init, cf: this.location });
   }
 
+  /** The edge's own 503 hides what the regions said. */
+  whyFailed(path: string): string {
+    const outcomes = [...(this.outcomes.get(path) ?? [])].map(([region, outcome]) => `${region}: ${outcome}`);
+    return outcomes.join("; ") || "no request has reached a region";
+  }
+
   async stop(): Promise<void> {
     await this.runtime?.dispose();
     this.runtime = undefined;
@@ -106,10 +114,24 @@ export class DataCentre {
     if (region === undefined || isOfSparePurger) return new Response(null, { status: 521 });
     const travel = () => (region.name === this.name ? undefined : sleep(roundTripMilliseconds / 2));
     await travel();
-    const answer = await region.gateway?.answer(request, body);
+    const answer = await this.askGateway(region, request, body);
     const isLost = answer === undefined || region.gateway === undefined;
     if (isLost) return sleep(silenceMilliseconds, new Response(null, { status: 522 }), { ref: false });
     await travel();
+    return answer;
+  }
+
+  private async askGateway({ name, gateway }: Region, request: Request, body: Buffer): Promise<Response | undefined> {
+    const { pathname, search } = new URL(request.url);
+    const outcomes = this.outcomes.get(pathname + search) ?? new Map<string, string>();
+    this.outcomes.set(pathname + search, outcomes);
+    outcomes.set(name, "no answer");
+    const began = performance.now();
+    const answer = await gateway?.answer(request, body);
+    if (answer === undefined) return undefined;
+    const milliseconds = Math.round(performance.now() - began);
+    const reason = answer.status < 500 ? "" : `: ${await answer.clone().text()}`;
+    outcomes.set(name, `${answer.status} after ${milliseconds} ms${reason}`);
     return answer;
   }
 }

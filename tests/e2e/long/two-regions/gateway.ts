@@ -57,8 +57,8 @@ export class Gateway {
       const [answer] = (await once(sent.end(body), "response")) as [IncomingMessage];
       const own = Object.entries(answer.headers).filter(([name]) => !notPassed.includes(name));
       return new Response(await buffer(answer), { status: answer.statusCode, headers: own as [string, string][] });
-    } catch {
-      return new Response(null, { status: signal.aborted ? 504 : 503 });
+    } catch (error) {
+      return new Response(`The gateway's request failed: ${String(error)}`, { status: signal.aborted ? 504 : 503 });
     }
   }
 }

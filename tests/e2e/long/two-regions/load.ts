@@ -78,11 +78,12 @@ export class Load {
 
   /** No cache of the edge has the answer to a new query, so a region must give it. */
   private async browse(centre: DataCentre): Promise<void> {
-    const response = await centre.fetch(`/products?visit=${randomUUID()}`, {});
+    const path = `/products?visit=${randomUUID()}`;
+    const response = await centre.fetch(path, {});
     const body = await response.text();
     if (!response.ok) {
       const timing = response.headers.get("server-timing");
-      process.stderr.write(`A read at ${centre.name} got ${response.status} (${timing}): ${body}\n`);
+      process.stderr.write(`A read at ${centre.name} got ${response.status} (${timing}): ${centre.whyFailed(path)}\n`);
     }
     const hasProducts = body.includes("espresso-machine");
     const status = response.ok && !hasProducts ? "empty" : response.status;

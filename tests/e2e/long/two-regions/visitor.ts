@@ -6,6 +6,8 @@ export interface Answer {
   status: number;
   /** Parsed, if it is JSON. */
   body: unknown;
+  /** Only with the status 503. */
+  cause?: string;
 }
 
 export interface Wanted {
@@ -73,7 +75,9 @@ export class Visitor {
       this.cookies.set(name, value);
     }
     const isJson = response.headers.get("content-type")?.includes("json") === true;
-    return { status: response.status, body: await (isJson ? response.json() : response.text()) };
+    const { status } = response;
+    const cause = status === 503 ? this.centre.whyFailed(path) : undefined;
+    return { status, body: await (isJson ? response.json() : response.text()), cause };
   }
 }
 
