@@ -14,8 +14,11 @@ export function probeProblemOf(pod: Live<Pod>, { message = "", involvedObject }:
   if (stage === undefined || container === undefined) return undefined;
   const live = container[`${stage}Probe`];
   if (live === undefined) return undefined;
-  const { action, fix } = describe(declaredProbe(pod, live), container, stage);
-  const summary = `The probe ${action}`;
+  const declared = declaredProbe(pod, live);
+  const { action, fix } = describe(declared, container, stage);
+  const maySidecarHaveFailed = declared !== live && message.includes("statuscode: 500");
+  const ofSidecar = maySidecarHaveFailed ? "The sidecar also answers 500 while nothing listens. " : "";
+  const summary = `${ofSidecar}The probe ${action}`;
   if (!isService(pod, container)) return summary;
   const forSlowStart = stage === "startup" ? ". For a slow start, raise health.startupSeconds" : "";
   return `${summary}. If that is wrong, set ${fix}${forSlowStart}`;

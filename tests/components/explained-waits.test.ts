@@ -55,6 +55,16 @@ describe("a failed probe", () => {
     expect(reason).not.toContain("secret");
   });
 
+  test("with status 500 may be the sidecar's, but only in the mesh", () => {
+    const declared = { httpGet: { path: "/up", port: 3000 } };
+    const failed = [{ ...events[0], message: "Startup probe failed: HTTP probe failed with statuscode: 500" }];
+    const inMesh = podWith({ httpGet: { path: "/app-health/web/startupz", port: 15020 } });
+    const value = JSON.stringify({ "/app-health/web/startupz": declared });
+    inMesh.spec!.initContainers = [{ name: "istio-proxy", env: [{ name: "ISTIO_KUBE_APP_PROBERS", value }] }];
+    expect(reasonOf(inMesh, failed)).toContain("also answers 500 while nothing listens. The probe asks for /up");
+    expect(reasonOf(podWith(declared), failed)).not.toContain("sidecar");
+  });
+
   test("names no key for a chart's pod", () => {
     const metadata = { uid: "web-1", labels: { ...labels, "app.kubernetes.io/instance": "web" } };
     expect(reasonOf({ ...tcp, metadata }, events)).toMatch(/connects to port 3000$/);
