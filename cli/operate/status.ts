@@ -72,6 +72,7 @@ async function reportOf(target: Target, names: string[]): Promise<Report> {
     ...(ofWorkloads.length === 0 ? [] : [workloadTable(ofWorkloads)]),
     ...(ofStores.length === 0 ? [] : [storeTable(ofStores)]),
     ...(addresses.length === 0 ? [] : [addressTable(addresses)]),
+    ...(isWhole && target.localAddresses !== undefined ? [target.localAddresses] : []),
   ];
   // Simulated operators create no pods to wait for.
   const rows = target.withoutContainers === undefined ? [...ofWorkloads, ...ofStores] : ofWorkloads;

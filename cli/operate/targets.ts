@@ -23,6 +23,8 @@ export interface Target {
   isRehearsed: boolean;
   /** Whether the operators of Kafka, Vitess and Dragonfly are emulated, as on a rehearsal's real nodes. */
   hasEmulatedOperators?: boolean;
+  /** The list of a rehearsal's addresses on this machine. */
+  localAddresses?: string | undefined;
   /** Returns the name by which the nodes get one of the platform's images. */
   platformImage(image: string): Promise<string>;
 }
@@ -99,6 +101,7 @@ export async function rehearsedTarget({ stack: given }: TargetOptions): Promise<
     );
   }
   const { hasRealNodes, provideImage, rehearsedCluster } = await import("../rehearsal/environment.js");
+  const { openAddresses } = await import("../rehearsal/cluster/nodes/addresses.js");
   const { program, kubeconfig, isSimulated } = await rehearsedCluster(paths, stack);
   const real = `${commandLine("rehearse down", { stack })}, and then ${commandLine("rehearse up", { stack, nodes: "real" })}. Without root on Linux, use ${option("nodes", "kind")}`;
   return {
@@ -106,6 +109,7 @@ export async function rehearsedTarget({ stack: given }: TargetOptions): Promise<
     workloads: workloadsIn(resources),
     isRehearsed: true,
     hasEmulatedOperators: hasRealNodes(paths, stack),
+    localAddresses: openAddresses(paths, stack),
     platformImage: async (image) => {
       const name = mirrored(stack, image);
       await provideImage(paths, stack, name);

@@ -4,6 +4,7 @@ import { stringify } from "yaml";
 import { commandLine, option, optionName } from "../shared/command-line";
 import { type ControlPlaneOptions, startControlPlanes } from "./cluster";
 import { readKubeconfig } from "./cluster/control-plane/kubeconfig";
+import { ProcessGroup } from "./cluster/control-plane/processes";
 import { definitionsFolder, definitionsOf, ownDefinitions } from "./cluster/definitions";
 import { runWithInput } from "./pulumi/command";
 import type { PlannedResource } from "../plan/plan";
@@ -285,18 +286,32 @@ const kindHere = "the kind cluster here";
 const isHere = (cluster: string): boolean => [rehearsed, realNodesHere, kindHere].includes(cluster);
 const clusterFile = (paths: RehearsalPaths, stack: string): string => join(workFolder(paths, stack), "cluster");
 
-/** The cluster that has a stack's objects, and the kubectl for it. */
+/**
+ * The cluster that has a stack's objects, and the kubectl for it.
+ *
+ * @throws UserError if its control plane is stopped
+ */
 export async function rehearsedCluster(
   paths: RehearsalPaths,
   stack: string,
 ): Promise<{ program: string; kubeconfig: string; isSimulated: boolean }> {
   const known = readFileIfExists(clusterFile(paths, stack)) ?? rehearsed;
+  if (known === rehearsed || known === realNodesHere) refuseStopped(paths, stack);
   const { kubectl: program } = await provideTools(["kubectl"]);
   return {
     program,
     kubeconfig: isHere(known) ? stackKubeconfig(paths, stack) : known,
     isSimulated: known === rehearsed,
   };
+}
+
+/** Another program may have its port by now. */
+function refuseStopped(paths: RehearsalPaths, stack: string): void {
+  const cluster = readKubeconfig(stackKubeconfig(paths, stack))?.["current-context"];
+  if (cluster === undefined) return;
+  const processes = new ProcessGroup(join(paths.controlPlanes, cluster));
+  if (processes.isRunning("kube-apiserver")) return;
+  throw new UserError(`the rehearsal of stack ${stack} is stopped: ${commandLine("rehearse up", { stack })} starts it`);
 }
 
 /** Gives an image to the real nodes of a stack. Another cluster pulls it by itself. */

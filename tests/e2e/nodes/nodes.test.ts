@@ -7,7 +7,7 @@ import { isPortFree } from "../../../cli/rehearsal/shared/ports";
 import { obstacleOfMachine } from "../../../cli/rehearsal/cluster/nodes/choice";
 import { Network } from "../../../cli/rehearsal/cluster/nodes/network";
 import { realCluster } from "../../../cli/rehearsal/cluster/nodes/nodes";
-import { ProjectCopy, succeeded } from "../support";
+import { ProjectCopy, run, succeeded } from "../support";
 
 // The life of a node that `make up` makes for a small stack. Tests of the platform on real nodes share the shop's cluster.
 
@@ -25,6 +25,12 @@ function onNode(): void {
   // The command chooses the nodes.
   const make = (command: string) =>
     succeeded(project.omega(command, { stack: "hello", environment: { OMEGA_NODES: "" } }));
+
+  const status = () =>
+    run(process.execPath, ["bin/omega-platform.js", "rehearse", "status", "--stack=hello"], {
+      cwd: project.root,
+      env: project.environment(),
+    });
 
   async function up(): Promise<void> {
     const output = await make("up");
@@ -51,6 +57,10 @@ function onNode(): void {
     expect(JSON.parse(await ask("/version"))).toHaveProperty("version");
   });
 
+  test("status repeats that address", async () => {
+    expect(await succeeded(status())).toContain(`podinfo: http://127.0.0.1:${port}`);
+  });
+
   test("reads its files, and writes to its volume without being root, behind a NetworkPolicy", async () => {
     const file = join(project.root, "Pulumi.hello.yaml");
     const { config } = parse(readFileSync(file, "utf8")) as { config: { "omega:services": object[] } };
@@ -71,6 +81,7 @@ function onNode(): void {
     connection.write("GET /version HTTP/1.1\r\nhost: here\r\n\r\n");
     await once(connection, "data");
     await Promise.all([once(connection.resume(), "close"), make("stop")]);
+    expect(await status()).toMatchObject({ code: 1, output: expect.stringContaining("of stack hello is stopped") });
     await up();
     expect(await ask(`/store/${stored}`)).toBe("kept");
   });

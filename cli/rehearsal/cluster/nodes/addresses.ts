@@ -1,15 +1,16 @@
 import { BlockList, isIPv4 } from "node:net";
 import { join } from "node:path";
 import { commandLine } from "../../../shared/command-line";
+import { readFileIfExists, writePrivateFile } from "../../../shared/files";
 import { valueAtPath } from "../../../shared/property-path";
 import type { KubernetesApi } from "../api/client";
 import { apiOf } from "../control-plane/kubeconfig";
 import { waitFor } from "../api/wait";
 import type { PlannedResource } from "../../../plan/plan";
-import type { RehearsalPaths } from "../../shared/paths";
+import { type RehearsalPaths, workFolder } from "../../shared/paths";
 import { type KindCluster, kindFolder } from "./kind";
 import { nodeAddress } from "./network";
-import { forwardService, isReachable, type NodeTools, realCluster, stopForwarding } from "./nodes";
+import { forwardService, isForwarding, isReachable, type NodeTools, realCluster, stopForwarding } from "./nodes";
 import { forwardByKubectl } from "./port-forward";
 
 interface Service {
@@ -98,12 +99,21 @@ export async function addresses(
     const local = await (isKind ? forwardByKubectl(nodes, target, what) : forwardService(folder, target, nodes));
     lines.push(`  - ${service.name}: ${port === 443 ? requestThrough(local, plan) : `http://127.0.0.1:${local}`}`);
   }
-  return [
-    "",
-    `Running here, until ${commandLine("rehearse down", { stack })} or ${commandLine("rehearse stop")}:`,
-    ...lines,
-  ].join("\n");
+  const heading = `Running here, until ${commandLine("rehearse down", { stack })} or ${commandLine("rehearse stop")}:`;
+  const list = [heading, ...lines].join("\n");
+  writePrivateFile(listFile(paths, stack), list);
+  return `\n${list}`;
 }
+
+/** The list that `addresses` gave last. Undefined once those addresses are closed. */
+export function openAddresses(paths: RehearsalPaths, stack: string): string | undefined {
+  const isOpen = clusterFolders(paths).some((folder) => isForwarding(folder, prefixOf(stack)));
+  return isOpen ? readFileIfExists(listFile(paths, stack)) : undefined;
+}
+
+const listFile = (paths: RehearsalPaths, stack: string): string => join(workFolder(paths, stack), "addresses");
+
+const clusterFolders = (paths: RehearsalPaths): string[] => [join(paths.controlPlanes, realCluster), kindFolder(paths)];
 
 /** Whether the gateway in this namespace asks a public CA. Without its certificate it doesn't listen for HTTPS. */
 const awaitsPublicCa = (plan: readonly PlannedResource[], namespace: string): boolean =>
@@ -166,8 +176,7 @@ const prefixOf = (stack: string): string => `${stack}+`;
 
 /** Frees the ports of a stack's addresses. Otherwise requests to a Service that is gone would hang. */
 export async function closeAddresses(paths: RehearsalPaths, stack: string): Promise<void> {
-  for (const folder of [join(paths.controlPlanes, realCluster), kindFolder(paths)])
-    await stopForwarding(folder, prefixOf(stack));
+  for (const folder of clusterFolders(paths)) await stopForwarding(folder, prefixOf(stack));
 }
 
 /** A command that calls the first route. The gateway's certificate is from a CA that only the cluster knows. */

@@ -212,6 +212,10 @@ export async function forwardService(folder: string, service: Forwarded, { socat
   return own;
 }
 
+/** Whether a Service whose name begins with a prefix is forwarded. */
+export const isForwarding = (folder: string, prefix: string): boolean =>
+  new ProcessGroup(folder).names().some((name) => name.startsWith(`${forwarding}-${prefix}`));
+
 /** Ends the forwarding of Services whose names begin with a prefix, except those that are kept. */
 export async function stopForwarding(folder: string, prefix: string, kept: readonly Forwarded[] = []): Promise<void> {
   const processes = new ProcessGroup(folder);
