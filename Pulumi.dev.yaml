@@ -3,7 +3,7 @@
 # `make shop` runs it on this machine. To deploy it, replace each value marked "Yours": docs/guides/deploy-the-shop.md.
 config:
   pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: single
   omega:environment: dev
   # Pulumi.shop.yaml has the application: its seven services, with their entities, saga, tenants and flags.

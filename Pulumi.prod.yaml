@@ -4,7 +4,7 @@
 config:
   pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
   omega:inherits: shop
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: global
   omega:environment: prod
   # Yours: the dashboard shows it beside the account's name.

@@ -2,7 +2,7 @@
 # A product for other companies: tenants of every tier, each kept apart as far as it pays for (docs/guides/tenants.md).
 config:
   pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: single
   omega:ownsCluster: true # its pods outrank all others, and evict them from full nodes
   omega:environment: saas-dev

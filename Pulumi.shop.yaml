@@ -3,7 +3,7 @@
 # As a stack of its own it runs without a Cloudflare account: docs/guides/deploy-the-shop.md.
 config:
   pulumi:disable-default-providers: [kubernetes, aws, cloudflare]
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: single
   omega:ownsCluster: true # its pods outrank all others, and evict them from full nodes
   omega:environment: shop

@@ -108,7 +108,7 @@ export interface GatewayAcme extends Pick<AcmeAuthority, "email" | "server" | "z
  * @example
  * import { ApiGateway, Mesh, Service } from "omega-platform";
  *
- * const mesh = new Mesh("books", { defaultsVersion: "0.7.0" });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.7.1" });
  * const web = new Service("web", { mesh, image: "registry.example.com/web:1.0.0" });
  * new ApiGateway("gateway", {
  *   mesh,

@@ -27,7 +27,7 @@ export interface ApiRoutesArgs extends MemberArgs {
  * import { ApiRoutes, Mesh, readPlatform, Service } from "omega-platform";
  *
  * export = async () => {
- *   const mesh = new Mesh("orders", { defaultsVersion: "0.7.0", platform: await readPlatform("platform/dev") });
+ *   const mesh = new Mesh("orders", { defaultsVersion: "0.7.1", platform: await readPlatform("platform/dev") });
  *   const order = new Service("order", { mesh, image: "registry.example.com/order:1.0.0" });
  *   new ApiRoutes("routes", { mesh, routes: [{ path: "/orders", service: order, isPublic: true }] });
  *   return mesh.outputs;

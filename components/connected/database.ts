@@ -115,7 +115,7 @@ export interface DatabaseBackups extends Omit<
  * @example
  * import { Database, Mesh, Service } from "omega-platform";
  *
- * const mesh = new Mesh("books", { defaultsVersion: "0.7.0" });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.7.1" });
  * const database = new Database("database", {
  *   mesh,
  *   keyspaces: [{ name: "orders", shards: 2 }],

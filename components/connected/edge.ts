@@ -60,7 +60,7 @@ export interface EdgeOriginsArgs extends EdgeSettingsArgs {
  * import * as pulumi from "@pulumi/pulumi";
  * import { ApiGateway, Edge, Mesh, Service } from "omega-platform";
  *
- * const mesh = new Mesh("books", { defaultsVersion: "0.7.0" });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.7.1" });
  * const web = new Service("web", { mesh, image: "registry.example.com/web:1.0.0" });
  * const gateway = new ApiGateway("gateway", {
  *   mesh,

@@ -57,7 +57,7 @@ export interface StreamTopic extends TopicDeclaration {
  * @example
  * import { EventStream, Mesh, Service } from "omega-platform";
  *
- * const mesh = new Mesh("books", { defaultsVersion: "0.7.0" });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.7.1" });
  * const events = new EventStream("events", { mesh, topics: [{ name: "orders", events: ["order.*"] }] });
  * new Service("web", { mesh, image: "registry.example.com/web:1.0.0", uses: [events.with({ publishes: ["order.*"] })] });
  * new Service("mail", { mesh, image: "registry.example.com/mail:1.0.0", uses: [events.with({ consumes: ["order.created"] })] });

@@ -39,7 +39,7 @@ export interface ExistingWorkloadArgs
  * @example
  * import { EventStream, ExistingWorkload, Mesh } from "omega-platform";
  *
- * const mesh = new Mesh("books", { defaultsVersion: "0.7.0" });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.7.1" });
  * const events = new EventStream("events", { mesh, topics: [{ name: "invoices", events: ["invoice.*"] }] });
  * new ExistingWorkload("billing", {
  *   mesh,

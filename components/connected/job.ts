@@ -35,7 +35,7 @@ export interface JobArgs
  * @example
  * import { Database, Job, Mesh, Service } from "omega-platform";
  *
- * const mesh = new Mesh("books", { defaultsVersion: "0.7.0" });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.7.1" });
  * const database = new Database("database", { mesh, engine: "postgres", keyspaces: [{ name: "books" }] });
  * const app = { mesh, image: "registry.example.com/web:1.0.0", uses: [database] };
  * new Service("web", app);

@@ -153,7 +153,7 @@ export interface StoreArgs extends MemberArgs {
  * @example
  * import { Mesh, Service } from "omega-platform";
  *
- * const mesh = new Mesh("books", { defaultsVersion: "0.7.0" });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.7.1" });
  * const stock = new Service("stock", { mesh, image: "registry.example.com/stock:1.0.0" });
  * new Service("web", { mesh, image: "registry.example.com/web:1.0.0", uses: [stock] });
  */

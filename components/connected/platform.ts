@@ -38,7 +38,7 @@ const regions = new WeakMap<JoinedPlatform, FoundRegion>();
  *
  * export = async () => {
  *   const platform = await readPlatform("platform/dev");
- *   const mesh = new Mesh("orders", { defaultsVersion: "0.7.0", platform });
+ *   const mesh = new Mesh("orders", { defaultsVersion: "0.7.1", platform });
  *   new Service("order", { mesh, image: "registry.example.com/order:1.0.0", uses: [platform.database] });
  *   return mesh.outputs;
  * };

@@ -134,7 +134,7 @@ export interface ServiceUse extends CallSettings {
  * @example
  * import { Mesh, Service } from "omega-platform";
  *
- * const mesh = new Mesh("books", { defaultsVersion: "0.7.0" });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.7.1" });
  * const stock = new Service("stock", { mesh, image: "registry.example.com/stock:1.0.0", replicas: { max: 10 } });
  * new Service("web", {
  *   mesh,

@@ -73,7 +73,7 @@ export interface TeamClient {
  * @example
  * import { ApiGateway, Database, Mesh, Team } from "omega-platform";
  *
- * const mesh = new Mesh("books", { defaultsVersion: "0.7.0" });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.7.1" });
  * const database = new Database("database", { mesh, engine: "postgres", keyspaces: [{ name: "orders" }] });
  * new ApiGateway("gateway", { mesh, hosts: ["www.books.example"], routes: [] });
  * new Team("orders", {

@@ -42,7 +42,7 @@ export interface TieredCacheArgs
  * @example
  * import { Mesh, Service, TieredCache } from "omega-platform";
  *
- * const mesh = new Mesh("books", { defaultsVersion: "0.7.0" });
+ * const mesh = new Mesh("books", { defaultsVersion: "0.7.1" });
  * const cache = new TieredCache("cache", {
  *   mesh,
  *   tiers: { browserSeconds: 60, edgeSeconds: 3600, regionalSeconds: 300, originSeconds: 30 },

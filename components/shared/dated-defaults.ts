@@ -2,10 +2,10 @@
 
 const oldestDefaultsVersion = "0.5.0";
 /** The newest version that changed a default. */
-export const latestDefaultsVersion = "0.7.0";
+export const latestDefaultsVersion = "0.7.1";
 
 /** In ascending order. The oldest one has the defaults of a stack without the setting. */
-export const defaultsVersions = [oldestDefaultsVersion, "0.6.0", "0.6.1", latestDefaultsVersion] as const;
+export const defaultsVersions = [oldestDefaultsVersion, "0.6.0", "0.6.1", "0.7.0", latestDefaultsVersion] as const;
 
 export type DefaultsVersion = (typeof defaultsVersions)[number];
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../stacks/stack-file.schema.json
 # Online Boutique 0.10.6: ten services that speak gRPC, their web site, and a load generator.
 config:
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: single
   omega:environment: dev
   omega:namespace: boutique

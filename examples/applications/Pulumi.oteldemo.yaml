@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../stacks/stack-file.schema.json
 # OpenTelemetry demo 3.0.0: services in a dozen languages with Kafka, PostgreSQL, Valkey and feature flags. Without its assistant.
 config:
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: single
   omega:ownsCluster: true # its pods outrank all others, and evict them from full nodes
   omega:environment: dev

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../stacks/stack-file.schema.json
 # Plane 1.2.0: one Django image as API, workers, scheduler and migration; three React applications; a WebSocket server; RabbitMQ.
 config:
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: single
   omega:environment: dev
   omega:namespace: plane

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../stacks/stack-file.schema.json
 # AWS retail store 1.6.2 on EKS, with the stores that its Terraform modules make: PostgreSQL, MySQL, DynamoDB, Redis and Amazon MQ.
 config:
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: single
   omega:environment: dev
   omega:namespace: retail

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../stacks/stack-file.schema.json
 # Sock Shop: Go, Java and Node with MongoDB, MySQL, Redis and RabbitMQ. Its stores have no passwords: only declared callers reach them.
 config:
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: single
   omega:environment: dev
   omega:namespace: sock-shop

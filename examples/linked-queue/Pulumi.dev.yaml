@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=./node_modules/omega-platform/stacks/stack-file.schema.json
 config:
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: single
   omega:environment: dev
   omega:cluster: { source: eks }

@@ -4,7 +4,7 @@ import { ApiGateway, Database, Edge, EventStream, Mesh, Service, TieredCache } f
 const config = new pulumi.Config();
 const registry = config.require("registry");
 
-const mesh = new Mesh("books", { defaultsVersion: "0.7.0", hasZones: true });
+const mesh = new Mesh("books", { defaultsVersion: "0.7.1", hasZones: true });
 const database = new Database("database", {
   mesh,
   keyspaces: [{ name: "books", shards: 2 }],

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../stacks/stack-file.schema.json
 config:
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:platform: town
   omega:services:
     - name: catalog

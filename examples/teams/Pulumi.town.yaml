@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../stacks/stack-file.schema.json
 # A region with a service of its own and two teams.
 config:
-  omega:defaultsVersion: "0.7.0"
+  omega:defaultsVersion: "0.7.1"
   omega:scope: single
   omega:environment: dev
   omega:regions: [{ name: east }]

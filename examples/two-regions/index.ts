@@ -26,7 +26,7 @@ function region(name: string): object {
   const foundation = { alarmEmail: email, backups: {} };
   const cost = { owner: "platform", costCenter: "books" };
   const aws = { environment: "prod", regions, foundation, cost };
-  const mesh = new Mesh("books", { defaultsVersion: "0.7.0", region: name, aws });
+  const mesh = new Mesh("books", { defaultsVersion: "0.7.1", region: name, aws });
   const database = new Database("database", {
     mesh,
     engine: "aurora",

@@ -6,7 +6,7 @@ main: index.ts
 requiredPulumiVersion: ">=3.250.0"
 config:
   # All stacks get the defaults of this release, also after an upgrade: docs/reference/defaults.md
-  omega:defaultsVersion: { value: "0.7.0" }
+  omega:defaultsVersion: { value: "0.7.1" }
   # Namespaces are <prefix>-<stack>. Keep it once a stack runs.
   omega:namespacePrefix: { value: "${PROJECT}" }
 template:

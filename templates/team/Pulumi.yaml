@@ -6,7 +6,7 @@ main: index.ts
 requiredPulumiVersion: ">=3.250.0"
 config:
   # All stacks get the defaults of this release, also after an upgrade: docs/reference/defaults.md
-  omega:defaultsVersion: { value: "0.7.0" }
+  omega:defaultsVersion: { value: "0.7.1" }
 template:
   description: Services of one team, in a region that another project has made
   quickstart: |
