@@ -61,7 +61,7 @@ export function buildCache(cache: CacheModel, site: StoreSite): RegionCache {
   const namespace = isInCluster ? new DataNamespace(settings.namespace, namespaceArgs, options) : undefined;
   const monitoring = isMonitored ? { runbooksUrl: model.runbooksUrl } : undefined;
   const before = [
-    ...(namespace === undefined ? [] : [namespace, authority]),
+    ...(namespace === undefined ? [] : [namespace, authority ?? []].flat()),
     namespaces.shared,
     ...operators.dragonfly,
     ...operators.certManager,
@@ -69,7 +69,7 @@ export function buildCache(cache: CacheModel, site: StoreSite): RegionCache {
   ];
   const createStore = (name: string, own: RegionalCacheArgs, after: pulumi.Resource[]): RegionalCache => {
     const located: RegionalCacheArgs = isInCluster
-      ? { ...own, monitoring, namespace: settings.namespace, issuer: authority.reference }
+      ? { ...own, monitoring, namespace: settings.namespace, issuer: authority?.reference }
       : { ...own, monitoring, namespace: undefined, placement: placementOf(name, cache, placement.cluster.cloud) };
     return new RegionalCache(name, located, pulumi.mergeOptions(options, { dependsOn: [...before, ...after] }));
   };
@@ -86,9 +86,10 @@ export function buildCache(cache: CacheModel, site: StoreSite): RegionCache {
       evictionPolicy: isInCluster ? EvictionPolicy.Never : undefined,
     };
     // These wait for the gateway's namespace, and the gateway may depend on their parents: the mesh and the cache.
-    const trust = isInCluster
-      ? hiddenChildren(authority, () => authority.trustIn(limiter.name, limiter.namespace.namespaceName))
-      : [];
+    const trust =
+      isInCluster && authority !== undefined
+        ? hiddenChildren(authority, () => authority.trustIn(limiter.name, limiter.namespace.namespaceName))
+        : [];
     const ofCounters = createStore(countersName, counters, [limiter.namespace, ...trust]);
     hideFromParent(ofCounters, options.parent);
     const address = ofCounters.rateLimitAddress();

@@ -112,12 +112,20 @@ export function buildDatabase(database: DatabaseModel, site: StoreSite): RegionD
     priorityClassName: criticalPriority(model),
     runbooksUrl,
     image: hasCurrentVitess ? images.vitess : shape.image,
-    issuer: authority.reference,
+    issuer: authority?.reference,
     vitess: shape.vitess && reachBucket(name, shape.vitess, bucketKey, namespace),
   };
   const ofAws = cloud && buildOnAws(database, common, namespace, cloud);
   const { certManager, prometheus, cloudNativePg, barmanCloud } = operators;
-  const before = [namespace, authority, namespaces.resources, certManager, prometheus, cloudNativePg, barmanCloud];
+  const before = [
+    namespace,
+    authority ?? [],
+    namespaces.resources,
+    certManager,
+    prometheus,
+    cloudNativePg,
+    barmanCloud,
+  ];
   const options = inCluster(placement, place, [...before, operators.vitess, ofAws?.server ?? []].flat());
   const component = new ShardedDatabase(name, { ...common, ...ofAws?.args }, options);
   const connectionOf = (service: string): StoreConnection =>

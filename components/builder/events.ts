@@ -77,7 +77,15 @@ export function buildEvents(events: EventsModel, site: StoreSite, archive?: Regi
   const plan = eventPlan(events.topics, events.contracts);
   const namespace = createNamespace(events, site, archive);
   const { strimzi, certManager, keda } = operators;
-  const before = [namespace, namespaces.resources, authority, strimzi, certManager, keda, archive?.dependsOn ?? []];
+  const before = [
+    namespace,
+    namespaces.resources,
+    authority ?? [],
+    strimzi,
+    certManager,
+    keda,
+    archive?.dependsOn ?? [],
+  ];
   const options = inCluster(placement, place, before.flat());
   // AWS' resources outlive the cluster, so Pulumi must not treat them as deleted with it.
   const busOptions = events.settings.engine === EventBusEngine.Msk ? (cloud?.options ?? options) : options;
@@ -156,7 +164,7 @@ function busArgs({ events, site, plan, subscriptions }: Bus, archive: RegionArch
     clients,
     clientsNamespace: model.namespace,
     clientNamespaces: namespacesElsewhere(storeClients(model), model.namespace),
-    issuer: authority.reference,
+    issuer: authority?.reference,
     protectData: model.protectData,
     hasEventStores: plan.topics.some(({ kind }) => kind === TopicKind.EventStore),
     isArchived: archive?.isArchived ?? false,

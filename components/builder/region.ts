@@ -2,6 +2,7 @@
 
 import type { EdgeWorkerArgs } from "../edge/edge-worker";
 import type { AgenticService } from "../service/agentic-service";
+import { keepDeployedAuthority } from "./authority";
 import { DefaultsRecord, isRecorded } from "./history/defaults";
 import { buildEdge, type RegionEdge } from "./edge";
 import { examined, type Examinee } from "./examination/before-update";
@@ -67,7 +68,7 @@ export function buildRegion<Placed extends Placement & Extensions>(
   const placement = place();
   const order = new UpdateOrder(safe, history, examined(placement, safe, history.stack, examinee), reporter);
   recordDefaults(safe, history, placement);
-  const { model } = order;
+  const model = keepDeployedAuthority(order.model, placement, history.stack);
   const lacking = withoutFound(model, placement, examinee.operators.found);
   const installing = withoutOthersVitess(lacking, placement, history, reporter);
   checkOwners(installing, placement, history.stack, reporter);

@@ -14,5 +14,6 @@ export interface Site {
 
 /** The same with the certificate authority of the stores. */
 export interface StoreSite extends Site {
-  authority: InternalAuthority;
+  /** Undefined if no store needs it. */
+  authority: InternalAuthority | undefined;
 }

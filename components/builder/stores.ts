@@ -1,11 +1,11 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { IssuerReference } from "../certificates/certificates";
-import { InternalAuthority } from "../data/internal-authority";
 import { podRole } from "../foundation/region-cloud";
 import { ExternalStore } from "../mesh/external-store";
 import { append } from "../shared/grouping";
 import type { StoreConnection, StoreLogin } from "../shared/store-connection";
-import { hiddenChildren, hideFromParent } from "../updates/resource-tree";
+import { hideFromParent } from "../updates/resource-tree";
+import { type AuthorityExtension, buildAuthority } from "./authority";
 import { buildCache, type RegionCache, withCacheValues } from "./cache";
 import { cacheLimit } from "./connection-limits";
 import { buildDatabase, type RegionDatabase } from "./database";
@@ -25,7 +25,7 @@ export interface RegionStores {
   requiredBy(client: string): pulumi.Resource[];
   /** Its connections with the values of their secrets. Its stores must run in the cluster. */
   loginsOf(client: string): ClientLogin[];
-  /** Of the stores' certificates. Undefined without stores. */
+  /** Of the stores' certificates. Undefined without a CA. */
   issuer?: IssuerReference;
 }
 
@@ -37,9 +37,7 @@ export interface ClientLogin {
 }
 
 /** What only a stack file gives its stores. */
-export interface StoreExtensions {
-  /** Resources that the certificate authority of this name needs. */
-  beforeAuthority?: (name: string) => pulumi.Resource[];
+export interface StoreExtensions extends AuthorityExtension {
   archive?: RegionArchive;
 }
 
@@ -105,34 +103,13 @@ function buildEach(
   extensions: StoreExtensions,
 ): Pick<RegionStores, "databases" | "cache" | "events" | "issuer"> {
   const { databases, cache, events } = site.model;
-  if (databases.length === 0 && cache === undefined && events === undefined) return { databases: [] };
   const forStores = { ...site, authority: buildAuthority(site, extensions) };
   return {
-    issuer: forStores.authority.reference,
+    issuer: forStores.authority?.reference,
     cache: cache && buildCache(cache, forStores),
     databases: databases.map((database) => buildDatabase(database, forStores)),
     events: events && buildEvents(events, forStores, extensions.archive),
   };
-}
-
-/** Creates the stores' certificate authority. Each namespace with a workload or a guest trusts it. */
-function buildAuthority(
-  { model, placement, operators, namespaces }: Site,
-  { beforeAuthority }: StoreExtensions,
-): InternalAuthority {
-  const place = placement.of("authority");
-  const dependsOn = [...operators.certManager, ...(beforeAuthority?.(place.name) ?? [])];
-  const authority = new InternalAuthority(place.name, {}, inCluster(placement, place, dependsOn));
-  const inhabited = new Set([model.namespace, ...storeClients(model).map(({ namespace }) => namespace)]);
-  for (const [name, namespace] of namespaces.all) {
-    if (!inhabited.has(name)) continue;
-    const trust = (): string => authority.trustIn(name, namespace.namespaceName);
-    const isOfTeam = namespaces.homes.every((home) => home.namespace !== namespace);
-    // A team may depend on the mesh, which is the authority's parent.
-    if (isOfTeam) hiddenChildren(authority, trust);
-    else trust();
-  }
-  return authority;
 }
 
 /** Registers each host outside the cluster with the mesh, once in every namespace. Returns those of each workload. */
