@@ -34,8 +34,10 @@ export function writeManifests(folder: string, { files, leftOut, jobs, large }: 
   for (const { file, title, isNamedByWork } of jobs) {
     const [before, job] = [objectIn(existing.get(file)), objectIn(files.get(file))];
     if (before.spec === undefined || isDeepStrictEqual(before.spec, job.spec)) continue;
-    if (isNamedByWork) texts.set(file, yamlText({ ...job, spec: before.spec }));
-    (isNamedByWork ? kept : changed).push(title);
+    // The old spec of a Job that is skipped now, e.g. for a restore, would run in a new cluster.
+    const keepsSpec = isNamedByWork && (isIdle(before) || !isIdle(job));
+    if (keepsSpec) texts.set(file, yamlText({ ...job, spec: before.spec }));
+    (keepsSpec ? kept : changed).push(title);
   }
   for (const name of existing.keys()) if (!files.has(name)) rmSync(join(folder, name));
   for (const [name, text] of texts) {
@@ -52,6 +54,8 @@ export function writeManifests(folder: string, { files, leftOut, jobs, large }: 
     ...(isFirst ? ["Keep the folder for the next run, which needs the files of Jobs that have run."] : []),
   ];
 }
+
+const isIdle = ({ spec }: Record<string, unknown>): boolean => isRecord(spec) && spec.completions === 0;
 
 const paragraph = (title: string, lines: string[]): string[] =>
   lines.length === 0 ? [] : [[title, ...[...lines].sort()].join("\n  ")];

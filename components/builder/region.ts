@@ -16,6 +16,7 @@ import { warnOfIgnoredRevision } from "./istio-revision";
 import type { RegionModel } from "./model";
 import { buildNamespaces } from "./namespaces";
 import { buildObservability, confineStoreRules } from "./observability";
+import { skipOnceJobs } from "./once-jobs";
 import { buildOperators } from "./operators";
 import { UpdateOrder } from "./order/update-order";
 import { checkOwners } from "./owners/owners";
@@ -66,7 +67,8 @@ export function buildRegion<Placed extends Placement & Extensions>(
   const complete = withExistingWorkloads(withStoreDefaults(wanted, history).model);
   const safe = withLateGuards(complete, history, reporter);
   const placement = place();
-  const order = new UpdateOrder(safe, history, examined(placement, safe, history.stack, examinee), reporter);
+  const updateModel = skipOnceJobs({ model: safe, history, placement, reporter });
+  const order = new UpdateOrder(updateModel, history, examined(placement, safe, history.stack, examinee), reporter);
   recordDefaults(safe, history, placement);
   const model = keepDeployedAuthority(order.model, placement, history.stack);
   const lacking = withoutFound(model, placement, examinee.operators.found);

@@ -183,9 +183,11 @@ export class ServiceJob extends pulumi.ComponentResource {
     });
     const { isIdle } = args;
     const isIdleRun = isIdle !== undefined && args.schedule === undefined;
+    // Without the field a Job runs one pod too. So a job that runs once has the same spec with `isIdle: false` as without it.
+    const usualCompletions = args.runsOnce === true ? undefined : 1;
     const spec: kubernetes.types.input.batch.v1.JobSpec = {
       // An update would wait for a suspended Job forever. One that needs no pod to succeed is complete at once.
-      ...(isIdleRun ? { completions: derived(isIdle, (known) => (known ? 0 : 1)) } : {}),
+      ...(isIdleRun ? { completions: derived(isIdle, (known) => (known ? 0 : usualCompletions)) } : {}),
       backoffLimit: retries,
       activeDeadlineSeconds: deadline,
       template: derived(args.priorityClassName ?? ownClass, (priority) =>
@@ -215,11 +217,11 @@ export class ServiceJob extends pulumi.ComponentResource {
       );
     } else {
       // A Job can't be changed, so a new command needs a new Job with another name.
-      const command = args.runsOnce === true ? textDigest(JSON.stringify([args.command, args.args])) : undefined;
+      const command = args.runsOnce === true ? commandDigest(args) : undefined;
       const digest = command ?? configurationDigest(pulumi.jsonStringify(spec));
       const runs = { namespace, prefix: jobName };
       this.job = new kubernetes.batch.v1.Job(
-        command === undefined ? `${name}-run` : `${name}-run-${command}`,
+        command === undefined ? `${name}-run` : onceRunName(name, args),
         {
           metadata: {
             ...metadata,
@@ -244,6 +246,14 @@ export class ServiceJob extends pulumi.ComponentResource {
     this.registerOutputs({});
   }
 }
+
+type JobCommand = Pick<ServiceJobArgs, "command" | "args">;
+
+const commandDigest = ({ command, args }: JobCommand): string => textDigest(JSON.stringify([command, args]));
+
+/** Returns the name in the stack of the Job that a `ServiceJob` with `runsOnce` creates for this command. */
+export const onceRunName = (component: string, command: JobCommand): string =>
+  `${component}-run-${commandDigest(command)}`;
 
 export function jobProblems(
   args: Omit<ServiceJobArgs, "namespace" | "dependencies" | "externalHosts"> & { jobName: string },

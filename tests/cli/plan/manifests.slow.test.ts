@@ -215,6 +215,23 @@ test("after a new image, a job that runs once keeps its pods, and a Job of the u
   ]);
 });
 
+describe("writeManifests", () => {
+  test("replaces the spec of a once job that becomes idle, and keeps it idle afterwards", async () => {
+    const path = join(folder, "idle-job");
+    const writeJob = async (isIdle: boolean | undefined): Promise<unknown> => {
+      const manifests = await written(() => {
+        new ServiceJob("seed", { namespace: "shop", image: "api:1", runsOnce: true, isIdle, inMesh: false });
+      });
+      writeManifests(path, manifests);
+      const [file = ""] = readdirSync(path).filter((name) => name.endsWith(".job.batch.yaml"));
+      return parse(readFileSync(join(path, file), "utf8")).spec.completions;
+    };
+    expect(await writeJob(undefined)).toBeUndefined();
+    expect(await writeJob(true)).toBe(0);
+    expect(await writeJob(undefined)).toBe(0);
+  });
+});
+
 describe("of a stack", () => {
   const image = "registry.example.com/web:1.0.0";
   async function ofStack(sections: object): Promise<Manifests> {
