@@ -28,6 +28,9 @@ const headerValue = /^(?! )[ -~\x80-\xff]+(?<! )$/;
 /** Header by which the edge and calling services ask for reads from the writer. */
 export const consistencyHeader = "x-omega-consistency";
 
+/** Header that marks the calls of an event's handler, which may write for a suspended tenant. The gateway removes a visitor's. */
+export const forEventHeader = "x-omega-for-event";
+
 /**
  * Milliseconds for which the library waits longer than the mesh, whose timer starts later. Only the mesh's timeout tells which
  * replica was slow, and keeps further calls from it.
@@ -159,7 +162,7 @@ const fallbackLabels = ({ service, bulkhead: name }: CallSettings, url: string |
 
 /** Headers by which the called service and its mesh proxy know the user, the tenant and the request. */
 function passedOn(
-  { verifiedUser = "", tenant, tier, correlationId, chaos, consistency, span }: InnerScope,
+  { verifiedUser = "", tenant, tier, correlationId, chaos, consistency, isForEvent, span }: InnerScope,
   call: CallSettings,
 ): Record<string, string> {
   if (call.isExternal) return {};
@@ -173,5 +176,6 @@ function passedOn(
     ...(tier === undefined ? {} : { "x-omega-tier": tier }),
     ...(chaos === undefined ? {} : { "x-omega-chaos": chaos }),
     ...(consistency === undefined ? {} : { [consistencyHeader]: consistency }),
+    ...(isForEvent === true ? { [forEventHeader]: "true" } : {}),
   };
 }

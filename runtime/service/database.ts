@@ -41,6 +41,7 @@ export class ServiceDatabase {
     private readonly settings: DatabaseSettings,
     private readonly tenants: () => readonly string[],
     private readonly idleTransactionMilliseconds?: number,
+    private readonly suspendedTenants: () => readonly string[] = () => [],
   ) {
     this.hasTenants = settings.DATABASE_TENANT_ISOLATION !== undefined;
     this.isPostgreSql = settings.DATABASE_DIALECT === "postgresql";
@@ -97,6 +98,21 @@ export class ServiceDatabase {
     if (outcome === undefined || "error" in outcome) throw withStatus(outcome?.error, scope);
     for (const after of committed) await after();
     return outcome.result;
+  }
+
+  /**
+   * Runs a transaction that changes the tenant's data. The gateway checks a suspension only when a request begins, so this checks it
+   * for each write, and again before the commit.
+   *
+   * @throws ServiceError with status 403 if the tenant is suspended
+   */
+  write<Result>(work: (connection: SqlConnection) => Promise<Result>): Promise<Result> {
+    return this.transaction((connection) => {
+      const scope = scopeOf("A transaction");
+      this.assertNotSuspended(scope);
+      scope.committing?.push(async () => this.assertNotSuspended(scope));
+      return work(connection);
+    });
   }
 
   /** Reads in the open transaction, from the writer if the caller asks for that, or else from the replicas that the stack allows. */
@@ -187,6 +203,12 @@ export class ServiceDatabase {
 
   async stop(): Promise<void> {
     await Promise.all([this.writers.stop(), this.readers.stop()]);
+  }
+
+  /** Lets event handlers pass: they finish work that was accepted before, and their events would become dead letters. */
+  private assertNotSuspended({ tenant, isForEvent }: InnerScope): void {
+    if (tenant === undefined || isForEvent === true || !this.suspendedTenants().includes(tenant)) return;
+    throw new ServiceError(403, "This tenant is suspended.");
   }
 
   private async checkReader(): Promise<void> {

@@ -187,7 +187,7 @@ export class Entities {
   async delete<Data extends object = EntityData>(type: string, id: string): Promise<EntityRecord<Data> | undefined> {
     const table = this.tableOf(type);
     assertId(id);
-    return this.options.database.transaction((connection) =>
+    return this.options.database.write((connection) =>
       withRowLock(connection, table, id, async () => {
         const beforeWrite = claimRow(connection, table, id);
         const old = await this.find(table, id, " FOR UPDATE");
@@ -207,7 +207,7 @@ export class Entities {
     id: string,
     work: (connection: SqlConnection, owner: ReturnType<typeof ownedBy>) => Promise<Change>,
   ): Promise<EntityRecord<never>> {
-    return this.options.database.transaction(async (connection) => {
+    return this.options.database.write(async (connection) => {
       const { record, old, write } = await withRowLock(connection, table, id, async () => {
         const made = await work(connection, this.owner());
         if (made.write !== undefined) await writeBoth(connection, made.write, () => this.publish(made));

@@ -135,7 +135,7 @@ export class EventWork {
     };
     const { outbox } = this;
     if (outbox !== undefined && database !== undefined) {
-      return database.transaction((connection) => outbox.add(connection, complete));
+      return database.write((connection) => outbox.add(connection, complete));
     }
     noteWrite({ request });
     const published = this.publisher.publish(complete);
@@ -219,6 +219,7 @@ export class EventWork {
       const scope: InnerScope = {
         tenant: tenantId,
         user: userId,
+        isForEvent: true,
         ...{ bulkhead: settings.bulkhead, correlationId: event.correlationId, cause: event, committed },
         consistency: database?.failover === undefined ? undefined : "strong",
         signal: neverAborted,

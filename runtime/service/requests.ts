@@ -6,7 +6,7 @@ import { BulkheadRejectedError, TaskCancelledError } from "cockatiel";
 import type { Log } from "../events";
 import { Slots } from "../events/slots";
 import { withSources } from "./cache-lifetime";
-import { bulkheadHeader, consistencyHeader, userHeader } from "./calls";
+import { bulkheadHeader, consistencyHeader, forEventHeader, userHeader } from "./calls";
 import { AllFallbacksExhaustedError, CallerGoneError, messageOf, ServiceError } from "./errors";
 import { isOutage, isUnavailableError } from "./outages";
 import { failSpan, areSpansSeen, type InnerScope, type RequestState, startSpan, withScopeOf, withSpan } from "./scope";
@@ -219,7 +219,7 @@ const signalOnDemand: PropertyDescriptor = {
 /** What a request says of itself. It is read at once, because a listener may change the headers. */
 type Caller = Pick<
   InnerScope,
-  "tenant" | "tier" | "chaos" | "consistency" | "user" | "verifiedUser" | "withholdsUser" | "bulkhead"
+  "tenant" | "tier" | "chaos" | "consistency" | "isForEvent" | "user" | "verifiedUser" | "withholdsUser" | "bulkhead"
 > &
   Record<"correlationId" | "traceparent", string | undefined>;
 
@@ -232,6 +232,7 @@ function callerOf(request: IncomingMessage, { settings, userOf }: RequestOptions
     tier: textOf(headers["x-omega-tier"]),
     chaos: textOf(headers["x-omega-chaos"]),
     consistency: headers[consistencyHeader] === "strong" ? "strong" : undefined,
+    isForEvent: headers[forEventHeader] === "true",
     user: userOf === undefined ? verifiedUser : userOf(request),
     verifiedUser,
     withholdsUser: userOf === undefined,
@@ -251,6 +252,7 @@ function scopeOf(caller: Caller, exchange: Exchange): InnerScope {
     user,
     verifiedUser,
     withholdsUser: caller.withholdsUser,
+    isForEvent: caller.isForEvent,
     bulkhead,
     correlationId: correlation.test(correlationId) ? correlationId : (traceparent?.split("-")[1] ?? randomUUID()),
     span: undefined,

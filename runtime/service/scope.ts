@@ -55,6 +55,8 @@ export interface InnerScope extends Scope {
   consistency?: "strong" | undefined;
   /** The event that is being handled. */
   cause?: EventEnvelope;
+  /** Whether it is the work of an event's handler, in this service or in one that calls it. */
+  isForEvent?: boolean;
   /** Connection of the open transaction. */
   connection?: SqlConnection;
   /** The last statements of that transaction. */

@@ -28,7 +28,14 @@ import { type Invalidation, Invalidations } from "./invalidations";
 import { RegionInvalidations } from "./region-invalidations";
 import { boundedListener, type Listener } from "./requests";
 import { currentScope, type InnerScope, neverAborted, type Scope, withScope } from "./scope";
-import { type CacheSettings, hasFeed, type ServiceSettings, serviceSettings, tenantsReader } from "./settings";
+import {
+  type CacheSettings,
+  createSuspensionReader,
+  hasFeed,
+  type ServiceSettings,
+  serviceSettings,
+  tenantsReader,
+} from "./settings";
 import { TenantStorage } from "./storage";
 import { readStorageSettings } from "./storage-settings";
 import { startTelemetry } from "./telemetry";
@@ -92,6 +99,7 @@ export class Service {
   private readonly environment: NodeJS.ProcessEnv;
   private readonly log: Log;
   private readonly readTenants: () => readonly string[];
+  private readonly readSuspendedTenants: () => readonly string[];
   private readonly database: ServiceDatabase | undefined;
   private readonly storage: TenantStorage | undefined;
   private readonly calls: ServiceCalls;
@@ -117,8 +125,14 @@ export class Service {
     const { name, database, tenantsFile, hasEvents, entities, unpublishedEvents, health } = this.settings;
     this.calls = new ServiceCalls(name, this.settings.calls, options.adaptiveBreakers);
     this.readTenants = tenantsFile === undefined ? () => [] : tenantsReader(tenantsFile);
+    this.readSuspendedTenants = tenantsFile === undefined ? () => [] : createSuspensionReader(tenantsFile);
     if (database !== undefined) {
-      this.database = new ServiceDatabase(database, this.readTenants, options.idleTransactionMilliseconds);
+      this.database = new ServiceDatabase(
+        database,
+        this.readTenants,
+        options.idleTransactionMilliseconds,
+        this.readSuspendedTenants,
+      );
     }
     if (this.database?.hasTenants === true && tenantsFile !== undefined) {
       this.storage = new TenantStorage({
@@ -166,9 +180,11 @@ export class Service {
     return scopeOf("The context");
   }
 
-  /** Ids of the tenants that share the service's tables, as the stack has them now. */
+  /** Ids of the tenants that share the service's tables, as the stack has them now. Suspended ones are left out, because they can't write. */
   get tenants(): readonly string[] {
-    return this.readTenants();
+    const suspendedTenants = this.readSuspendedTenants();
+    const tenants = this.readTenants();
+    return suspendedTenants.length === 0 ? tenants : tenants.filter((id) => !suspendedTenants.includes(id));
   }
 
   /** The entities that the service owns. */
@@ -220,8 +236,11 @@ export class Service {
     work: () => Promise<Result>,
   ): Promise<Result> {
     const own = { bulkhead: this.settings.bulkhead, correlationId: randomUUID(), signal: neverAborted };
-    const { request, loadSources } = currentScope() ?? {};
-    return withScope({ ...own, ...scope, verifiedUser: scope.user, request, loadSources }, work);
+    const outerScope = currentScope();
+    const { request, loadSources } = outerScope ?? {};
+    // Another tenant's event is no reason to write for a suspended one.
+    const isForEvent = outerScope?.isForEvent === true && outerScope.tenant === scope.tenant;
+    return withScope({ ...own, ...scope, verifiedUser: scope.user, request, loadSources, isForEvent }, work);
   }
 
   /**

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { z } from "zod";
 
 const milliseconds = z.int().positive();
@@ -162,15 +163,35 @@ function json<Schema extends z.ZodType>(schema: Schema) {
     .pipe(schema);
 }
 
-/** Ids of the tenants, read again at most once a second, because a mounted ConfigMap changes while the service runs. */
-export function tenantsReader(file: string): () => readonly string[] {
-  let known: readonly string[] = [];
+/** Returns a reader of the ids of the tenants, including suspended ones. */
+export const tenantsReader = (file: string): (() => readonly string[]) =>
+  createIdReader(() => readFileSync(file, "utf8"));
+
+/**
+ * Returns a reader of the ids of the suspended tenants. Their file is beside the tenants' file, whose format older libraries rely on.
+ * It exists only while a tenant is suspended.
+ */
+export function createSuspensionReader(tenantsFile: string): () => readonly string[] {
+  const file = join(dirname(tenantsFile), "suspended-tenants.json");
+  return createIdReader(() => {
+    try {
+      return readFileSync(file, "utf8");
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === "ENOENT") return "[]";
+      throw error;
+    }
+  });
+}
+
+/** Reads a JSON list again at most once a second, because a mounted ConfigMap changes while the service runs. */
+function createIdReader(readText: () => string): () => readonly string[] {
+  let ids: readonly string[] = [];
   let readAt = -Infinity;
   return () => {
     if (Date.now() - readAt >= 1_000) {
-      known = z.array(z.string()).parse(JSON.parse(readFileSync(file, "utf8")));
+      ids = z.array(z.string()).parse(JSON.parse(readText()));
       readAt = Date.now();
     }
-    return known;
+    return ids;
   };
 }

@@ -6,6 +6,7 @@ import { telemetrySettings } from "../../components/builder/observability";
 import { ownsCluster } from "../configuration/dated-sections";
 import type { StackSettings } from "../configuration/platform-config";
 import type { Workload } from "../schema";
+import { isSuspended } from "../tenancy/lifecycle";
 import { storageConnections, storageFiles } from "../tenancy/storage";
 
 const tenantsName = "tenants";
@@ -37,7 +38,7 @@ export function buildTenantFiles(config: StackSettings, { shared, of }: RegionNa
       parent === shared ? tenantsName : `${reader}-${tenantsName}`,
       {
         metadata: { name: tenantsName, namespace: parent.namespaceName },
-        data: { "tenants.json": JSON.stringify(ids), ...storageFiles(here, config) },
+        data: { "tenants.json": JSON.stringify(ids), ...createSuspensionFile(config), ...storageFiles(here, config) },
       },
       { parent },
     );
@@ -46,6 +47,12 @@ export function buildTenantFiles(config: StackSettings, { shared, of }: RegionNa
 
 const servedTenants = ({ tenants }: StackSettings): string[] =>
   tenants.filter(({ offboarding }) => !offboarding?.deleteData).map(({ id }) => id);
+
+/** Returns the file with the suspended tenants, if there are any. It is a second file, because older libraries read only ids from the first. */
+function createSuspensionFile({ tenants }: StackSettings): Record<string, string> {
+  const ids = tenants.filter(isSuspended).map(({ id }) => id);
+  return ids.length === 0 ? {} : { "suspended-tenants.json": JSON.stringify(ids) };
+}
 
 const hasTenants = ({ database: use }: Workload, { database }: StackSettings): boolean =>
   database?.keyspaces.some(({ name, tenantIsolation }) => name === use?.keyspace && tenantIsolation !== undefined) ===

@@ -22,6 +22,10 @@ const hasTenants = (database: DatabaseSection | undefined): database is Database
 /** Whether the configuration deletes the tenant's data, now or earlier. */
 const isDeleted = ({ offboarding }: Tenant): boolean => (offboarding?.deleteData ?? false) !== false;
 
+/** A tenant that leaves counts as suspended until its entry is removed. */
+export const isSuspended = ({ suspended, offboarding }: Pick<Tenant, "suspended" | "offboarding">): boolean =>
+  suspended || offboarding !== undefined;
+
 function stageOf(tenant: Tenant): TenantStage {
   if (tenant.offboarding === undefined) return tenant.suspended ? TenantStage.Suspended : TenantStage.Active;
   return isDeleted(tenant) ? TenantStage.Deleted : TenantStage.Offboarding;
@@ -129,7 +133,7 @@ function offboardingErrors(
   } else if (exportTo !== undefined && stage === TenantStage.Active) {
     const reason =
       "would miss what is written meanwhile: set suspended: true instead of offboarding, update, wait until the gateway " +
-      "refuses its requests, and then export (docs/guides/tenants.md)";
+      "refuses its requests, end its open streams, and then export (docs/guides/tenants.md)";
     errors.push({ path: `${path}.exportTo`, reason });
   }
   if (deleteData === true && obstacle !== undefined) {

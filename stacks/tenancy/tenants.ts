@@ -5,7 +5,7 @@ import { tenantProblems, unknownTierReason } from "../../components/tenancy/tena
 import { directoryProblems, type TenantDirectoryArgs } from "../../components/tenancy/tenant-directory";
 import type { ConfigurationError } from "../configuration/configuration-error";
 import type { PlatformSections } from "../schema";
-import { tenantIsolationErrors } from "./lifecycle";
+import { isSuspended, tenantIsolationErrors } from "./lifecycle";
 import { storageErrors } from "./storage";
 import { type TierSections, tiersOf } from "./tiers";
 import type { TenantsSection } from "../schema/tenants";
@@ -67,10 +67,9 @@ function allowanceErrors(sections: TierSections): ConfigurationError[] {
 function directoryArgs({ tenants, tenancy, regions }: Pick<Sections, "tenants" | "tenancy" | "regions">) {
   const { domain, customDomainTarget } = tenancy;
   return {
-    // A tenant that leaves is treated as suspended until all of its data is deleted.
     tenants: tenants.map(({ offboarding, ...tenant }) => ({
       ...withEnums<Tenant>(tenant),
-      suspended: tenant.suspended || offboarding !== undefined,
+      suspended: isSuspended({ suspended: tenant.suspended, offboarding }),
     })),
     domain,
     customDomainTarget,

@@ -138,12 +138,12 @@ test("an upgrade changes what the edge knows and the tier's quota, and replaces 
   });
 });
 
-test("a suspension is said at the gateway and the edge alone", async () => {
+test("a suspension changes the gateway, the edge and the tenants' files, and restarts no pod", async () => {
   expect(await differenceOf(withTenant("globex", { suspended: true }))).toEqual({
     ...{
       added: [],
       removed: [],
-      changed: ["EnvoyFilter gateway-requests", ...entries("globex", "globex.workplace.example")],
+      changed: ["ConfigMap tenants", "EnvoyFilter gateway-requests", ...entries("globex", "globex.workplace.example")],
     },
   });
 });
@@ -152,6 +152,28 @@ const exportTo = {
   ...{ bucket: "workplace-exports", region: "eu-west-1" },
   credentials: { name: "export-credentials", key: "credentials" },
 };
+
+describe("the ConfigMap tenants", () => {
+  const readFiles = ({ resources }: Plan): Record<string, string> =>
+    resources.find(({ type, name }) => type.endsWith(":ConfigMap") && name === "tenants")?.props["data"] as Record<
+      string,
+      string
+    >;
+
+  test("has no list of suspended tenants while all are active", async () => {
+    const plan = await planOf(withTenant("hooli", { suspended: false }), layout);
+    expect(Object.keys(readFiles(plan))).not.toContain("suspended-tenants.json");
+  });
+
+  test.each([{ suspended: true }, { offboarding: { exportTo } }])(
+    "lists a tenant with %j as suspended, and keeps the file that older libraries read",
+    async (change) => {
+      const files = readFiles(await planOf(withTenant("acme", change), acmeAt(TenantStage.Suspended)));
+      expect(files["suspended-tenants.json"]).toBe('["hooli","acme"]');
+      expect(files["tenants.json"]).toBe(readFiles(base)["tenants.json"]);
+    },
+  );
+});
 
 describe("a tenant that leaves", () => {
   const leaving = withTenant("acme", { offboarding: { exportTo } });
