@@ -284,8 +284,13 @@ export const longParts: Record<string, LongPart> = {
     tools: [...mesh, "ratelimit", "redis-server", "chromium"],
   },
   capacity: {
-    covers: "a concurrency limit, a connection pool or the breaker of the mesh",
-    paths: ["components/mesh/"],
+    covers: "a concurrency limit, a connection pool or the breaker of the mesh, or how the gateway passes bodies on",
+    paths: [
+      "components/mesh/",
+      "components/gateway/limits.ts",
+      "components/gateway/uploads.ts",
+      "components/gateway/lua/uploads.lua",
+    ],
     files: ["capacity/"],
     tools: mesh,
   },

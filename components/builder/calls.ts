@@ -12,7 +12,7 @@ import type { Callee, RegionModel, Workload } from "./model";
 
 type Callable = Pick<
   RegionModel,
-  "namespace" | "workloads" | "foreign" | "existingWorkloads" | "routes" | "gatewayNamespace" | "defaults"
+  "namespace" | "workloads" | "foreign" | "existingWorkloads" | "routes" | "gateway" | "gatewayNamespace" | "defaults"
 >;
 
 /** Both ends of a region's calls and routes. */
@@ -64,9 +64,12 @@ export class Calls {
 
   /** Its callers, and the gateway if a route leads to it. */
   admittedBy(service: Workload): Caller[] {
-    const { gatewayNamespace } = this.model;
-    const isBehindGateway = gatewayNamespace !== undefined && this.routed.has(service.name);
-    return [...this.callersOf(service), ...(isBehindGateway ? [gatewayCaller(gatewayNamespace)] : [])];
+    const { gateway, gatewayNamespace, defaults } = this.model;
+    const callers = this.callersOf(service);
+    if (gatewayNamespace === undefined || !this.routed.has(service.name)) return callers;
+    // The gateway of a team or a preview belongs to another stack, which may have newer defaults.
+    const streamsUploads = gateway === undefined || defaults.streamsBodies;
+    return [...callers, { ...gatewayCaller(gatewayNamespace), streamsUploads }];
   }
 
   /** Routes that lead to the service, or to the one whose pool it is. */

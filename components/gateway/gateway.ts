@@ -24,7 +24,7 @@ import { makeWorkload } from "./workload";
 export function gatewayCaller(namespace: string, gatewayName?: string): PlainAt<Caller, "namespace">;
 export function gatewayCaller(namespace: pulumi.Input<string>, gatewayName?: string): Caller;
 export function gatewayCaller(namespace: pulumi.Input<string>, gatewayName = defaultGatewayName): Caller {
-  return { service: gatewayName, namespace };
+  return { service: gatewayName, namespace, streamsUploads: true };
 }
 
 /**

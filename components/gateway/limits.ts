@@ -4,6 +4,7 @@ import type { EnvoyPatch } from "../mesh/istio";
 import { applyDefaults } from "../shared/arguments";
 import { hasStatus, refusalHeaders } from "./requests";
 import { bodyBounds, type GatewayRoute, isStream, routePatches } from "./routes";
+import { createUploadPatches } from "./uploads";
 
 /** Limits of a request before a service gets it. */
 export interface RequestLimits {
@@ -86,7 +87,9 @@ export function limitPatches(limits: RequestLimits, routes: GatewayRoute[], stre
       name: bodyFilter,
       typed_config: { "@type": `${httpType}.buffer.v3.Buffer`, max_request_bytes: maxBodyBytes },
     }),
-    ...(streamsBodies && limits.maxBodyBytes === undefined ? streamingPatches() : []),
+    ...(streamsBodies && limits.maxBodyBytes === undefined
+      ? [...streamingPatches(), ...createUploadPatches(routes)]
+      : []),
     ...routes.flatMap((route) => {
       const { maxBodyBytes: own } = route;
       if (isStream(route)) return routePatches(route, ownBuffer({ disabled: true }));

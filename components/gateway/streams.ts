@@ -1,5 +1,6 @@
 import { connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
+import { createLongRequestPoolPatch, longRequestPriority } from "../mesh/uploads";
 import { defaultPort } from "../service/ports";
 import { servedPath } from "./filters";
 import { requestLimits, type RequestLimits } from "./limits";
@@ -17,33 +18,12 @@ import {
 /** Open streams from one proxy to one service. They are idle most of the time, so a replica can have many. */
 const places = 5000;
 
-/** Envoy has separate pools for each priority. Short requests have the default one. */
-const priority = "HIGH";
-
 /** Tells policies why a stream's route has such a long timeout. */
 export const streamAnnotation = { "omega-policies/streams": "a stream ends once it is silent" };
 
 /** When a replica ends, all of its long polls are repeated at once. By default Envoy would repeat only three. */
-const placesPatch = (context: "GATEWAY" | "SIDECAR_INBOUND"): EnvoyPatch => ({
-  applyTo: "CLUSTER",
-  match: { context },
-  patch: {
-    operation: "MERGE",
-    value: {
-      circuit_breakers: {
-        thresholds: [
-          {
-            priority,
-            max_connections: places,
-            max_pending_requests: places,
-            max_requests: places,
-            max_retries: places,
-          },
-        ],
-      },
-    },
-  },
-});
+const placesPatch = (context: "GATEWAY" | "SIDECAR_INBOUND"): EnvoyPatch =>
+  createLongRequestPoolPatch(context, places, places);
 
 /**
  * Patches for a gateway with streams. An upload may take hours, so its proxy has no time limit for requests. In its place all
@@ -65,7 +45,7 @@ export function streamPatches(routes: GatewayRoute[], limits: RequestLimits, has
     ...streams.flatMap((route) =>
       routePatches(route, {
         route: {
-          priority,
+          priority: longRequestPriority,
           idle_timeout: `${route.idleSeconds ?? defaultIdleSeconds}s`,
           max_stream_duration: { max_stream_duration: `${streamHours * 3600}s` },
         },
@@ -96,7 +76,7 @@ const inboundPatch = (path: string, port: number): EnvoyPatch => ({
     value: {
       name: "streams",
       match: path === "/" ? { prefix: path } : { path_separated_prefix: path },
-      route: { cluster: `inbound|${port}||`, priority, timeout: "0s" },
+      route: { cluster: `inbound|${port}||`, priority: longRequestPriority, timeout: "0s" },
     },
   },
 });

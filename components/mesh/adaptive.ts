@@ -34,7 +34,7 @@ const admissionControl = {
 };
 
 /** Compares the 90th percentile with the best latency, which is measured again every 60 s. */
-const adaptiveConcurrency = {
+export const adaptiveConcurrency = {
   name: "envoy.filters.http.adaptive_concurrency",
   typed_config: {
     "@type": `${typed}.adaptive_concurrency.v3.AdaptiveConcurrency`,

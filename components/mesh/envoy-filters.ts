@@ -53,7 +53,7 @@ export const leastRequestPatches: EnvoyPatch[] = callers.map((context) => ({
 }));
 
 /** In a sidecar's own answer when it can't connect to its service, or its queue is full. */
-const unreachedHeader = "x-omega-unreached";
+export const unreachedHeader = "x-omega-unreached";
 
 const marked = (responseFlag: string): pulumi.Inputs => ({
   filter: { response_flag_filter: { flags: [responseFlag] } },

@@ -34,6 +34,8 @@ export interface Caller {
   calls?: CallPolicyArgs[];
   /** Its own `containerConcurrency`. At least as many of its calls may wait. @default the queue of each class */
   containerConcurrency?: number;
+  /** true: it is a gateway that may stream anonymous uploads, for which each replica then has a separate limit. @default false */
+  streamsUploads?: boolean;
 }
 
 type Calls = Pick<Caller, "service" | "calls" | "containerConcurrency">;

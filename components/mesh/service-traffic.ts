@@ -19,6 +19,7 @@ import {
   serviceTrafficPolicy,
 } from "./routing";
 import { TcpBoundary } from "./tcp-boundary";
+import { createUploadPoolPatches } from "./uploads";
 
 export interface ServiceTrafficArgs {
   /** Name of a namespace that has joined the mesh. */
@@ -106,7 +107,11 @@ export class ServiceTraffic extends pulumi.ComponentResource {
     );
     const endpoints = (args.stores ?? []).flatMap((store) => store.endpoints);
 
-    const ports = derived(args.podPorts ?? [args.port], (numbers) => numbers.map(String));
+    const limits = derived({ reaching, concurrency: args.containerConcurrency }, (known) =>
+      inboundLimits(known.reaching, known.concurrency),
+    );
+    const podPorts = args.podPorts ?? [args.port];
+    const ports = derived(podPorts, (numbers) => numbers.map(String));
     for (const caller of callers) {
       new AuthorizationPolicy(
         `${name}-from-${caller.service}`,
@@ -186,8 +191,8 @@ export class ServiceTraffic extends pulumi.ComponentResource {
             },
           ],
           outboundTrafficPolicy: { mode: "REGISTRY_ONLY" },
-          inboundConnectionPool: derived({ protocol, reaching, concurrency: args.containerConcurrency }, (known) =>
-            connectionPool(known.protocol, inboundLimits(known.reaching, known.concurrency), idleTimeouts.application),
+          inboundConnectionPool: derived({ protocol, limits }, (known) =>
+            connectionPool(known.protocol, known.limits, idleTimeouts.application),
           ),
         },
       },
@@ -219,6 +224,20 @@ export class ServiceTraffic extends pulumi.ComponentResource {
         {
           metadata: metadata("adaptive"),
           spec: { workloadSelector: { labels: selector }, configPatches: patches, priority: 10 },
+        },
+        { ...child, ...disposable },
+      );
+    }
+
+    if (callers.some((caller) => caller.streamsUploads === true)) {
+      const configPatches = derived({ limits, protocol, podPorts }, createUploadPoolPatches);
+      new EnvoyFilter(
+        `${name}-uploads`,
+        {
+          // With a dot, which no service's name has.
+          metadata: { ...metadata(), name: `${service}.uploads` },
+          // Applied after a gateway's patches for streams, so that their larger pool counts and the uploads' route comes first.
+          spec: { workloadSelector: { labels: selector }, configPatches, priority: 20 },
         },
         { ...child, ...disposable },
       );

@@ -229,8 +229,8 @@ test.each([
 });
 
 test("a service names it as its caller", () => {
-  expect(gatewayCaller("gateway")).toEqual({ service: "gateway", namespace: "gateway" });
-  expect(gatewayCaller("edge", "partner")).toEqual({ service: "partner", namespace: "edge" });
+  expect(gatewayCaller("gateway")).toEqual({ service: "gateway", namespace: "gateway", streamsUploads: true });
+  expect(gatewayCaller("edge", "partner")).toMatchObject({ service: "partner", namespace: "edge" });
 });
 
 test("every problem is reported, each with its path, and nothing is made", async () => {

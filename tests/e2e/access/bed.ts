@@ -74,6 +74,11 @@ export class Bed {
     return this.fixture.authorityCertificate;
   }
 
+  /** Where visitors connect: the edge if the plan has one, otherwise the gateway. */
+  get entrance(): Listener {
+    return this.edge ?? this.gateway;
+  }
+
   /** Replaces all that runs by this plan. */
   async deploy(
     { objects, resources }: Pick<Planned, "objects" | "resources">,
@@ -117,7 +122,7 @@ export class Bed {
     const servername = question.servername ?? host.toLowerCase().replace(/\.?(:.*)?$/, "");
     const credentials = token === undefined ? {} : { authorization: `Bearer ${token}` };
     const headers = { host, ...credentials, ...question.headers };
-    const listener = direct ? this.gateway : (this.edge ?? this.gateway);
+    const listener = direct ? this.gateway : this.entrance;
     return this.client.send(listener, { path, method, servername, headers }, body);
   }
 

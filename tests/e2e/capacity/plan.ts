@@ -19,7 +19,8 @@ export function plannedObjects(release?: string): MeshObject[] {
   }
 }
 
-function objectsOf(platformFolder: string, source: string): MeshObject[] {
+/** Returns the Kubernetes objects that the platform in this folder plans for a program. */
+export function objectsOf(platformFolder: string, source: string): MeshObject[] {
   const files = { "index.ts": source, "Pulumi.dev.yaml": "config: {}" };
   const [plans] = plansOf(platformFolder, [{ folder: "books", files }], "whole");
   const plan = plans?.dev ?? { refusal: "The program has no plan." };

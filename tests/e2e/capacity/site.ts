@@ -50,24 +50,28 @@ export class Site {
     const replicas = this.replicas[name];
     while (replicas.length < count) replicas.push(await this.startReplica(name, `${name}-${replicas.length}`));
     const endpoints = replicas.map(({ address }) => ({ address, port: servicePort, encrypted: true }));
-    this.fixture.mesh.apply([workloads(name, "HTTP", endpoints, namespace)]);
+    this.fixture.mesh.apply([workloads(name, this.getProtocol(name), endpoints, namespace)]);
   }
 
   private async startReplica(name: string, replica: string): Promise<Replica> {
     const { mesh } = this.fixture;
     const address = mesh.address();
-    const application = await mesh.upstream(replica);
+    const protocol = this.getProtocol(name);
+    const application = await mesh.upstream(replica, protocol === "HTTP" ? "http1" : "http2");
     application.behaviour = asAsked;
     const labels = { replica };
     const planned = this.find("Sidecar", name);
     const spec = { ...(planned.spec as object), workloadSelector: { labels } };
     const own = { ...planned, metadata: { name: replica, namespace }, spec };
-    mesh.apply(
-      onLoopback([own], { [replica]: { address, inbound: { application: application.port, protocol: "HTTP" } } }),
-    );
+    mesh.apply(onLoopback([own], { [replica]: { address, inbound: { application: application.port, protocol } } }));
     const secretsPort = await this.fixture.identity(namespace, name);
     const sidecar = await mesh.proxy({ name, namespace, labels, secretsPort }, `${address}:${servicePort}`);
     return { address, application, sidecar };
+  }
+
+  private getProtocol(name: string): "HTTP" | "HTTP2" {
+    const { ports } = this.find("Service", name).spec as { ports: { appProtocol: string }[] };
+    return ports[0]?.appProtocol === "http" ? "HTTP" : "HTTP2";
   }
 
   private find(kind: string, name: string): MeshObject {

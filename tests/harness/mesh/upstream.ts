@@ -6,6 +6,7 @@ import {
 } from "node:http";
 import { createServer as createHttp2, type Http2ServerRequest, type Http2ServerResponse } from "node:http2";
 import type { Server, Socket } from "node:net";
+import type { Readable, Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { freePort } from "../../../cli/rehearsal/shared/ports";
 
@@ -15,6 +16,10 @@ export type UpstreamProtocol = "http1" | "http2";
 export type Behaviour =
   | { kind: "answer"; afterMilliseconds?: number; status?: number }
   | { kind: "reset" }
+  /** Reads the whole body, and responds with its length. */
+  | { kind: "read" }
+  /** Sends each part of the body back as it arrives. */
+  | { kind: "echo" }
   /** Until `release`. */
   | { kind: "hang" };
 
@@ -66,6 +71,14 @@ export class Upstream {
     if (server !== undefined) await new Promise((resolve) => server.close(resolve));
   }
 
+  /** From now on accepts each upgrade to a WebSocket, and sends the client's bytes back. */
+  echoWebSockets(): void {
+    this.server?.on("upgrade", (_request: IncomingMessage, socket: Socket) => {
+      socket.write("HTTP/1.1 101 Switching Protocols\r\nconnection: upgrade\r\nupgrade: websocket\r\n\r\n");
+      socket.pipe(socket);
+    });
+  }
+
   /** Lets all that hang be answered, and those that come. */
   release(): void {
     this.behaviour = { kind: "answer" };
@@ -92,9 +105,17 @@ export class Upstream {
       else request.socket.destroy();
       return;
     }
+    if (behaviour.kind === "read") return respondWithLength(request, response);
+    if (behaviour.kind === "echo") return void request.pipe(response);
     if (behaviour.kind === "hang") await new Promise<void>((resolve) => this.waiting.push(resolve));
     else if (behaviour.afterMilliseconds !== undefined) await sleep(behaviour.afterMilliseconds);
     response.statusCode = behaviour.kind === "answer" ? (behaviour.status ?? 200) : 200;
     response.end(this.name);
   }
+}
+
+function respondWithLength(request: Readable, response: Writable): void {
+  let length = 0;
+  request.on("data", (chunk: Buffer) => (length += chunk.length));
+  request.on("end", () => response.end(String(length)));
 }
