@@ -4,6 +4,7 @@ import { publishedDefinitions } from "../../../scripts/definitions/published";
 import { type Answer, type Call, get, send } from "../../../examples/shop/run/http";
 import { freePort } from "../../../cli/rehearsal/shared/ports";
 import { RunningProgram } from "../../../cli/rehearsal/shared/processes";
+import { findMissingExtensions } from "./extensions";
 
 export interface EnvoyOptions {
   /** Name of the workload: its `app.kubernetes.io/name` and its ServiceAccount. */
@@ -79,8 +80,21 @@ export class Envoy {
     return this.process?.pid;
   }
 
+  /** @throws once the proxy has ended, if its last configuration needs an extension that Istio's proxy lacks */
   async stop(): Promise<void> {
-    await this.process?.stop();
+    try {
+      if (this.pid !== undefined) await this.assertIstioHasExtensions();
+    } finally {
+      await this.process?.stop();
+    }
+  }
+
+  /** @throws if its configuration needs an extension that Istio's proxy lacks */
+  async assertIstioHasExtensions(): Promise<void> {
+    const { body } = await this.admin("/config_dump");
+    const missing = findMissingExtensions(body);
+    if (missing.length === 0) return;
+    throw new Error(`${this.options.name} uses extensions that Istio's proxy lacks: ${missing.join(", ")}`);
   }
 
   /** Waits until the proxy is in some state, e.g. until it has what was applied. */

@@ -97,13 +97,16 @@ export class Mesh {
     this.envoys.push(envoy);
     await envoy.start();
     await envoy.until(async () => (await envoy.admin("/listeners")).body.includes(listener));
+    await envoy.assertIstioHasExtensions();
     return envoy;
   }
 
   async stop(): Promise<void> {
-    await Promise.all([...this.envoys, ...this.upstreams].map((each) => each.stop()));
+    const results = await Promise.allSettled([...this.envoys, ...this.upstreams].map((each) => each.stop()));
     await this.istiod?.stop();
     await this.rehearsal.remove();
+    const failure = results.find((result) => result.status === "rejected");
+    if (failure !== undefined) throw failure.reason;
   }
 
   /** A new folder, gone at the end. */
