@@ -28,7 +28,7 @@ interface LongPart extends Part {
 }
 
 const kafka = ["kafka", "java-runtime"] as const;
-const vitess = ["mysqld", "vtctld", "vtctldclient", "vtgate", "vttablet"] as const;
+const vitess = ["mysqld", "vtctld", "vtctldclient", "vtgate", "vttablet", "vitess-mycnf"] as const;
 const formerVitess = ["former-vtctld", "former-vtgate", "former-vttablet"] as const;
 const mesh = ["istiod", "envoy"] as const;
 const builder = ["buildah", "netavark", "docker-registry"] as const;

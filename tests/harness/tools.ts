@@ -199,6 +199,8 @@ export const catalog = {
     diskMegabytes: 200,
   },
   vtorc: vitessProgram("vtorc", 40),
+  // The files from which mysqlctld makes a tablet's `my.cnf`.
+  "vitess-mycnf": charts(ofRehearsals.vttablet.version, "vitess.io/vitess", "config/mycnf", newerGo),
   "former-vtctld": vitessProgram("vtctld", ofRehearsals.vtctld.diskMegabytes, images.formerVitess),
   "former-vtgate": vitessProgram("vtgate", ofRehearsals.vtgate.diskMegabytes, images.formerVitess),
   "former-vttablet": vitessProgram("vttablet", ofRehearsals.vttablet.diskMegabytes, images.formerVitess),

@@ -15,6 +15,8 @@ export interface DeclaredKeyspace {
   databaseName: string;
   shards: string[];
   tabletFlags: Flags;
+  /** Lines that the operator appends to Vitess' `my.cnf`. */
+  configOverrides: string;
   mounts: Mount[];
 }
 
@@ -47,6 +49,7 @@ interface ShardTemplate {
   databaseInitScriptSecret: SecretKey;
   tabletPools: {
     vttablet: { extraFlags: Flags };
+    mysqld: { configOverrides?: string };
     extraVolumes: { name: string; configMap: { name: string } }[];
     extraVolumeMounts: { name: string; mountPath: string }[];
   }[];
@@ -94,6 +97,7 @@ export function databaseIn(objects: readonly KubernetesObject[]): DeclaredDataba
         shards: equalParts(parts),
         databaseName: keyspace.databaseName,
         tabletFlags: pool.vttablet.extraFlags,
+        configOverrides: pool.mysqld.configOverrides ?? "",
         mounts: pool.extraVolumeMounts.map(({ name, mountPath }) => {
           const volume = pool.extraVolumes.find((each) => each.name === name);
           return { mountPath, files: configMap(volume?.configMap.name ?? "") };

@@ -2,7 +2,6 @@ import { spawn } from "node:child_process";
 import { chmodSync, existsSync, readdirSync, readFileSync, renameSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { waitFor } from "../../cli/rehearsal/cluster/api/wait";
-import { serverOptions } from "../../cli/rehearsal/operators/vitess-settings";
 import type { MySqlServers } from "./mysql";
 import type { Workplace } from "./workplace";
 import { freePort, isListening } from "../../cli/rehearsal/shared/ports";
@@ -16,7 +15,13 @@ export interface ManagedMySql {
   kill(): void;
 }
 
-export async function startManagedMySql(place: Workplace, stores: MySqlServers, uid: number): Promise<ManagedMySql> {
+/** @param podOptions from `readMySqlOptions` */
+export async function startManagedMySql(
+  place: Workplace,
+  stores: MySqlServers,
+  uid: number,
+  podOptions: readonly string[],
+): Promise<ManagedMySql> {
   const name = `mysql-${uid}`;
   const data = await stores.emptyData(name);
   // A backup takes all files of these folders.
@@ -26,20 +31,17 @@ export async function startManagedMySql(place: Workplace, stores: MySqlServers, 
   }
   const own = (file: string) => join(dirname(data), file);
   const options = {
-    ...{ "server-id": uid, port: await freePort(), "bind-address": "127.0.0.1", mysqlx: "OFF" },
+    ...{ "server-id": uid, port: await freePort(), "bind-address": "127.0.0.1" },
     ...{ datadir: data, innodb_data_home_dir: pages, innodb_log_group_home_dir: redoLog },
     ...{ socket: own("socket"), "pid-file": own("pid"), "log-error": own("error.log") },
     ...{ tmpdir: place.folder(`${name}/tmp`), "secure-file-priv": own("tmp") },
     "log-bin": join(place.folder(`${name}/binlog`), "binlog"),
     "relay-log": join(place.folder(`${name}/relay`), "relay"),
-    // A tablet sets them at each change of its type.
-    "plugin-load": "semisync_source.so;semisync_replica.so",
     "relay-log-index": own("relay/relay.index"),
-    ...{ "gtid-mode": "ON", "enforce-gtid-consistency": "ON", "skip-replica-start": "ON" },
   };
   const lines = [
     "[mysqld]",
-    ...serverOptions.filter((option) => option.includes("=")).map((option) => option.slice(2)),
+    ...podOptions,
     ...Object.entries(options).map(([option, value]) => `${option} = ${value}`),
   ].join("\n");
   const file = place.file(`${name}/my.cnf`, `${lines}\n`);

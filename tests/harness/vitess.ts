@@ -12,17 +12,11 @@ import type { DeclaredDatabase, DeclaredKeyspace } from "./vitess-declared";
 import { MySqlServer, MySqlServers } from "./mysql";
 import { Workplace } from "./workplace";
 import { waitFor } from "../../cli/rehearsal/cluster/api/wait";
+import { mountFiles, mountVolumes, operatorGatewayFlags, operatorTabletFlags, readMySqlOptions } from "./vitess-pods";
 import { type ManagedMySql, startManagedMySql } from "./vitess-replica";
 
 const cell = "cell";
 const accounts = ["app", "dba", "allprivs", "filtered", "repl"] as const;
-/** What the operator 2.17 gives each gateway: it holds statements back while a shard has no primary. */
-export const buffering = [
-  "--enable-buffer",
-  "--buffer-min-time-between-failovers=20s",
-  "--buffer-max-failover-duration=10s",
-  "--buffer-size=1000",
-];
 
 /** The variables by which a job finds vtctld and its client. */
 export interface ControlVariables {
@@ -57,6 +51,8 @@ export class Vitess {
   private readonly authority = new CertificateAuthority(this.place.folder("certificates"));
   readonly stores = new MySqlServers(this.place);
   readonly tablets = new Map<string, RunningProgram>();
+  /** The keyspace of each tablet, by the name of its folder. */
+  private readonly tabletKeyspaces = new Map<string, string>();
   private readonly replicas: Replica[] = [];
   private controlServer?: { program: RunningProgram; start: () => Promise<RunningProgram>; address: string };
   private topologyAddress = "";
@@ -238,9 +234,11 @@ export class Vitess {
     return output;
   }
 
-  /** Gives all tablets these files, as the kubelet does after a change of a ConfigMap. For a database with one keyspace. */
+  /** Updates the mounted files of a keyspace's tablets, as the kubelet does after a change of a ConfigMap. */
   remount(keyspace: DeclaredKeyspace): void {
-    for (let uid = 100; uid <= this.lastUid; uid += 100) this.mounted(keyspace, `vttablet-${uid}`);
+    for (const [name, keyspaceName] of this.tabletKeyspaces) {
+      if (keyspaceName === keyspace.name) mountVolumes(this.place, name, keyspace);
+    }
   }
 
   /** @param database e.g. `shop`, `shop:-80`, `shop@replica` */
@@ -302,8 +300,10 @@ export class Vitess {
 
   private async startShard(keyspace: DeclaredKeyspace, shard: string): Promise<void> {
     const uid = (this.lastUid += 100);
-    const replication = [`--server-id=${uid}`, "--gtid-mode=ON", "--enforce-gtid-consistency"];
-    const server = await this.stores.start(`mysql-${uid}`, await freePort(), replication);
+    const podOptions = await readMySqlOptions(keyspace);
+    // Vitess starts MySQL read-only, and an unmanaged tablet doesn't change that.
+    const options = [...podOptions, `server-id=${uid}`, "super-read-only=OFF"].map((option) => `--${option}`);
+    const server = await this.stores.start(`mysql-${uid}`, await freePort(), options);
     this.servers.set(`${keyspace.name}/${shard}`, server);
     await server.query(`CREATE DATABASE \`${keyspace.databaseName}\``);
     // The operator's tablets have a server of their own, whose start and replication they see to.
@@ -318,7 +318,9 @@ export class Vitess {
 
   private async startReplica(path: string, further: string[] = []): Promise<Replica> {
     const uid = (this.lastUid += 100);
-    const mysql = await startManagedMySql(this.place, this.stores, uid);
+    const [name = ""] = path.split("/");
+    const podOptions = await readMySqlOptions(this.keyspace(name));
+    const mysql = await startManagedMySql(this.place, this.stores, uid, podOptions);
     const server = new MySqlServer(mysql.socket, () => Promise.reject(new Error("only its tablet restarts it")));
     const flags = [...mysql.flags, ...this.bucket.flags, ...further];
     const replica: Replica = { shard: path, uid, mysql, server, flags };
@@ -361,6 +363,7 @@ export class Vitess {
     const vttablet = await this.program("vttablet");
     const [web, grpc] = [await freePort(), await freePort()];
     const name = `vttablet-${uid}`;
+    this.tabletKeyspaces.set(name, keyspace.name);
     const noPasswords = Object.fromEntries(accounts.map((account) => [`vt_${account}`, [""]]));
     const args = [
       ...this.topology,
@@ -369,26 +372,16 @@ export class Vitess {
       `--init-shard=${shard}`,
       "--init-tablet-type=replica",
       `--init-db-name-override=${keyspace.databaseName}`,
-      "--service-map=grpc-queryservice,grpc-tabletmanager,grpc-updatestream",
+      ...operatorTabletFlags,
       ...loopback(web, grpc),
       "--tablet-hostname=127.0.0.1",
       ...further,
       ...accounts.map((account) => `--db-${account}-user=vt_${account}`),
       `--db-credentials-file=${this.place.file(`${name}/credentials.json`, JSON.stringify(noPasswords))}`,
-      ...this.mounted(keyspace, name),
+      ...flags(mountVolumes(this.place, name, keyspace)),
     ];
     const isReady = () => isListening(grpc);
     return { tablet: await this.place.start(name, vttablet, args, isReady, variables), web };
-  }
-
-  /** Flags of a tablet, their paths those of the files that are mounted in its pod. */
-  private mounted({ tabletFlags, mounts }: DeclaredKeyspace, name: string): string[] {
-    const own = (value: string): string =>
-      mounts.reduce((path, { mountPath }) => path.replace(mountPath, join(this.place.root, name, mountPath)), value);
-    for (const { mountPath, files } of mounts) {
-      for (const [file, text] of Object.entries(files)) this.place.file(join(name, mountPath, file), text);
-    }
-    return flags(Object.fromEntries(Object.entries(tabletFlags).map(([flag, value]) => [flag, own(value)])));
   }
 
   private async startGateway(): Promise<void> {
@@ -397,21 +390,20 @@ export class Vitess {
     const grpc = await freePort();
     const mysql = this.gatewayPort || (await freePort());
     const { certificate, key } = this.authority.issue("IP:127.0.0.1");
+    const usersVolume = mountFiles(this.place, "vtgate/users", { "users.json": this.declared.users });
+    const tlsVolume = mountFiles(this.place, "vtgate/tls", { "tls.crt": certificate, "tls.key": key });
     const args = [
       ...this.topology,
       `--cell=${cell}`,
       `--cells_to_watch=${cell}`,
-      "--tablet-types-to-wait=PRIMARY",
-      "--service-map=grpc-vtgateservice",
+      ...operatorGatewayFlags,
       ...loopback(web, grpc),
       `--mysql-server-port=${mysql}`,
       "--mysql-server-bind-address=127.0.0.1",
-      "--mysql-auth-server-impl=static",
-      `--mysql-auth-server-static-file=${this.place.file("vtgate/users.json", this.declared.users)}`,
+      `--mysql-auth-server-static-file=${usersVolume}/users.json`,
       "--mysql-server-require-secure-transport",
-      `--mysql-server-ssl-cert=${this.place.file("vtgate/tls.crt", certificate)}`,
-      `--mysql-server-ssl-key=${this.place.file("vtgate/tls.key", key)}`,
-      ...buffering,
+      `--mysql-server-ssl-cert=${tlsVolume}/tls.crt`,
+      `--mysql-server-ssl-key=${tlsVolume}/tls.key`,
       ...flags(this.declared.gatewayFlags),
     ];
     this.gateway = await this.place.start("vtgate", vtgate, args, () => isListening(mysql));

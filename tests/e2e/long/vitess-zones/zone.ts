@@ -5,8 +5,9 @@ import { freePort, isListening } from "../../../../cli/rehearsal/shared/ports";
 import type { RunningProgram } from "../../../../cli/rehearsal/shared/processes";
 import { agentEnvironment, signalServer, smallServer } from "../../../harness/mysql-agent";
 import { provideTools, type ToolName } from "../../../harness/tools";
-import { buffering, flags, loopback } from "../../../harness/vitess";
+import { flags, loopback } from "../../../harness/vitess";
 import type { DeclaredDatabase, DeclaredKeyspace } from "../../../harness/vitess-declared";
+import { mountVolumes, operatorGatewayFlags, operatorTabletFlags } from "../../../harness/vitess-pods";
 import { Workplace } from "../../../harness/workplace";
 import type { EtcdService } from "./etcd-service";
 
@@ -18,7 +19,7 @@ const topology = [
   "--topo-global-root=/vitess/database/global",
 ];
 
-/** The processes of one zone, with the planned flags, and with those of the operator 2.17 that bear on a failover. */
+/** The processes of one zone, with the planned flags and the operator's. */
 export class Zone {
   gatewayPort = 0;
   private readonly place = new Workplace();
@@ -49,7 +50,7 @@ export class Zone {
   async startTablet(keyspace: DeclaredKeyspace, uid: number): Promise<void> {
     const { place } = this;
     const variables = await agentEnvironment(place, this.data);
-    variables.EXTRA_MY_CNF = place.file("small.cnf", smallServer);
+    variables.EXTRA_MY_CNF = place.file("extra.cnf", keyspace.configOverrides + smallServer);
     const agentSocket = join(place.root, "agent.sock");
     const ofAgent = flags({
       "tablet-uid": String(uid),
@@ -60,10 +61,7 @@ export class Zone {
     });
     await this.start("mysqlctld", ofAgent, () => isListening(agentSocket), variables);
 
-    for (const { mountPath, files } of keyspace.mounts) {
-      for (const [name, text] of Object.entries(files)) place.file(join(mountPath, name), text);
-    }
-    const planned = flags(keyspace.tabletFlags).map((flag) => flag.replace("=/", `=${place.root}/`));
+    const planned = flags(mountVolumes(place, "vttablet", keyspace));
     const own = flags({
       "tablet-path": `${this.cell}-${uid}`,
       "tablet-hostname": "127.0.0.1",
@@ -71,12 +69,10 @@ export class Zone {
       "init-db-name-override": keyspace.databaseName,
       "init-shard": "-",
       "init-tablet-type": "replica",
-      "health-check-interval": "5s",
       "mysqlctl-socket": agentSocket,
-      "service-map": "grpc-queryservice,grpc-tabletmanager,grpc-updatestream",
     });
     const grpc = await freePort();
-    const args = [...topology, ...loopback(await freePort(), grpc), ...own, ...planned];
+    const args = [...topology, ...loopback(await freePort(), grpc), ...operatorTabletFlags, ...own, ...planned];
     await this.start("vttablet", args, () => isListening(grpc), variables);
   }
 
@@ -91,14 +87,12 @@ export class Zone {
     const own = flags({
       cell: this.cell,
       cells_to_watch: cells.join(","),
-      "tablet-types-to-wait": "PRIMARY",
       "mysql-server-port": String(this.gatewayPort),
       "mysql-server-bind-address": "127.0.0.1",
-      "mysql-auth-server-impl": "static",
       "mysql-auth-server-static-file": this.place.file("users.json", this.declared.users),
       ...this.declared.gatewayFlags,
     });
-    const args = [...topology, ...loopback(await freePort(), await freePort()), ...buffering, ...own];
+    const args = [...topology, ...loopback(await freePort(), await freePort()), ...operatorGatewayFlags, ...own];
     await this.start("vtgate", args, () => isListening(this.gatewayPort));
   }
 
