@@ -47,12 +47,13 @@ test("shop needs no Cloudflare, and its plan lists all that is missing", async (
 [
   "still the sample's values: database.vitess.backups.buckets.us-east.bucket, database.vitess.zones.us-east[0], database.vitess.zones.us-east[1], database.vitess.zones.us-east[2], gateway.acme.email, gateway.authentication.jwksUri, gateway.hosts[0]",
   "database.vitess.backups.buckets.us-east: has no key, so tablets start only if their pods have a role for it: set accessKeyId and the secret databaseBackupKey",
+  "database.keyspaces: each login of this database can read the rows of all its keyspaces (shop, payments) and of all tenants, because Vitess' statement VSTREAM ignores access rules. Give those who must not trust each other a database each, and run no SQL that users write (docs/components/vitess.md, Limits)",
 ]
 `);
 });
 
 test.each(["dev", "shop"])(
-  "with an account's values and the edge, %s has all six components, and no warning",
+  "with an account's values and the edge, %s has all six components, and only the warning about VSTREAM",
   async (stack) => {
     const config = filledIn(stack);
     if (stack === "shop") {
@@ -63,7 +64,7 @@ test.each(["dev", "shop"])(
     config["omega:acmeCloudflareToken"] = "made-up";
     const { resources, warnings, violations } = await planOf(stack, config);
     expect(violations).toEqual([]);
-    expect(warnings).toEqual([]);
+    expect(warnings).toEqual([expect.stringContaining("VSTREAM")]);
     const six = ["EdgeWorker", "Gateway", "ServiceMesh", "EventBus", "ShardedDatabase", "RegionalCache"];
     expect(resources.map(({ type }) => type.replace("omega:index:", ""))).toEqual(expect.arrayContaining(six));
     expect(resources.map(({ name }) => name)).toEqual(

@@ -93,15 +93,24 @@ function rolloutWarnings(database: DatabaseModel, { workloads }: RegionModel): A
   return excess === undefined ? [] : [{ path: "budget", reason }];
 }
 
-/** Vitess 24 has no setting that refuses the statement: https://github.com/vitessio/vitess/issues/21146 */
-function sharedVitessWarnings({ settings: { keyspaces } }: DatabaseModel): ArgumentProblem[] {
-  const index = keyspaces.findIndex(({ ownMigrations }) => ownMigrations === true);
-  if (index < 0 || keyspaces.length === 1) return [];
+/**
+ * Warns where keyspaces or tenants share a Vitess, because `VSTREAM` reads across them. Vitess 24 has no setting that rejects the
+ * statement: https://github.com/vitessio/vitess/issues/21146
+ */
+function sharedVitessWarnings({ settings: { engine, keyspaces } }: DatabaseModel): ArgumentProblem[] {
+  if (engine !== DatabaseEngine.Vitess) return [];
+  const tenantIndex = keyspaces.findIndex(({ tenantIsolation }) => tenantIsolation !== undefined);
   const names = keyspaces.map(({ name }) => name).join(", ");
+  const exposedRows = [
+    ...(keyspaces.length > 1 ? [`all its keyspaces (${names})`] : []),
+    ...(tenantIndex >= 0 ? ["all tenants"] : []),
+  ];
+  if (exposedRows.length === 0) return [];
+  const path = keyspaces.length > 1 ? "keyspaces" : `keyspaces[${tenantIndex}].tenantIsolation`;
   const reason =
-    `each login of this database can read the rows of all its keyspaces (${names}), because Vitess' statement VSTREAM ignores access rules. ` +
-    "Give applications that must not trust each other a database each (docs/components/vitess.md, Limits)";
-  return [{ path: `keyspaces[${index}].ownMigrations`, reason }];
+    `each login of this database can read the rows of ${exposedRows.join(" and of ")}, because Vitess' statement VSTREAM ignores access rules. ` +
+    "Give those who must not trust each other a database each, and run no SQL that users write (docs/components/vitess.md, Limits)";
+  return [{ path, reason }];
 }
 
 const needPreloading = ["pgaudit", "pg_cron", "pglogical"];

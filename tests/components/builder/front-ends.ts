@@ -36,6 +36,7 @@ export interface Sketch {
     etcdAcrossZones?: boolean;
     deleteExpired?: boolean;
     keyspaces: omega.DatabaseKeyspace[];
+    tenants?: string[];
   };
   events?: {
     topics: omega.TopicDeclaration[];

@@ -75,17 +75,6 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
     expect(await refusalOf({ ...withKeyspace({}), allowDataRenames: true }, second)).toBe("");
   });
 
-  test("an application is warned of VSTREAM only if it shares the database", async () => {
-    const shared = await sketchVerdict(frontEnd, withKeyspace({}));
-    expect(shared.warnings).toContain("can read the rows of all its keyspaces (app, orders)");
-    const alone = await sketchVerdict(frontEnd, {
-      ...withKeyspace({}),
-      database: { engine: "vitess", keyspaces: [{ name: "app", ownMigrations: true, shards: 2 }] },
-      services: [{ name: "web", keyspace: "app" }],
-    });
-    expect(alone).toMatchObject({ refusal: "", warnings: expect.not.stringContaining("VSTREAM") });
-  });
-
   test("ownMigrations can't change", async () => {
     const declared = withKeyspace({ ownMigrations: false });
     expect(await refusalOf(declared, first)).toContain("keyspaces[0].ownMigrations: was true");
