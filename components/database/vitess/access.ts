@@ -3,7 +3,7 @@ import type { KeyspaceContent } from "../tables";
 import { lookupName } from "./content";
 import { databasesOf, TenantIsolation } from "../tenancy";
 import type { KeyspaceInVitess } from "./keyspaces";
-import { ownTableRules, type QueryRule, shardedTableRules, sharedTableRules } from "./query-rules";
+import { type QueryRule, selectQueryRules } from "./query-rules";
 import { migrationsCaller } from "./programs/names";
 
 interface TableAccess {
@@ -21,8 +21,8 @@ export interface DatabaseAccessRules {
   /** Keyspace of Vitess. */
   keyspace: string;
   tables: TableAccess;
-  /** Only where tenants share tables, or the application makes them. */
-  queryRules?: QueryRule[];
+  /** A tablet reloads `tables`, but reads these only at its start. */
+  queryRules: QueryRule[];
 }
 
 /** Where each tenant has its own keyspace, a service has a user for each tenant, which reaches only that keyspace. */
@@ -60,7 +60,7 @@ export function accessRules(
       return {
         keyspace: database,
         tables: { table_groups: groups },
-        queryRules: isShared ? sharedTableRules(tables) : undefined,
+        queryRules: selectQueryRules(keyspace),
       };
     });
   });
@@ -68,14 +68,13 @@ export function accessRules(
 
 /** Its services may do everything with each table. A tablet has only one keyspace, so the rule reaches no other. */
 function accessOfApplication(
-  keyspace: Pick<KeyspaceInVitess, "name" | "partOf">,
+  keyspace: Pick<KeyspaceInVitess, "name" | "ownMigrations" | "partOf">,
   users: readonly DatabaseUser[],
 ): DatabaseAccessRules {
   const names = users.map(({ name }) => name);
   const admins = [...names, migrationsCaller];
   const all = { name: "all", table_names_or_prefixes: ["%"], readers: names, writers: names, admins };
-  const queryRules = keyspace.partOf === undefined ? ownTableRules : shardedTableRules;
-  return { keyspace: keyspace.name, tables: { table_groups: [all] }, queryRules };
+  return { keyspace: keyspace.name, tables: { table_groups: [all] }, queryRules: selectQueryRules(keyspace) };
 }
 
 /** Rules and VSchema change at different times. With a rule for each column's lookup, a unique index comes and goes without a denied write. */

@@ -6,8 +6,10 @@ import { Size } from "../../service/size";
 import { derived, type FieldInputs, text } from "../../shared/inputs";
 import { type BackupArgs, needsPathStyle } from "../backups";
 import { movingSteps, partitionings, type Partitions, shardRanges } from "../shards";
+import { type KeyspaceIsolation, TenantIsolation } from "../tenancy";
 import { transactionSeconds } from "../transactions";
 import { accessFiles, accessFolder, type DatabaseAccessRules } from "./access";
+import type { QueryRule } from "./query-rules";
 import { memoryOptions, storeResources, vitessSize } from "./sizes";
 import { cellName, type Durability, replicasPerShard, spreadOverZones } from "./topology";
 import { gatewayModeFlags, tabletModeFlags, type TransactionMode } from "./transaction-mode";
@@ -18,6 +20,7 @@ import { revisionTag } from "./programs/names";
 export interface VitessKeyspacePlan extends Partitions {
   access: DatabaseAccessRules;
   ownMigrations?: boolean;
+  tenantIsolation?: KeyspaceIsolation;
   /** ConfigMap with the files of access rules. */
   accessConfigMapName: pulumi.Input<string>;
 }
@@ -52,6 +55,9 @@ export interface ClusterSpecArgs {
  * Most seconds that a replica may lag behind its primary. Gateways ignore slower ones. This is the bound of bounded staleness.
  */
 export const stalenessSeconds = 30;
+
+/** How far back a tablet can be restored to a chosen second. Vitess' own `my.cnf` keeps binary logs for only 3 days. */
+const binaryLogDays = 30;
 
 /** A cluster over the zones. Each zone is a cell with its own gateways and its share of each shard's replicas. */
 export function vitessClusterSpec(args: ClusterSpecArgs): FieldInputs<VitessClusterArgs["spec"]> {
@@ -145,21 +151,42 @@ function etcdAffinity({ etcdLabels, etcdAcrossZones }: ClusterSpecArgs): types.i
   };
 }
 
-/** Digest of the settings that an update waits for. */
-export function tabletRevision({
-  image,
-  size,
-  etcdAcrossZones,
-  transactionMode,
-  backups: { bucket, folder, endpoint },
-}: Pick<ClusterSpecArgs, "image" | "backups" | "etcdAcrossZones" | "transactionMode"> & {
-  size: pulumi.Input<Size>;
-}): pulumi.Input<string> {
+/**
+ * Returns a digest of the settings that a keyspace's tablets read only at their start. It is in a flag, so the operator restarts
+ * them when it changes, and an update waits for that.
+ */
+export function tabletRevision(
+  {
+    image,
+    size,
+    etcdAcrossZones,
+    transactionMode,
+    backups: { bucket, folder, endpoint },
+  }: Pick<ClusterSpecArgs, "image" | "backups" | "etcdAcrossZones" | "transactionMode"> & {
+    size: pulumi.Input<Size>;
+  },
+  queryRules: readonly QueryRule[],
+): pulumi.Input<string> {
   // With it the tablets get another address of etcd.
   const ofEtcd = etcdAcrossZones ? ["nearest etcd"] : [];
   const ofMode = Object.values(tabletModeFlags(transactionMode));
-  const settings = [image, size, bucket, folder, endpoint, ...ofEtcd, ...ofMode];
+  const files = [JSON.stringify(queryRules), derived(size, renderMySqlConfig)];
+  const settings = [image, size, bucket, folder, endpoint, ...ofEtcd, ...ofMode, ...files];
   return derived(settings, (known) => textDigest(JSON.stringify(known)));
+}
+
+/** Returns the lines that the operator appends to Vitess' own `my.cnf`. */
+function renderMySqlConfig(size: Size): string {
+  const { mysqld, transactions, queries } = vitessSize(size);
+  return [
+    // Room for the connections of the operator's agents, replication and backups.
+    `max_connections = ${transactions + queries + 200}`,
+    ...memoryOptions({ mysqld }),
+    // Vitess switches this log on, in a file beside the data that nobody reads and nothing truncates.
+    "slow_query_log = OFF",
+    `binlog_expire_logs_seconds = ${binaryLogDays * 24 * 3600}`,
+    "",
+  ].join("\n");
 }
 
 /** Tablets of all shards of one database. */
@@ -178,9 +205,7 @@ export const safeName = (shard: string): string => {
 
 function cell(zone: string, args: ClusterSpecArgs): VitessCell {
   const certificate = (key: string) => ({ name: args.certificateSecretName, key });
-  const isShared = args.keyspaces.some(
-    ({ access, ownMigrations }) => !ownMigrations && access.queryRules !== undefined,
-  );
+  const isShared = args.keyspaces.some(({ tenantIsolation }) => tenantIsolation === TenantIsolation.SharedDatabase);
   const hasOwnMigrations = args.keyspaces.some(({ ownMigrations }) => ownMigrations === true);
   const isMoving = args.keyspaces.some(
     ({ reshardStep }) => reshardStep !== undefined && movingSteps.includes(reshardStep),
@@ -280,7 +305,7 @@ function tablet(
     vttablet: {
       resources: storeResources(vttablet),
       extraFlags: {
-        "init-tags": text`${revisionTag}:${tabletRevision(args)}`,
+        "init-tags": text`${revisionTag}:${tabletRevision(args, access.queryRules)}`,
         "queryserver-config-transaction-cap": String(transactions),
         "queryserver-config-pool-size": String(queries),
         "queryserver-config-transaction-timeout": `${transactionSeconds}s`,
@@ -291,9 +316,8 @@ function tablet(
         "queryserver-config-strict-table-acl": "true",
         "table-acl-config": `${accessFolder}/${accessFiles.tables}`,
         "table-acl-config-reload-interval": "30s",
-        ...(access.queryRules === undefined
-          ? {}
-          : { filecustomrules: `${accessFolder}/${accessFiles.queryRules}`, "filecustomrules-watch": "true" }),
+        // `filecustomrules-watch` wouldn't help: it waits for the file's name, and the kubelet swaps the link `..data`.
+        filecustomrules: `${accessFolder}/${accessFiles.queryRules}`,
         ...encryption,
         ...tabletModeFlags(args.transactionMode),
       },
@@ -302,14 +326,7 @@ function tablet(
     },
     mysqld: {
       resources: storeResources(mysqld),
-      // Room for the connections of the operator's agents, replication and backups.
-      configOverrides: [
-        `max_connections = ${transactions + queries + 200}`,
-        ...memoryOptions({ mysqld }),
-        // Vitess switches this log on, in a file beside the data that nobody reads and nothing truncates.
-        "slow_query_log = OFF",
-        "",
-      ].join("\n"),
+      configOverrides: renderMySqlConfig(args.size),
     },
     extraVolumes: [volume],
     extraVolumeMounts: [{ name: "access", mountPath: accessFolder, readOnly: true }],

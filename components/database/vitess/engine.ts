@@ -232,17 +232,18 @@ export class VitessEngine implements DatabaseEngineAccess {
                 metadata: { name: `${name}-access-${database.replaceAll("_", "-")}`, namespace: args.namespace },
                 data: {
                   [accessFiles.tables]: file(access.tables),
-                  ...(access.queryRules === undefined ? {} : { [accessFiles.queryRules]: file(access.queryRules) }),
+                  [accessFiles.queryRules]: file(access.queryRules),
                 },
               },
               { ...options, ...disposable },
             );
-            const { shards, reshardTo, reshardStep, ownMigrations } = keyspace;
+            const { shards, reshardTo, reshardStep, ownMigrations, tenantIsolation } = keyspace;
             return {
               name: database,
               shards,
               access,
               ownMigrations,
+              tenantIsolation,
               accessConfigMapName: configMap.metadata.name,
               reshardTo,
               reshardStep,

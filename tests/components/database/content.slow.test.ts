@@ -5,7 +5,7 @@ import { vitessContent } from "../../../components/database/vitess/content";
 import { ColumnType, type TableDefinition, tableProblems } from "../../../components/database/tables";
 import { TenantIsolation } from "../../../components/database/tenancy";
 import { accessRules } from "../../../components/database/vitess/access";
-import { sharedTableRules } from "../../../components/database/vitess/query-rules";
+import { selectQueryRules } from "../../../components/database/vitess/query-rules";
 import { textsWithout } from "../../../components/database/vitess/texts-without";
 import { ordersTable, productsTable } from "./fixture";
 
@@ -75,7 +75,7 @@ test("Vitess: lookup tables are written by whoever writes what they are for, als
   expect(rules?.tables.table_groups[2]?.table_names_or_prefixes).toContain("orders_number_lookup");
   const tables = catalog.tables.map((table) => ({ ...table, indexes: [] }));
   expect(accessRules([{ ...catalog, tables }], [], [user("catalog")])).toEqual([rules]);
-  expect(rules?.queryRules).toBeUndefined();
+  expect(rules?.queryRules).not.toContainEqual(expect.objectContaining({ Name: "tenant-named" }));
 });
 
 test("MySQL: a table is made with all its columns and indexes, and those that it lacks are added", () => {
@@ -161,17 +161,24 @@ test("texts without a word are matched, and no others", () => {
 });
 
 const isRefused = (statement: string) =>
-  sharedTableRules(["orders"]).some(
+  selectQueryRules({ tenantIsolation: TenantIsolation.SharedDatabase }).some(
     ({ Query, Plans = ["Select"] }) =>
       Query !== undefined &&
       Plans.includes("Select") &&
-      new RegExp(`^(?:${Query.replace("(?s)", "")})$`, "s").test(statement),
+      new RegExp(`^(?:${Query.replace(/^\(\?i?s\)/, "")})$`, "s").test(statement),
   );
 
 test.each([
   ["select id from orders where tenant_id = :tenant_id and id = :id", false],
   ["select id from orders where tenant_id = :tenant_id and (id = :id or id = :id1)", false],
   ["select id from orders", true],
+  ["select id from tag", true],
+  ["select id from duel", true],
+  ["select id from duals", true],
+  ["select id from `order`", true],
+  ["select (select id from orders) from dual", true],
+  ["select now() from dual", false],
+  ["select extract(year from now()), trim(leading :v1 from :v2) from dual", false],
   ["select id from orders where id = :id", true],
   ["select id from orders where tenant_id in ::tenant_id", true],
   ["select id from orders where tenant_id = :tenant_id or id = :id", true],

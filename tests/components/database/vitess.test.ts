@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { referenceOf } from "../../../components/foundation/operators/charts";
 import { defaultVitessSource, vitess as operator } from "../../../components/foundation/operators/vitess";
-import type { BackupArgs, ShardedDatabaseArgs, VitessClusterArgs, VitessSettings } from "../../../components";
+import { TenantIsolation } from "../../../components/database/tenancy";
+import type { BackupArgs, Keyspace, ShardedDatabaseArgs, VitessClusterArgs, VitessSettings } from "../../../components";
 import { databaseProblems } from "../../../components/database/problems";
 import { vitessDefaults } from "../../../components/database/vitess/settings";
 import { Bulkhead, podPriority } from "../../../components/mesh/bulkheads";
@@ -101,7 +102,7 @@ test("the operator, the drill and the pruning use the same folder", async () => 
 test("an update waits for the number of tablets, and for their restart with a new image, size or bucket", async () => {
   const awaited = async (args: ShardedDatabaseArgs) => {
     const { props, pools } = await planned(args);
-    const [, revision] = /"REVISION","value":"(\w+)"/.exec(JSON.stringify(props["Job/database-rollout-job"])) ?? [];
+    const [, revision] = /"REVISIONS","value":"(\w+)"/.exec(JSON.stringify(props["Job/database-rollout-job"])) ?? [];
     for (const { vttablet } of pools) expect(vttablet.extraFlags["init-tags"]).toBe(`omega_revision:${revision}`);
     return revision;
   };
@@ -118,6 +119,35 @@ test("an update waits for the number of tablets, and for their restart with a ne
   const more = withSettings({ batchReplicas: 3 });
   expect(await awaited(more)).toBe(revisions[0]);
   expect(JSON.stringify((await planned(more)).cluster.metadata)).toContain("catalog.readyTablets}=6");
+});
+
+describe("the tablets' revision", () => {
+  const catalog = { name: "catalog", tables: [productsTable] };
+  const shared = { name: "shop", tables: [productsTable], tenantIsolation: TenantIsolation.SharedDatabase };
+
+  /** Returns the revision in each keyspace's flags, and checks that the rollout Job waits for these. */
+  async function planRevisions(keyspaces: Keyspace[]): Promise<(string | undefined)[]> {
+    const { spec, props } = await planned({ ...small, tenants: ["acme", "globex"], keyspaces });
+    const pools = spec.keyspaces.map(({ partitionings }) => partitionings[0]?.equal.shardTemplate.tabletPools[0]);
+    const revisions = pools.map((pool) => pool?.vttablet.extraFlags["init-tags"]?.split(":")[1]);
+    expect(JSON.stringify(props["Job/database-rollout-job"])).toContain(`"REVISIONS","value":"${revisions.join(" ")}"`);
+    return revisions;
+  }
+
+  test("stays the same with a new shared table, and with new keyspaces beside it", async () => {
+    const [before] = await planRevisions([shared]);
+    const tables = [productsTable, { ...productsTable, name: "offers" }];
+    const perTenant = { ...catalog, tenantIsolation: TenantIsolation.DatabasePerTenant };
+    const after = await planRevisions([perTenant, { ...shared, tables }]);
+    expect(after).toEqual([expect.any(String), expect.any(String), before]);
+  });
+
+  test("changes only for the keyspace whose rules change", async () => {
+    const before = await planRevisions([catalog, { ...shared, tenantIsolation: undefined }]);
+    const after = await planRevisions([catalog, shared]);
+    expect(after[0]).toBe(before[0]);
+    expect(after[1]).not.toBe(before[1]);
+  });
 });
 
 test("the operator's installation has one version, the namespace that stacks admit, and outranks all services", () => {

@@ -45,7 +45,7 @@ describe("an update", () => {
   test("waits for the last tablet, and takes a backup if the bucket is empty", async () => {
     await order("first");
     const job = await updates.containersOf("database-rollout-job");
-    const revision = job.at(-1)?.env.find(({ name }) => name === "REVISION")?.value;
+    const revision = job.at(-1)?.env.find(({ name }) => name === "REVISIONS")?.value;
     const tag = (value?: string) => updates.vitess.vtctld("ChangeTabletTags", "cell-200", `omega_revision=${value}`);
     await tag("older");
     const outcome = await updates.run(job, {

@@ -1,5 +1,5 @@
 import type { System } from "../../programs/system";
-import { listVariable, numberVariable, variable } from "../../programs/variables";
+import { listVariable, numberVariable } from "../../programs/variables";
 import { Obstacle, waitFor } from "../../programs/wait";
 import { backupArgs, timeOfBackup } from "./backups";
 import { aliasText, Control, pollSeconds, type Tablet, tabletTypes } from "./control";
@@ -8,7 +8,10 @@ import { withTries } from "./tries";
 
 const servingTypes = [tabletTypes.primary, tabletTypes.replica, tabletTypes.rdonly];
 
-/** Waits until all tablets have restarted with `REVISION`, and sees to it that the bucket has a backup of each shard. */
+/**
+ * Waits until all tablets have restarted, and sees to it that the bucket has a backup of each shard. `REVISIONS` has the expected
+ * revision of each of the `KEYSPACES`, in their order.
+ */
 export function rollOut(system: System): Promise<void> {
   const control = new Control(system);
   const keyspaces = listVariable(system, "KEYSPACES");
@@ -25,14 +28,14 @@ export function rollOut(system: System): Promise<void> {
 
 /** The operator restarts all shards at once, so they share one timeout. */
 async function restartedTablets(control: Control, keyspaces: string[]): Promise<Tablet[] | Obstacle> {
-  const revision = variable(control.system, "REVISION");
+  const revisions = listVariable(control.system, "REVISIONS");
   const timeout = numberVariable(control.system, "RESTART_SECONDS");
   const fix = "See kubectl describe vitessshards";
   const all = await control.tablets();
   const tablets = all.filter(({ keyspace, type = 0 }) => keyspaces.includes(keyspace) && servingTypes.includes(type));
   const empty = keyspaces.filter((keyspace) => !tablets.some((tablet) => tablet.keyspace === keyspace));
   if (empty.length > 0) return new Obstacle("keyspaces have no tablet", timeout, { detail: empty.join(" "), fix });
-  const old = tablets.filter(({ tags }) => tags?.[revisionTag] !== revision);
+  const old = tablets.filter(({ keyspace, tags }) => tags?.[revisionTag] !== revisions[keyspaces.indexOf(keyspace)]);
   if (old.length === 0) return tablets;
   const detail = old.map(({ alias }) => aliasText(alias)).join(" ");
   return new Obstacle("the operator hasn't restarted tablets with the new settings", timeout, { detail, fix });
