@@ -325,7 +325,9 @@ describe("a table is sharded", () => {
 
   test("as the manual says, a join with an unsharded table reads all rows before its LIMIT", async () => {
     const join = "SELECT slug, username FROM notes_note JOIN auth_user ON auth_user.id = owner_id";
-    await expect(inApp(`${join} ORDER BY notes_note.id LIMIT 10`)).rejects.toThrow("Row count exceeded");
+    const queries = await inApp(`VEXPLAIN QUERIES ${join} WHERE notes_note.id <= 200 ORDER BY notes_note.id LIMIT 10`);
+    const userQueries = queries.filter(({ query }) => String(query).includes("from auth_user"));
+    expect(userQueries.length).toBeGreaterThan(100);
   });
 
   test("as the manual says, these give wrong results", async () => {
