@@ -323,3 +323,23 @@ describe("a tablet's MySQL", () => {
     expect(rows).toEqual([{ seconds: 20 }]);
   });
 });
+
+describe("an administrator with vtctldclient", () => {
+  beforeAll(() => vitess.startControl());
+
+  test.each([
+    ["SHOW PROCESSLIST", /vt_dba/],
+    ["SHOW BINARY LOGS", /binlog\.000001/],
+  ])("gets the rows of %s", async (statement, rows) => {
+    expect(await vitess.vtctld("ExecuteFetchAsDBA", "cell-200", statement)).toMatch(rows);
+  });
+
+  test("purges old binary logs, and the recent ones stay", async () => {
+    await vitess.vtctld("ExecuteFetchAsDBA", "cell-200", "PURGE BINARY LOGS BEFORE NOW() - INTERVAL 7 DAY");
+    expect(await vitess.vtctld("ExecuteFetchAsDBA", "cell-200", "SHOW BINARY LOGS")).toContain("binlog.000001");
+  });
+
+  test("lists the changes of a keyspace's tables", async () => {
+    expect(await vitess.vtctld("OnlineDDL", "show", "bank", "all")).toContain("accounts");
+  });
+});
