@@ -10,7 +10,8 @@ const ofCi = Object.values(ciParts).flatMap(filesOf);
 
 test("each end-to-end file runs in one part, unless further parts give it other variables", () => {
   const again = releases.slice(1).map(() => "long/upgrades");
-  expect(parts.flatMap(filesOf).sort()).toEqual([...allFiles, ...again, "edits/targets"].sort());
+  const repetitions = Object.values(longParts).filter(({ isRepetition }) => isRepetition);
+  expect(parts.flatMap(filesOf).sort()).toEqual([...allFiles, ...again, ...repetitions.flatMap(filesOf)].sort());
 });
 
 test("a new file in tests/e2e/long needs a long part", () => {

@@ -25,6 +25,8 @@ interface LongPart extends Part {
   covers: string;
   /** How the paths of those sources begin, for `make test-parts`. Its own tests count without an entry. */
   paths: readonly string[];
+  /** Whether it repeats its files with other tools. They then still run where they would without this part. */
+  isRepetition?: boolean;
 }
 
 const kafka = ["kafka", "java-runtime"] as const;
@@ -84,6 +86,7 @@ export const longParts: Record<string, LongPart> = {
     files: ["edits/targets"],
     tools: ["node-24"],
     variables: { PULUMI_SDK: "latest" },
+    isRepetition: true,
   },
   stacks: {
     covers: "teams, tenants, the sample production, `doctor`, or how a rehearsal starts and recovers",
@@ -282,6 +285,17 @@ export const longParts: Record<string, LongPart> = {
       "long/tenant-plans",
     ],
     tools: [...mesh, "ratelimit", "redis-server", "chromium"],
+  },
+  "former-istiod": {
+    covers: "an EnvoyFilter, or an access policy of the gateway. The tests of access run on an older istiod",
+    paths: ["components/gateway/", "components/mesh/uploads.ts"],
+    files: [
+      "capacity/upload-routes",
+      ...["providers", "readings", "authorization", "model", "team-user"].map((name) => `access/${name}`),
+    ],
+    tools: ["former-istiod", "envoy"],
+    variables: { ISTIOD: "former" },
+    isRepetition: true,
   },
   capacity: {
     covers: "a concurrency limit, a connection pool or the breaker of the mesh, or how the gateway passes bodies on",
@@ -667,7 +681,9 @@ export const filesOf = ({ files }: Part): string[] =>
 
 /** The README's first update, which ends with a pod's answer. */
 const hello: Part = { files: ["nodes/nodes"], nodeTools: [...toolsOfEachNode, "kube-router", "busybox", "podinfo"] };
-const elsewhere = new Set([hello, ...Object.values(longParts)].flatMap(filesOf));
+const elsewhere = new Set(
+  [hello, ...Object.values(longParts).filter(({ isRepetition }) => !isRepetition)].flatMap(filesOf),
+);
 const longest = ["up", "released-plans", "kafka/broker"];
 /** These share a control plane. They come last, so that it doesn't run idle beside the others. */
 const sharing = filesOf({ files: ["access/", "data-plane/", "definitions", "kafka/rehearsed"] });

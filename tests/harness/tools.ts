@@ -103,6 +103,12 @@ export const catalog = {
   },
   "pulumi-language-yaml": fromModule("1.25.0", "github.com/pulumi/pulumi-yaml", "cmd/pulumi-language-yaml", 32),
   istioctl: fromModule(istioVersion, "istio.io/istio", "istioctl/cmd/istioctl", 106),
+  // Istio's main branch in April 2026, at the start of the work on 1.31. It doesn't compile with newer modules of Kubernetes.
+  "former-istiod": {
+    version: "0.0.0-20260423205519-b01690e6db7d",
+    sources: [goProgram("istio.io/istio", { package: "pilot/cmd/pilot-discovery", replacements: {} })],
+    diskMegabytes: 130,
+  },
   "cert-manager-chart": charts(certManagerVersion, "github.com/cert-manager/cert-manager", "deploy/charts", newerGo),
   // The version that DigitalOcean installs.
   "old-gateway-api": charts("1.2.1", "sigs.k8s.io/gateway-api", "config/crd/standard"),

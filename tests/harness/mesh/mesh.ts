@@ -28,6 +28,9 @@ const withoutIstioFilters = {
   PILOT_ENABLE_ALPN_FILTER: "false",
 };
 
+/** `ISTIOD=former` runs tests on an older istiod. */
+const istiodTool = process.env.ISTIOD === "former" ? "former-istiod" : "istiod";
+
 interface MeshOptions {
   /** Whether proxies show istiod a token of their ServiceAccount, without which it hands out no Secrets. Default no. */
   authenticates?: boolean;
@@ -53,14 +56,14 @@ export class Mesh {
   constructor(private readonly options: MeshOptions = {}) {}
 
   async start(namespaces: string[] = ["shop"]): Promise<void> {
-    const tools = await provideTools(["istiod", "envoy"]);
+    const tools = await provideTools([istiodTool, "envoy"]);
     this.envoy = tools.envoy;
     await this.rehearsal.start([definitionsOf("istio"), definitionsOf("gateway-api")]);
     // They make up the status of gateways, which istiod writes: both would write it again and again.
     this.kubectl("delete stages.kwok.x-k8s.io gateway gateway-fail");
     for (const namespace of ["istio-system", ...namespaces]) this.kubectl(`create namespace ${namespace}`);
     this.apply([withoutIdentities.peerAuthentication]);
-    await this.startIstiod(tools.istiod);
+    await this.startIstiod(tools[istiodTool]);
   }
 
   kubectl(command: string, input?: object): string {
@@ -96,6 +99,7 @@ export class Mesh {
     });
     this.envoys.push(envoy);
     await envoy.start();
+    if (istiodTool === "former-istiod" && options.kind === "router") this.touchServices(options, instance);
     await envoy.until(async () => (await envoy.admin("/listeners")).body.includes(listener));
     await envoy.assertIstioHasExtensions();
     return envoy;
@@ -114,6 +118,14 @@ export class Mesh {
     const folder = join(this.rehearsal.paths.root, "data-plane", name);
     mkdirSync(folder, { recursive: true });
     return folder;
+  }
+
+  /**
+   * Changes a label of the Services in a gateway's namespace, so that istiod matches them with the connected proxy again. A proxy without a
+   * pod is matched by its own labels, which an older istiod reads too late for the first match: istio/istio#58125.
+   */
+  private touchServices({ namespace = "shop" }: EnvoyOptions, instance: number): void {
+    this.kubectl(`label services --all --overwrite --namespace ${namespace} connected-proxy=${instance}`);
   }
 
   /** As a pod has it, for istiod. */
