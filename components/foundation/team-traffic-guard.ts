@@ -27,8 +27,8 @@ const ifSet = (field: string, condition: string): string => `(!has(${field}) || 
 const each = (list: string, entry: string, ...conditions: string[]): string =>
   ifSet(list, `${list}.all(${entry}, ${conditions.join(" && ")})`);
 
-/** Many servers read an underscore in a header's name as a dash. */
-const isOfPlatform = (header: string): string => `${header}.matches("(?i)^x[-_]omega[-_]")`;
+/** Returns the CEL for a name with the platform's prefix. PHP and other servers take each sign in a name for a dash. */
+const isOfPlatform = (header: string): string => `${header}.matches("(?i)^x[^a-z0-9]omega[^a-z0-9]")`;
 
 /** The gateway may call every routed service, and services trust its headers. A team must not borrow either. */
 export function trafficValidations(namespace: string): Validation[] {

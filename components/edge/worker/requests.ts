@@ -185,9 +185,6 @@ const neverForwarded = ["host", ...proxyHeaders, tenantHeader, tierHeader, ...ed
 /** Whether a visitor's header can reach a region. Those of Envoy are for communication between proxies there. */
 export const isForwarded = (name: string): boolean => !neverForwarded.includes(name) && !name.startsWith("x-envoy-");
 
-/** Some servers read an underscore in a header's name as a hyphen. */
-const isOfPlatform = (name: string): boolean => name.replaceAll("_", "-").startsWith(platformPrefix);
-
 /** Headers for logs only. Cached answers must not depend on them. */
 const keptForAll = ["cf-connecting-ip", "x-forwarded-for"];
 
@@ -196,6 +193,16 @@ const keptForAll = ["cf-connecting-ip", "x-forwarded-for"];
  * https://developers.cloudflare.com/fundamentals/reference/http-headers/
  */
 const addressHeader = "x-real-ip";
+
+/** Headers that a region believes because the Worker or Cloudflare sets them. */
+const setByEdge = [...keptForAll, addressHeader, "x-forwarded-proto"];
+
+/** Returns whether a server could take the header for one that no visitor may set. PHP reads each sign in a name as a dash. */
+function isReserved(name: string): boolean {
+  const plainName = name.replace(/[^a-z0-9]/g, "-");
+  const imitatesEdge = plainName !== name && setByEdge.includes(plainName);
+  return imitatesEdge || !isForwarded(plainName) || plainName.startsWith(platformPrefix);
+}
 
 /**
  * Headers for a region or a module.
@@ -211,7 +218,7 @@ export function forwardedHeaders(
   const headers = new Headers(request.headers);
   for (const name of [...headers.keys()]) {
     const isWanted = !isShared || keptForAll.includes(name) || cacheKeyHeaders.includes(name);
-    if (!isWanted || !isForwarded(name) || isOfPlatform(name)) headers.delete(name);
+    if (!isWanted || isReserved(name)) headers.delete(name);
   }
   const address = request.headers.get("cf-connecting-ip");
   if (address === null) headers.delete(addressHeader);

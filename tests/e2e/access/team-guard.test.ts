@@ -129,6 +129,7 @@ test.each<[object, string]>([
   [changing({ set: [{ name: "x-omegas", value: "a" }] }), admitted],
   [changing({ set: [{ name: "X-Omega-Tenant", value: "a" }] }), "filters can't change"],
   [changing({ add: [{ name: "x_omega_user", value: "a" }] }), "filters can't change"],
+  [changing({ set: [{ name: "X.Omega.User", value: "a" }] }), "filters can't change"],
   [changing({ remove: ["x-OMEGA_tier"] }), "filters can't change"],
 ])("the filter %j of a rule or a backend: %s", (filter, answer) => {
   expect(answerTo(route({ filters: [filter] }))).toContain(answer);

@@ -84,11 +84,18 @@ test.each([
   ["shop-ordering", undefined],
   ["no namespace", undefined],
 ])("a call from %s has the user %s, and keeps its tenant", async (namespace, user) => {
-  const headers = { "X-Omega-User": "ann", x_omega_user: "ann", "x-omega-tenant": "acme" };
+  const headers = {
+    "X-Omega-User": "ann",
+    x_omega_user: "ann",
+    "X.Omega.User": "ann",
+    "x-omega-tenant": "acme",
+    request_id: "1",
+  };
   const tls = { ...identities.get(namespace), ca: identities.get("shop")?.cert, servername: "tax" };
   const { status } = await answerTo(request({ host: address, port: servicePort, headers, agent: false, ...tls }));
   const seen = application.requests.at(-1) ?? {};
   expect([status, seen["x-omega-user"], seen.x_omega_user, seen["x-omega-tenant"]]).toEqual([200, user, user, "acme"]);
+  expect([seen["x.omega.user"], seen.request_id]).toEqual([user, "1"]);
 });
 
 test("a team's service has the filter only if another team calls it", async () => {

@@ -97,7 +97,14 @@ test("a token may lack exp, or be off by a minute", async () => {
 });
 
 test("a module gets none of the platform's headers from a visitor", async () => {
-  const names = ["X-Omega-User", "x-omega-tenant", "x-omega-issuer", "x-omega-anything", "x_omega_user"];
+  const names = [
+    "X-Omega-User",
+    "x-omega-tenant",
+    "x-omega-issuer",
+    "x-omega-anything",
+    "x_omega_user",
+    "X.Omega.User",
+  ];
   const headers = Object.fromEntries([...names.map((name) => [name, "made-up"]), ["x-own", "kept"]]);
   const answer = await ask("/m", { method: "POST", headers });
   const seen = await answer.text();

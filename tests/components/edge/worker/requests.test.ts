@@ -178,6 +178,24 @@ test("headers that name another address, or are the platform's to say, go no fur
   });
 });
 
+describe("forwardedHeaders", () => {
+  const forward = (name: string) => forwardedHeaders(new Request(at("/"), { headers: { [name]: "a" } }), "", false);
+
+  test("removes a reserved name with any signs in place of its dashes", () => {
+    const names = constantFrom("x-omega-user", "x-forwarded-user", "x-forwarded-for", "x-real-ip", "x-envoy-retry-on");
+    assert(
+      property(names, constantFrom(..."._~+!#$%&'*^`|"), (name, sign) => {
+        const spelling = name.replaceAll("-", () => sign);
+        expect(forward(spelling).has(spelling)).toBe(false);
+      }),
+    );
+  });
+
+  test.each(["api_key", "x.trace"])("keeps %s, which imitates no reserved name", (name) => {
+    expect(forward(name).get(name)).toBe("a");
+  });
+});
+
 test("what may be sent twice", () => {
   const repeatable = (method: string, headers: Record<string, string> = {}) =>
     isRepeatable(new Request(at("/"), { method, headers }));
