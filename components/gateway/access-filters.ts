@@ -10,6 +10,7 @@ import { claimDefaults, type TokenAuthentication } from "./authentication";
 import { afterTokenCheck, firstFilter } from "./first-filter";
 import type { GatewayArgs, GatewayGuest } from "./gateway-args";
 import { luaFilter } from "./lua";
+import { pathRefusal } from "./paths";
 import { previewHosts } from "./previews";
 import { addHeaders } from "./requests";
 import { hostsAmong, type RouteAccess } from "./routes";
@@ -24,6 +25,8 @@ export interface AccessSettings extends Pick<
   routesNamespace: string;
   guests: GatewayGuest[];
   authentication?: TokenAuthentication;
+  /** Whether an earlier filter replaces the edge's host by the visitor's. */
+  restoresHost: boolean;
 }
 
 type Grant = { namespace: string; host: string; path: string; access: Access; route?: string };
@@ -69,6 +72,16 @@ const mutation = (name: string, request_mutations: object[]): pulumi.Inputs => (
   },
 });
 
+/** Lists the scripts whose work `lua/access.lua` relies on. It rejects each request that one of them hasn't finished. */
+function listEarlierScripts(settings: AccessSettings): string[] {
+  return [
+    ...(settings.restoresHost ? ["host"] : []),
+    "entry",
+    ...(settings.authentication === undefined ? [] : ["credentials"]),
+    ...(needsRouteHeader(settings) ? ["caller"] : []),
+  ];
+}
+
 /** Apply them before all other patches, whose filters then run earlier. */
 export function accessPatches(settings: AccessSettings): EnvoyPatch[] {
   const { authentication, edgeHost: edge_host, routesNamespace: routes_namespace } = settings;
@@ -90,11 +103,21 @@ export function accessPatches(settings: AccessSettings): EnvoyPatch[] {
     tenant_domain: settings.tenantDomain,
     tenants: tenantList(settings.tenants ?? []),
   };
-  const access = { edge_host, preview_hosts, routes_namespace, guests, grants: allGrants(settings) };
+  const has_route_header = needsRouteHeader(settings);
+  const access = {
+    edge_host,
+    preview_hosts,
+    routes_namespace,
+    guests,
+    grants: allGrants(settings),
+    has_route_header,
+    earlier_scripts: listEarlierScripts(settings),
+    path_refusal: pathRefusal,
+  };
   const libraries = ["claims", "routes", "grants", "lookup"];
   const inserted = authentication === undefined ? firstFilter : afterTokenCheck;
   // Each Lua filter costs CPU time, so one does all where it can.
-  if (!needsRouteHeader(settings)) {
+  if (!has_route_header) {
     return [inserted(luaFilter("access", { ...caller, ...access }, [...libraries, "identity"]))];
   }
   const filters = [

@@ -13,13 +13,15 @@ import type { Access } from "./access-rules";
 import { jwtRule } from "./authentication";
 import { isOpen, plainRule } from "./internet";
 import type { GatewayObjects } from "./objects";
+import { tlsPort } from "./proxy";
+import { denialSuffix } from "./refusals";
 
 const targetsOf = (name: string): TargetReference[] => [{ group: "gateway.networking.k8s.io", kind: "Gateway", name }];
 
 /** Reads what `lua/access.lua` recorded. No caller can set that, so the gateway is closed if the filter is missing or fails. */
-const routeIs = (...values: Access[]): AuthorizationRule["when"] => [
-  { key: "experimental.envoy.filters.http.lua.access[route]", values },
-];
+const accessKey = "experimental.envoy.filters.http.lua.access[route]";
+
+const routeIs = (...values: Access[]): AuthorizationRule["when"] => [{ key: accessKey, values }];
 
 export function createTokenCheck(gateway: GatewayObjects): pulumi.Resource[] {
   const { name, gatewayName, authentication, previews, named, child } = gateway;
@@ -53,4 +55,28 @@ export function createAccessPolicies(gateway: GatewayObjects, filters: pulumi.Re
   ]);
   const forTokens = allow("protected", withToken);
   return [forTokens, allow("public", open, [forTokens])];
+}
+
+/**
+ * Creates the policy that rejects all that `createAccessPolicies` doesn't allow. Istio admits a request if any ALLOW policy matches,
+ * so one of somebody else, at the gateway or for the whole mesh, would otherwise open every route. Nothing overrides DENY.
+ *
+ * @param filters whose result the policy reads
+ */
+export function createDenialPolicy(gateway: GatewayObjects, filters: pulumi.Resource[]): pulumi.Resource {
+  const { name, gatewayName, authentication, named, child } = gateway;
+  // With the PROXY protocol, a request has the load balancer's port.
+  const to = [{ operation: { ports: [String(tlsPort), "443"] } }];
+  const rules = derived(authentication, (known): AuthorizationRule[] => {
+    const isNotPublic = { key: accessKey, notValues: ["public"] };
+    if (known === undefined) return [{ to, when: [isNotPublic] }];
+    const lacksUser = { key: "request.auth.principal", notValues: [`${known.issuer}/*`] };
+    return [
+      { to, when: [{ key: accessKey, notValues: ["public", "token"] }] },
+      { to, when: [isNotPublic, lacksUser] },
+    ];
+  });
+  const spec = { targetRefs: targetsOf(gatewayName), action: "DENY" as const, rules };
+  const options = { ...child, ...disposable, dependsOn: filters };
+  return new AuthorizationPolicy(`${name}-${denialSuffix}`, { metadata: named(denialSuffix), spec }, options);
 }

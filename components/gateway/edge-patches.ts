@@ -3,10 +3,11 @@ import { beforeRouter } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
 import { firstFilter } from "./first-filter";
 import { consistencyHeader, edgeTenantHeader, edgeTierHeader, tenantHeader, tierHeader } from "./headers";
+import { luaFilter } from "./lua";
 import { namedHosts, type RoutePlace } from "./routes";
 
-/** Saves the edge's headers while all headers with the platform's names are removed, which anybody may have sent. */
-const savedHeaders: Readonly<Record<string, string>> = {
+/** The names under which `lua/entry.lua` saves the edge's headers. It removes all headers with the platform's prefix. */
+export const savedEdgeHeaders: Readonly<Record<string, string>> = {
   [edgeTenantHeader]: "omega-edge-tenant",
   [edgeTierHeader]: "omega-edge-tier",
   [consistencyHeader]: "omega-edge-consistency",
@@ -25,12 +26,6 @@ interface HeaderMutation {
 const copy = (from: string, to: string, append_action: string): HeaderMutation => ({
   append: { header: { key: to, value: `%REQ(${from})%` }, append_action },
 });
-
-/** Runs before headers with the platform's names are removed, so that only the edge's own ones are kept. */
-export const keepsEdgeTenant: HeaderMutation[] = Object.entries(savedHeaders).flatMap(([from, to]) => [
-  { remove: to },
-  copy(from, to, "OVERWRITE_IF_EXISTS_OR_ADD"),
-]);
 
 /**
  * Sets the tenant by its host, as the edge found it, for requests without a token. It runs after the tokens are checked, which
@@ -59,8 +54,9 @@ export function edgeTenantPatch(): EnvoyPatch {
  * @param hosts that are allowed. Default: any, for an edge with a client certificate
  */
 export function visitorsHostPatch(edgeHost: string, hosts?: readonly string[]): EnvoyPatch {
-  const typed_config = { ...hostScript(edgeHost, hosts), clear_route_cache: false };
-  return beforeRouter("GATEWAY", { name: "envoy.filters.http.lua.visitors_host", typed_config });
+  const { typed_config } = createHostFilter(edgeHost, hosts);
+  const name = "envoy.filters.http.lua.visitors_host";
+  return beforeRouter("GATEWAY", { name, typed_config: { ...typed_config, clear_route_cache: false } });
 }
 
 /** Restores these hosts before route and access are decided. Other hosts, such as those of tenants, get the routes of the edge's host. */
@@ -72,20 +68,10 @@ export function hostRoutingPatches(
   if (edgeHost === undefined || hosts.length === 0) return [];
   // A route that names the edge's host is meant for all of the edge's visitors.
   if (namedHosts(routes).includes(edgeHost)) return [];
-  return [firstFilter({ name: "envoy.filters.http.lua.routed_host", typed_config: hostScript(edgeHost, hosts) })];
+  return [firstFilter({ ...createHostFilter(edgeHost, hosts), name: "envoy.filters.http.lua.routed_host" })];
 }
 
-function hostScript(edgeHost: string, hosts: readonly string[] | undefined): pulumi.Inputs {
-  const known = hosts?.map((host) => `["${host}"] = true`).join(", ");
-  const script = `${known === undefined ? "" : `local known = { ${known} }\n`}function envoy_on_request(request)
-  local headers = request:headers()
-  local host = headers:get("x-forwarded-host")
-  if host and headers:get(":authority") == "${edgeHost}"${known === undefined ? "" : " and known[host]"} then
-    headers:replace(":authority", host)
-  end
-end`;
-  return {
-    "@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua",
-    default_source_code: { inline_string: script },
-  };
+function createHostFilter(edgeHost: string, hosts: readonly string[] | undefined): pulumi.Inputs {
+  const allowedHosts = hosts && Object.fromEntries(hosts.map((host) => [host, true]));
+  return luaFilter("host", { edge_host: edgeHost, hosts: allowedHosts });
 }

@@ -2,7 +2,7 @@ import type * as kubernetes from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import type { Caller } from "../mesh/routing";
 import { checked } from "../shared/arguments";
-import { createAccessPolicies, createTokenCheck } from "./access-policies";
+import { createAccessPolicies, createDenialPolicy, createTokenCheck } from "./access-policies";
 import type { GatewayArgs } from "./gateway-args";
 import { gatewayProblems } from "./gateway-problems";
 import {
@@ -67,7 +67,7 @@ export class Gateway extends pulumi.ComponentResource {
     const authority = createClientAuthority(gateway);
     const tokenCheck = createTokenCheck(gateway);
     const filters = createRequestFilters(gateway, tokenCheck);
-    const policies = createAccessPolicies(gateway, filters);
+    const policies = [...createAccessPolicies(gateway, filters), createDenialPolicy(gateway, filters)];
     const guards = [...tokenCheck, ...filters, ...policies, ...createServiceFilters(gateway)];
     const dependsOn = [...certificate, ...guards];
     this.gateway = createListeners(gateway, { service, secretName, authority, dependsOn });

@@ -39,7 +39,7 @@ export class GuestRoutes extends pulumi.ComponentResource {
     super("omega:index:GuestRoutes", name, {}, checked(`GuestRoutes "${name}"`, args, guestProblems, options));
     const { namespace, routes } = args;
     const gateway = { gatewayName: defaultGatewayName, ...args.gateway };
-    const table = { gateway, services: namespace, isGuest: true, routeHosts: hostsAmong(routes), neighbours: routes };
+    const table = { gateway, services: namespace, isGuest: true, routeHosts: hostsAmong(routes), routes };
     const routeOf = (route: GatewayRoute) =>
       new KubernetesHttpRoute(`${name}-${route.name}`, httpRoute(route, table), {
         parent: this,

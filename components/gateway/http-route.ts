@@ -1,9 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type DeepInput, derived, type InputSpec } from "../shared/inputs";
-import { accessRules } from "./access-rules";
+import { accessRules, type Neighbours } from "./access-rules";
 import type { HttpRouteRule, KubernetesHttpRouteArgs } from "./gateway-api";
 import { filtersForIstio } from "./prefixes";
-import { type GatewayRoute, httpRouteRules, isStream, type RouteAccess, type RouteHosts } from "./routes";
+import { type GatewayRoute, httpRouteRules, isStream, type RouteHosts } from "./routes";
 import { streamAnnotation } from "./streams";
 
 /** Name of the gateway's listener for HTTPS. */
@@ -18,7 +18,7 @@ export interface GatewayReference {
 }
 
 /** What all routes of a stack have in common. */
-export interface RouteTable {
+export interface RouteTable extends Neighbours {
   gateway: GatewayReference;
   /** @default the listener for HTTPS */
   sectionName?: string;
@@ -27,14 +27,12 @@ export interface RouteTable {
   /** Whether that namespace is one of the gateway's `guests`. @default false */
   isGuest?: boolean;
   routeHosts: RouteHosts;
-  /** The routes, and the paths that the stack grants to guests. */
-  neighbours: readonly RouteAccess[];
 }
 
 /** The Gateway API's limit for an HTTPRoute. */
 const mostRules = 16;
 
-function rulesOf(route: GatewayRoute, neighbours: readonly RouteAccess[], guest?: string): HttpRouteRule[] {
+function rulesOf(route: GatewayRoute, neighbours: Neighbours, guest?: string): HttpRouteRule[] {
   const serving = httpRouteRules({ ...route, filters: filtersForIstio(route) });
   const all = [...serving, ...accessRules(route, neighbours, guest)];
   // Pools for 15 tiers leave no room. The gateway then judges the route by its grant.
@@ -42,7 +40,7 @@ function rulesOf(route: GatewayRoute, neighbours: readonly RouteAccess[], guest?
 }
 
 export function httpRoute(route: GatewayRoute, table: RouteTable): InputSpec<KubernetesHttpRouteArgs> {
-  const { services, routeHosts, neighbours, isGuest = false, sectionName = listenerName } = table;
+  const { services, routeHosts, isGuest = false, sectionName = listenerName } = table;
   const { gatewayName, namespace, hosts } = table.gateway;
   return {
     metadata: {
@@ -53,7 +51,7 @@ export function httpRoute(route: GatewayRoute, table: RouteTable): InputSpec<Kub
     spec: {
       parentRefs: [{ name: gatewayName, namespace, sectionName }],
       hostnames: derived(hosts, (all) => routeHosts(route, all)),
-      rules: derived(isGuest ? services : undefined, (guest) => rulesOf(route, neighbours, guest)),
+      rules: derived(isGuest ? services : undefined, (guest) => rulesOf(route, table, guest)),
     },
   };
 }

@@ -107,18 +107,21 @@ export function createRequestFilters(gateway: GatewayObjects, dependsOn: pulumi.
     filter(
       "requests",
       0,
-      derived({ ...inputs, routedHosts, proxies: proxiesBefore(gateway) }, (known) => [
-        ...accessPatches({ ...declared, ...known }),
-        ...credentialPatches(known.authentication),
-        ...requestPatches(trustsEdge, known.proxies > 0, known.rawPaths),
-        ...healthPatches(gateway),
-        retryPatch(),
-        ...readPatches(routes),
-        ...routes.flatMap(strippingPatches),
-        ...(asksForTokens ? [missingTokenPatch("GATEWAY", isNotAllowed)] : []),
-        ...corsPatches(routes, hasGuests),
-        ...hostRoutingPatches(known.edgeHost, known.routedHosts, withGuestRoutes(gateway)),
-      ]),
+      derived({ ...inputs, routedHosts, proxies: proxiesBefore(gateway) }, (known) => {
+        const hostRouting = hostRoutingPatches(known.edgeHost, known.routedHosts, withGuestRoutes(gateway));
+        return [
+          ...accessPatches({ ...declared, ...known, restoresHost: hostRouting.length > 0 }),
+          ...credentialPatches(known.authentication),
+          ...requestPatches(trustsEdge, known.proxies > 0, known.rawPaths),
+          ...healthPatches(gateway),
+          retryPatch(),
+          ...readPatches(routes),
+          ...routes.flatMap(strippingPatches),
+          ...(asksForTokens ? [missingTokenPatch("GATEWAY", isNotAllowed(gatewayName))] : []),
+          ...corsPatches(routes, hasGuests),
+          ...hostRouting,
+        ];
+      }),
     ),
     // This comes last, right before the router, so that a request that another filter refuses isn't read to its end.
     filter(
@@ -271,7 +274,8 @@ export function createRoutes(
     gateway: { gatewayName, namespace, hosts },
     services: routesNamespace,
     routeHosts: routedHostsAmong(routes),
-    neighbours: withGuestRoutes(gateway),
+    routes,
+    grants: gateway.guests.flatMap((guest) => guest.routes),
   };
   return Object.fromEntries(
     routes.map((route) => {

@@ -62,7 +62,7 @@ export class PreviewRoutes extends pulumi.ComponentResource {
       }
     }
     const routeHosts = hostsAmong(routes);
-    const table = { gateway, sectionName: previewListenerName, services: namespace, routeHosts, neighbours: routes };
+    const table = { gateway, sectionName: previewListenerName, services: namespace, routeHosts, routes };
     for (const route of routes) {
       const marked = needsMark(route) ? { ...route, filters: withRequestHeader(route, tokenMark) } : route;
       const args = httpRoute(marked, table);

@@ -18,15 +18,18 @@ export function corsPatches(routes: readonly RouteAccess[], hasGuests: boolean):
   return [firstFilter({ name: "envoy.filters.http.cors", typed_config })];
 }
 
-/** A route matches, but no rule allows the request. Paths without a route keep their 403. */
-export const isNotAllowed = [
-  "response.code_details == 'rbac_access_denied_matched_policy[none]'",
-  "xds.route_name != ''",
-  "!xds.route_name.startsWith('ambiguous-path')",
-].join(" && ");
+/** Ends the name of the gateway's DENY policy. */
+export const denialSuffix = "denied";
 
 /** @param policy name of a DENY policy */
 export const isDeniedBy = (policy: string): string => `response.code_details.contains('-policy[${policy}]')`;
+
+/** Returns the CEL for a request that has a route, and that the gateway's policies reject. Paths without a route keep their 403. */
+export function isNotAllowed(gatewayName: string): string {
+  const isUnmatched = "response.code_details == 'rbac_access_denied_matched_policy[none]'";
+  const isDenied = isDeniedBy(`${gatewayName}-${denialSuffix}`);
+  return `(${isUnmatched} || ${isDenied}) && xds.route_name != ''`;
+}
 
 /**
  * RFC 6750, 3.1. Apply it after `credentialPatches`, whose refusal says more.

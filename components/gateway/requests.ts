@@ -1,8 +1,9 @@
 import { connectionManagerPatch } from "../mesh/envoy-filters";
 import type { EnvoyPatch } from "../mesh/istio";
-import { keepsEdgeTenant } from "./edge-patches";
+import { savedEdgeHeaders } from "./edge-patches";
 import { firstFilter } from "./first-filter";
 import { platformPrefix, proxyHeaders } from "./headers";
+import { luaFilter } from "./lua";
 import { encodedSlash, neverInPaths, parameters, pathRefusal, rawPrefix, traversal } from "./paths";
 import { type GatewayRoute, routePatches } from "./routes";
 
@@ -39,38 +40,9 @@ function refusedPaths(name: string, patterns: string[], exceptBelow?: readonly s
   return { applyTo: "HTTP_ROUTE", match: { context: "GATEWAY" }, patch: { operation: "INSERT_FIRST", value } };
 }
 
-/**
- * Java servers write a new session into the links of their first page, as in `/cart;jsessionid=1A`. By then the browser has the
- * session's cookie, so it is redirected to the plain path, which decides on access again. A redirect by a route would contain the
- * host between edge and gateway, not the visitor's.
- */
-const withoutSession = `local path, query = headers:get(":path"):match("^([^?;]*);jsessionid=[^?;/]*(.*)$")
-  if path and (query == "" or query:sub(1, 1) == "?") then
-    request:respond({ [":status"] = "307", location = path .. query })
-  end`;
-
-const hedgeRead = `local hedge = request:metadata():get("hedge_milliseconds")
-    if hedge then
-      headers:replace("x-envoy-upstream-rq-per-try-timeout-ms", hedge)
-      headers:replace("x-envoy-hedge-on-per-try-timeout", "true")
-    end`;
-
-/**
- * Reads are also repeated when the connection breaks before the answer, or the answer is 502 to 504. That may be a proxy's for a
- * replica that is gone, or the service's own, e.g. from a replica that is full. Writes may have been carried out then, so for them
- * only the route's own conditions hold. Envoy removes the headers.
- */
-const repeatReads = `local method = headers:get(":method")
-  if method == "GET" or method == "HEAD" then
-    headers:replace("x-envoy-retry-on", "reset,gateway-error")
-    local retries = request:metadata():get("read_retries")
-    if retries then headers:replace("x-envoy-max-retries", retries) end
-    ${hedgeRead}
-  end`;
-
 const scriptFilter = "envoy.filters.http.lua";
 
-/** Gives `repeatReads` the settings of each route. A route's own hedge policy would send writes twice too. */
+/** Gives `lua/entry.lua` the settings of each route. A route's own hedge policy would send writes twice too. */
 export function readPatches(routes: readonly GatewayRoute[]): EnvoyPatch[] {
   return routes.flatMap((route) => {
     const { hedgeMilliseconds, readRetries } = route;
@@ -81,18 +53,8 @@ export function readPatches(routes: readonly GatewayRoute[]): EnvoyPatch[] {
   });
 }
 
-/** Envoy chose its first route with the visitor's own `x-omega-*` headers. A script's change of any header makes it choose again. */
-const forgetRoute = 'headers:remove("x-omega-access")';
-
-const requestScript = `function envoy_on_request(request)
-  local headers = request:headers()
-  ${repeatReads}
-  ${forgetRoute}
-  ${withoutSession}
-end`;
-
 /** Headers that only proxies may set. They are removed if visitors reach the gateway directly. */
-const saidByProxies = [...proxyHeaders, "x-real-ip", "cf-connecting-ip"].map((remove) => ({ remove }));
+const saidByProxies = [...proxyHeaders, "x-real-ip", "cf-connecting-ip"];
 
 /**
  * Default headers of all responses. They work with applications that weren't written for them: pages can frame each other within
@@ -131,6 +93,12 @@ export function addHeaders(headers: Readonly<Record<string, string>>, append_act
   return Object.entries(headers).map(([key, value]) => ({ header: { key, value }, append_action }));
 }
 
+/** The rule of `lua/entry.lua` for the names of headers. A script would have to buffer the body to see trailers. */
+const forbiddenTrailers = [
+  { prefix: platformPrefix, ignore_case: true },
+  { safe_regex: { regex: ".*[^a-zA-Z0-9-].*" } },
+];
+
 /** Headers that show attackers which software answers. */
 const revealingHeaders = ["server", "x-powered-by", "x-aspnet-version"];
 
@@ -149,28 +117,22 @@ export function requestPatches(
   isBehindProxy: boolean,
   rawPaths: readonly string[] = [],
 ): EnvoyPatch[] {
-  const isOfPlatform = { remove_on_match: { key_matcher: { prefix: platformPrefix, ignore_case: true } } };
+  const entrySettings = {
+    platform_prefix: platformPrefix,
+    proxy_headers: isBehindProxy ? [] : saidByProxies,
+    edge_headers: savedEdgeHeaders,
+    trusts_edge: trustsEdge,
+  };
   return [
     ...pathPatches(rawPaths),
     normalizationPatch(rawPaths.length > 0),
-    firstFilter({
-      name: scriptFilter,
-      typed_config: {
-        "@type": "type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua",
-        default_source_code: { inline_string: requestScript },
-      },
-    }),
+    firstFilter({ ...luaFilter("entry", entrySettings), name: scriptFilter }),
     firstFilter({
       name: "envoy.filters.http.header_mutation",
       typed_config: {
         "@type": "type.googleapis.com/envoy.extensions.filters.http.header_mutation.v3.HeaderMutation",
         mutations: {
-          request_mutations: [
-            ...(trustsEdge ? keepsEdgeTenant : []),
-            isOfPlatform,
-            ...(isBehindProxy ? [] : saidByProxies),
-          ],
-          request_trailers_mutations: [isOfPlatform],
+          request_trailers_mutations: forbiddenTrailers.map((key_matcher) => ({ remove_on_match: { key_matcher } })),
           response_mutations: [
             ...revealingHeaders.map((remove) => ({ remove })),
             ...addHeaders(securityHeaders, "ADD_IF_ABSENT").map((append) => ({ append })),

@@ -217,7 +217,7 @@ export function httpRouteRules(route: GatewayRoute): HttpRouteRule[] {
 
 /**
  * Istio repeats a request at most twice, within the service's retry budget. By default it also repeats requests that a service
- * answered with gRPC's `unavailable`, which it may have carried out. Reads are repeated more often: see `repeatReads`.
+ * answered with gRPC's `unavailable`, which it may have carried out. Reads are repeated more often: see `lua/entry.lua`.
  */
 export function retryPatch(): EnvoyPatch {
   return {

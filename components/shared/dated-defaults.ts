@@ -303,6 +303,12 @@ export const datedDefaults = {
     effect:
       "A tenant claim that is a list or an object must name one tenant at most, also if the stack lists none. Services get that name instead of base64.",
   }),
+  strictRewrites: row<boolean>({
+    since: "0.7.1",
+    before: false,
+    value: true,
+    effect: "A route is refused if a rewrite gives its service the same paths as a route with stricter access.",
+  }),
 };
 
 /** The value of each row in one version. */

@@ -20,7 +20,7 @@ import { eventWarnings, partitionWarnings, userMoves } from "./event-warnings";
 import { eventMistakes } from "./events";
 import { existingMistakes, existingWarnings } from "./existing-workloads";
 import { formMistakes } from "./forms";
-import { gatewayMistakes } from "./gateway";
+import { gatewayMistakes, rewriteMistakes } from "./gateway";
 import { libraryWarnings } from "./library-warnings";
 import { accessWarnings } from "./access-warnings";
 import { openPathWarnings } from "./open-paths";
@@ -52,6 +52,7 @@ const mistakeRules: ((subject: Subject) => Mistake[])[] = [
   existingMistakes,
   workloadMistakes,
   gatewayMistakes,
+  rewriteMistakes,
   originMistakes,
   eventMistakes,
   cacheMistakes,

@@ -4,14 +4,16 @@ import { gatewayProblems } from "../../gateway/gateway-problems";
 import { isOpen } from "../../gateway/internet";
 import { previewHosts } from "../../gateway/previews";
 import { rateLimitProblems, tierLimits } from "../../gateway/rate-limits";
+import { findRewriteBypasses } from "../../gateway/rewrites";
 import { routeProblems } from "../../gateway/route-problems";
 import { Protocol } from "../../mesh/bulkheads";
 import { noPort } from "../../service/ports";
 import { type ArgumentProblem, ifKnown, placed } from "../../shared/arguments";
+import { datedDefaults } from "../../shared/dated-defaults";
 import { isPending } from "../../shared/inputs";
 import { unknownTierReason } from "../../tenancy/tenant-problems";
 import type { GatewayModel, RegionModel } from "../model";
-import { below, type Subject } from "./rule";
+import { below, type Mistake, refusedSince, type Subject } from "./rule";
 
 export function gatewayMistakes({ model, source }: Subject): ArgumentProblem[] {
   const { gateway, routes } = model;
@@ -42,6 +44,9 @@ function tierProblems({ settings, rateLimits }: GatewayModel, ownTiersOnly: bool
     );
   });
 }
+
+export const rewriteMistakes = ({ model }: Subject): Mistake[] =>
+  refusedSince(datedDefaults.strictRewrites.since, findRewriteBypasses(model.routes));
 
 /** A team's routes, at the gateway of the region that it joins. */
 function guestRouteProblems({ joined, routes, routeHosts }: RegionModel): ArgumentProblem[] {

@@ -3,4 +3,5 @@
 function envoy_on_request(request)
   identify_caller(request)
   choose_route(request)
+  mark_done(request, "caller")
 end

@@ -26,7 +26,7 @@ local function names_issuer(credentials)
   return false
 end
 
-function envoy_on_request(request)
+local function check_credentials(request)
   local headers = request:headers()
   local credentials = headers:get("authorization")
   if not credentials then return end
@@ -42,4 +42,9 @@ function envoy_on_request(request)
   else
     refuse(request, "401", "Authorization must be Bearer and exactly one JWT.", "invalid_token")
   end
+end
+
+function envoy_on_request(request)
+  check_credentials(request)
+  mark_done(request, "credentials")
 end

@@ -107,7 +107,5 @@ local function identify_caller(request)
     refuse(request, "401", "With forwardsToken, a token must be verified. Send it as Bearer.", "invalid_token")
   end
   set_tenant(request, host, claims)
-  -- Envoy goes on after a script has failed. So access is looked up only if this header is there.
-  headers:replace("x-omega-access-owner", "-")
   return claims
 end

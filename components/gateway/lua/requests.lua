@@ -40,3 +40,16 @@ local function verified_claims(request)
   local verified = request:streamInfo():dynamicMetadata():get("envoy.filters.http.jwt_authn")
   return verified and verified.payload
 end
+
+-- Records that a script has run to its end. No caller can set Envoy's metadata.
+local function mark_done(request, script)
+  request:streamInfo():dynamicMetadata():set("omega.scripts", script, true)
+end
+
+-- Returns the first of these scripts that hasn't called mark_done, or nil.
+local function find_unfinished_script(request, scripts)
+  local finished_scripts = request:streamInfo():dynamicMetadata():get("omega.scripts") or {}
+  for _, script in ipairs(scripts) do
+    if not finished_scripts[script] then return script end
+  end
+end

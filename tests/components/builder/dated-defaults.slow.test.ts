@@ -51,7 +51,7 @@ describe.each(frontEnds)("in a %s", (frontEnd) => {
     const plain = await update(shop(undefined));
     expect(switchedOn(plain)).toEqual(frontEnd === "program" ? ["etcdAcrossZones", "deleteExpired"] : []);
     expect(warnedOf(plain)).toEqual([]);
-    const setting = frontEnd === "program" ? '"0.7.0" on Mesh "mesh"' : 'omega:defaultsVersion: "0.7.0"';
+    const setting = frontEnd === "program" ? '"0.7.1" on Mesh "mesh"' : 'omega:defaultsVersion: "0.7.1"';
     expect(defaultsHint(plain, sectionsOf(shop(undefined)))).toContain(setting);
     expect(defaultsHint(fresh, sectionsOf(latest))).toBeUndefined();
   });

@@ -19,7 +19,10 @@ test("a public route asks for a token exactly where a protected one below it cov
   const asked = fc.constantFrom("www.x.example", "a.www.x.example", "x.example", "www.x.example.org");
   fc.assert(
     fc.property(segments, named, segments, asked, (declared, pattern, sent, host) => {
-      const rules = accessRules(web, [web, { path: pathOf(declared), hosts: pattern && [pattern] }]);
+      const rules = accessRules(web, {
+        routes: [web],
+        grants: [{ path: pathOf(declared), hosts: pattern && [pattern] }],
+      });
       const coversPath = declared.every((segment, index) => segment.toLowerCase() === sent[index]?.toLowerCase());
       const coversHost = pattern === undefined || covered[pattern].includes(host);
       const lookup = `,origin.example,${host},${pathOf(sent).toLowerCase()}`;
@@ -31,7 +34,7 @@ test("a public route asks for a token exactly where a protected one below it cov
 
 test("two thousand protected routes below a public one fit the Gateway API's limits", () => {
   const below = Array.from({ length: 2000 }, (_, index) => ({ path: `/services/number-${index}` }));
-  const rules = accessRules(web, below);
+  const rules = accessRules(web, { routes: [web], grants: below });
   const patterns = rules[0]!.matches.map(({ headers }) => headers!.at(-1)!.value);
   expect(patterns.length).toBeLessThanOrEqual(64);
   expect(Math.max(...patterns.map(({ length }) => length))).toBeLessThanOrEqual(4096);

@@ -190,8 +190,8 @@ test("who reaches it without a proxy can't say what a proxy would", async () => 
       configPatches: EnvoyPatch[];
     };
     const values = filter.configPatches.map(({ patch }) => patch.value);
-    const { typed_config } = values.find(({ name }) => name === "envoy.filters.http.header_mutation") ?? {};
-    return typed_config.mutations.request_mutations.map(({ remove }: { remove?: string }) => remove);
+    const { typed_config } = values.find(({ name }) => name === "envoy.filters.http.lua") ?? {};
+    return /\["proxy_headers"\]=\{([^}]*)\}/.exec(typed_config.default_source_code.inline_string)?.[1];
   };
   expect(await removed({ sources: ["internet"] })).toContain("x-forwarded-host");
   expect(await removed({ sources: ["internet"], trustedProxies: 1 })).not.toContain("x-forwarded-host");

@@ -8,7 +8,7 @@ import { bulkheadHeader, chaosHeader } from "../../../components/mesh/routing";
 
 interface HeaderMutation {
   remove?: string;
-  remove_on_match?: { key_matcher: { prefix: string; ignore_case: boolean } };
+  remove_on_match?: { key_matcher: { prefix?: string; safe_regex?: { regex: string } } };
   append?: { header: { key: string; value: string }; append_action: string };
 }
 const values = requestPatches(false, true).map(({ patch }) => patch.value);
@@ -77,22 +77,22 @@ test("names in any language, and what most paths are made of, are let through", 
   );
 });
 
-test("nobody sends a header of the platform past the gateway, in whatever case; others arrive", () => {
-  const isRemoved = (header: string, of: string) =>
-    (mutations[of] ?? []).some(({ remove_on_match }) => {
-      const { prefix, ignore_case } = remove_on_match?.key_matcher ?? { prefix: "?", ignore_case: false };
-      return (ignore_case ? header.toLowerCase() : header).startsWith(prefix);
+describe("requestPatches", () => {
+  const isRemoved = (trailer: string) =>
+    (mutations.request_trailers_mutations ?? []).some(({ remove_on_match }) => {
+      const { prefix = "?", safe_regex } = remove_on_match?.key_matcher ?? {};
+      return safe_regex ? new RegExp(`^${safe_regex.regex}$`).test(trailer) : trailer.toLowerCase().startsWith(prefix);
     });
-  const ofPlatform = fc.constantFrom(tenantHeader, tierHeader, chaosHeader, bulkheadHeader).chain(anyCase);
-  const other = fc.constantFrom("authorization", "content-type", "x-api-version", "x-request-id", "traceparent");
-  fc.assert(
-    fc.property(ofPlatform, other.chain(anyCase), (platform, allowed) => {
-      for (const part of ["request_mutations", "request_trailers_mutations"]) {
-        expect(isRemoved(platform, part)).toBe(true);
-        expect(isRemoved(allowed, part)).toBe(false);
-      }
-    }),
-  );
+
+  test("removes a trailer with the platform's prefix or another sign than a dash, in any case, and keeps others", () => {
+    const reserved = fc.constantFrom(tenantHeader, tierHeader, chaosHeader, bulkheadHeader, "x.omega.user");
+    const other = fc.constantFrom("authorization", "content-type", "x-api-version", "x-request-id", "traceparent");
+    fc.assert(
+      fc.property(reserved.chain(anyCase), other.chain(anyCase), (reservedName, allowedName) => {
+        expect([isRemoved(reservedName), isRemoved(allowedName)]).toEqual([true, false]);
+      }),
+    );
+  });
 });
 
 /** What browsers get of a service's response with these headers. */
