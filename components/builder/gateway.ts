@@ -1,6 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { CertificateIssuer } from "../certificates/certificate-issuer";
-import { isWithin } from "../gateway/places";
 import { CounterStore } from "../gateway/counter-store";
 import { Gateway } from "../gateway/gateway";
 import type { GatewayArgs, GatewayGuest, LoadBalancer } from "../gateway/gateway-args";
@@ -8,7 +7,7 @@ import { GuestRoutes } from "../gateway/guest-routes";
 import { defaultGatewayName, gatewayWorkload } from "../gateway/proxy";
 import { RateLimiter } from "../gateway/rate-limiter";
 import { isLabel } from "../gateway/route-problems";
-import { allBackends, type GatewayRoute, hostsAmong } from "../gateway/routes";
+import { allBackends, type GatewayRoute } from "../gateway/routes";
 import { MeshNamespace } from "../mesh/mesh-namespace";
 import { textDigest } from "../service/configuration-digest";
 import { ClusterSecret } from "../shared/cluster-secret";
@@ -18,6 +17,7 @@ import { revisionOf } from "./istio-revision";
 import type { GatewayModel, RegionModel } from "./model";
 import type { UpdateOrder } from "./order/update-order";
 import { inCluster } from "./placement";
+import { listServedRoutes } from "./served-routes";
 import type { Site } from "./site";
 import { teamNamespace } from "./teams/parties";
 import { derived } from "../shared/inputs";
@@ -115,17 +115,9 @@ export function buildGuestRoutes(
   if (joined === undefined || ofRegion === undefined || routes.length === 0) return;
   const place = placement.of("routes");
   const gateway = { namespace: ofRegion.namespace, hosts: model.routeHosts ?? withEdgeHost(ofRegion) };
-  const ofAllHosts = joined.platform.teams[joined.team]?.routes.filter(({ hosts }) => hosts === undefined) ?? [];
-  const routeHosts = hostsAmong(routes);
-  // A grant that lists its hosts doesn't include the edge's.
-  const granted = routes.map((route) =>
-    model.routeHosts !== undefined || ofAllHosts.some(({ path }) => isWithin(route.path, path))
-      ? route
-      : { ...route, hosts: routeHosts(route, ofRegion.hosts) },
-  );
   const backends = routes.flatMap(allBackends).flatMap(({ service }) => services.get(service) ?? []);
   const options = inCluster(placement, place, [shared, ...backends]);
-  new GuestRoutes(place.name, { namespace: shared.namespaceName, gateway, routes: granted }, options);
+  new GuestRoutes(place.name, { namespace: shared.namespaceName, gateway, routes: listServedRoutes(model) }, options);
 }
 
 function createIssuer(

@@ -89,6 +89,7 @@ export function buildRegion<Placed extends Placement & Extensions>(
     reporter,
   );
   buildExistingWorkloads(site, stores);
+  order.protectRoutesFirst([namespaces.shared, ...operators.gatewayApi]);
   const { services, jobs } = buildWorkloads(site, stores, order, extensions);
   const gateway = model.gateway && buildGateway(model.gateway, site, { cache: stores.cache, services, order });
   const edge = gateway && buildOwnEdge(model, placement, gateway);

@@ -12,7 +12,7 @@ export interface History {
   /** A program's components whose outputs name this mesh, also those that it no longer has. Stores do so since 0.7.0. */
   members?: StoredState;
   /** The children of a part. It may have other resources too, but none of another region's part. */
-  of(part: "cache" | "events" | "gateway" | "edge" | DatabaseModel): StoredState;
+  of(part: "cache" | "events" | "gateway" | "routes" | "edge" | DatabaseModel): StoredState;
   /** The services' namespace. Undefined before the region's first update. */
   namespace: string | undefined;
   /** The versions of the defaults that it was deployed with. Undefined before its first update. */

@@ -13,6 +13,7 @@ import type { History } from "../history/history";
 import { joiningWorkloads, wasJoining } from "../history/sidecars";
 import { namespacesOf, type RegionModel, type Workload } from "../model";
 import { inCluster, type Placement } from "../placement";
+import { createEarlyAccess } from "./early-access";
 import { movedAccounts, withFormerClients } from "./former-clients";
 import { MeshTransition, withPlaintextFrom } from "./mesh-transition";
 import { RenamedObjects } from "./renamed-objects";
@@ -38,6 +39,8 @@ export class UpdateOrder {
   private readonly admissions: Set<string | undefined>;
   /** Exists while running pods join the mesh. */
   private readonly transition: MeshTransition | undefined;
+  /** Exists if this update protects a path that the running routes leave open. */
+  private earlyAccess: pulumi.Resource | undefined;
   private isBuilding = true;
 
   constructor(
@@ -76,7 +79,9 @@ export class UpdateOrder {
   /** What a component waits for, only in this update. */
   private awaitedBy(type: string, name: string): pulumi.Resource[] | undefined {
     if (type === namespaceType && this.transition !== undefined) return [this.transition];
-    return type === serviceType ? this.starts.get(name) : undefined;
+    if (type !== serviceType) return undefined;
+    const awaited = this.starts.get(name);
+    return this.earlyAccess === undefined ? awaited : [...(awaited ?? []), this.earlyAccess];
   }
 
   private ordered(registration: pulumi.ResourceTransformationArgs): pulumi.ResourceTransformationResult {
@@ -100,6 +105,19 @@ export class UpdateOrder {
       props: type.startsWith("omega:") ? props : withOutcome(props),
       opts: awaited === undefined ? opts : waitingFor({ resource, opts }, awaited),
     };
+  }
+
+  /**
+   * Puts the routes' new protection in force before any service changes. Call it before the services are created.
+   *
+   * @param dependsOn the routes' namespace, and the Gateway API
+   */
+  protectRoutesFirst(dependsOn: pulumi.Resource[]): void {
+    const place = this.placement.of("namespace");
+    const options = inCluster(this.placement, place, dependsOn);
+    this.earlyAccess = createEarlyAccess(`${place.name}-early-access`, this.model, this.history, options);
+    if (this.earlyAccess === undefined) return;
+    this.kept.push("the HTTPRoutes that protect the new code while it rolls out");
   }
 
   /** Makes a service wait for these resources, only in this update. Call it before the service is created. */

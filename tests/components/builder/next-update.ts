@@ -5,6 +5,7 @@ import { InvokeResponse } from "@pulumi/pulumi/proto/provider_pb";
 import type * as messages from "@pulumi/pulumi/proto/resource_pb";
 import { type Plan, planProgram, type PlannedResource } from "../../../cli/plan/plan";
 import { structOf } from "../../../cli/plan/quick-mocks";
+import { readStackFile } from "../../../cli/plan/stack-file";
 import * as classes from "../../../components";
 import { MeshComponent } from "../../../components/connected/member";
 import { unprefixedError } from "../../../components/shared/run-error";
@@ -47,6 +48,18 @@ type Last = Pick<Update, "state" | "outputs">;
 export const updateOf = (source: Source, last?: Last, isPreview = true): Promise<Update> =>
   run(source, last, { isPreview, warnings: [], mayBuild: true });
 
+/** A stack of a project with several. */
+export interface ProjectStack {
+  folder: string;
+  stack: string;
+  /** Of the last updates, by stack. */
+  outputs: Record<string, Record<string, unknown>>;
+}
+
+/** Like `updateOf`, for a team's stack, a preview, or the region that they join. */
+export const planStackUpdate = (project: ProjectStack, last?: Last): Promise<Update> =>
+  run({}, last, { isPreview: false, warnings: [], mayBuild: true, project });
+
 export interface Verdict {
   /** Empty if the rules pass it. */
   refusal: string;
@@ -75,11 +88,11 @@ export async function checkOf(source: Source, last?: Last): Promise<Pick<Update,
 async function run(
   source: Source,
   last: Last | undefined,
-  options: { isPreview: boolean; warnings: string[]; mayBuild: boolean },
+  options: { isPreview: boolean; warnings: string[]; mayBuild: boolean; project?: ProjectStack },
 ): Promise<Update> {
-  const { isPreview, warnings, mayBuild } = options;
+  const { isPreview, warnings, mayBuild, project } = options;
   const sections = typeof source === "function" ? {} : source;
-  const directory = projectOf(sections);
+  const directory = project?.folder ?? projectOf(sections);
   const config = Object.fromEntries(Object.entries(sections).map(([key, value]) => [`omega:${key}`, value]));
   const dependencies = new Map<string, string[]>();
   const ofComponents: Record<string, object> = {};
@@ -108,17 +121,13 @@ async function run(
     };
     return typeof source === "function" ? void (await source()) : platform(directory);
   };
-  const outputsOf = () => last?.outputs;
+  const outputsOf = (stack: string) => (project === undefined ? last?.outputs : project.outputs[stack]);
+  const file =
+    project === undefined
+      ? { config, secrets: secretKeys.filter((key) => key in config), directory }
+      : readStackFile(directory, project.stack);
   const plan = await orRefusal(
-    quietly(() =>
-      planProgram(
-        program,
-        "dev",
-        { config, secrets: secretKeys.filter((key) => key in config), directory },
-        isPreview,
-        outputsOf,
-      ),
-    ),
+    quietly(() => planProgram(program, project?.stack ?? "dev", file, isPreview, outputsOf)),
   );
   const named = (name: string) => plan.resources.find((each) => each.name === name && !each.isComponent);
   const waits = await waitsByUrn(created);
