@@ -280,7 +280,9 @@ export const longParts: Record<string, LongPart> = {
     covers: "who gets in, rate limits, routing by zone, or the gateway's pages",
     paths: ["components/gateway/", "components/mesh/routing.ts", "components/tenancy/tenant.ts"],
     files: [
-      ...["model-long", "oidc", "update", "declared-tier"].map((name) => `access/${name}`),
+      ...["model-broken-long", "model-updates-long", "model-long", "oidc", "update", "declared-tier"].map(
+        (name) => `access/${name}`,
+      ),
       ...["rate-limit", "pages", "locality", "counters"].map((name) => `data-plane/${name}`),
       "long/tenant-plans",
     ],

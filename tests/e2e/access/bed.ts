@@ -110,10 +110,10 @@ export class Bed {
   }
 
   /** Waits until requests meet all that was applied or removed. */
-  async settle(): Promise<void> {
+  async settle({ keepsConnections = false } = {}): Promise<void> {
     await settle(this.mesh, this.proxies);
     // An open connection keeps the filters that it began with.
-    this.client.closeConnections();
+    if (!keepsConnections) this.client.closeConnections();
   }
 
   /** As a visitor: through the edge, if the plan has one. */

@@ -1,5 +1,5 @@
 /**
- * Access during an update, after each single object. istiod, Envoy, workerd and Express are real, and 0.6.0's own code plans its
+ * Access during an update, after each single object. istiod, Envoy, workerd and Express are real, and each release's own code plans its
  * objects. The test applies them in place of Pulumi's engine.
  */
 
@@ -28,7 +28,7 @@ import {
 } from "./stacks";
 import { type Change, type Order, orders, stepsOf, titleOf } from "./update-steps";
 
-const release = "3cc27a64";
+const commits = { "0.6.0": "3cc27a64", "0.7.0": "3214982a" };
 const bed = useBed();
 const eachOrder = test.each(Object.entries(orders));
 
@@ -106,7 +106,11 @@ const ofWeb: Probe[] = [
 ];
 const lookalike: Probe = { path: "/Admin/users", by: ["nobody"] };
 
-describe.each(["0.5.0", "0.6.0"])("from 0.6.0 with a team, a preview and the defaults of %s", (defaultsVersion) => {
+describe.each([
+  ["0.6.0", "0.5.0"],
+  ["0.6.0", "0.6.0"],
+  ["0.7.0", "0.7.0"],
+] as const)("from %s with a team, a preview and the defaults of %s", (release, defaultsVersion) => {
   const routes = [{ path: "/stock", isPublic: true }, { path: "/stock/orders" }];
   const teams = [
     { name: "a", routes: [...routes, { path: "/admin/unrouted", isPublic: true }, { path: "/unrouted" }] },
@@ -129,7 +133,7 @@ describe.each(["0.5.0", "0.6.0"])("from 0.6.0 with a team, a preview and the def
   let released: Record<keyof typeof stacks, ReleasedPlan>;
 
   beforeAll(() => {
-    released = planWithRelease(release, stacks);
+    released = planWithRelease(commits[release], stacks);
   });
 
   async function guestUpdate(name: string, before: PlannedResource[], dev: Sections): Promise<Change> {
@@ -157,7 +161,7 @@ describe.each(["0.5.0", "0.6.0"])("from 0.6.0 with a team, a preview and the def
   });
 });
 
-describe("from 0.6.0 with an edge", () => {
+describe.each(["0.6.0", "0.7.0"] as const)("from %s with an edge", (release) => {
   const atTenant = { host: "acme.books.example", tenant: "acme" };
   const probes = [
     ...ofWeb,
@@ -168,14 +172,14 @@ describe("from 0.6.0 with an edge", () => {
 
   beforeAll(async () => {
     const dev = stack({
-      defaultsVersion: "0.6.0",
+      defaultsVersion: release,
       edge: {},
       gateway: { clientAuthority: bed.authority },
       services: [web],
       tenants: [tenant("acme")],
       tenancy: { domain: "books.example" },
     });
-    region = await regionUpdate(dev, planWithRelease(release, { dev }).dev);
+    region = await regionUpdate(dev, planWithRelease(commits[release], { dev }).dev);
   });
 
   eachOrder("access holds behind the old Worker, %s", async (_, order) => {

@@ -1,5 +1,8 @@
 import { createHash } from "node:crypto";
 
+/** Another one gives other tables and requests. */
+export const seed = process.env.ACCESS_SEED ?? "1";
+
 /** Random choices that a seed repeats. */
 export class Dice {
   private throws = 0;

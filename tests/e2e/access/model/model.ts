@@ -35,6 +35,8 @@ export interface Table {
   forwardsToken: boolean;
   hasOlderDefaults: boolean;
   hasOlderIstio: boolean;
+  /** Where somebody else has an ALLOW policy that admits every caller. It changes nothing. */
+  foreignPolicy?: "gateway" | "mesh";
 }
 
 export type Claims = Partial<Record<"sub" | "tenant" | "tier" | "scope", string>> & Record<string, unknown>;
@@ -126,6 +128,25 @@ export function routeOfHandler(table: Table, visit: Visit, service: string, hand
   const routes = table.routes.filter((route) => route.service === service && handlerOf(route) === handler);
   const chosen = chosenRoute(table, visit);
   return routes.find((route) => route === chosen) ?? routes.find((route) => holdsItsPath(table, route, visit));
+}
+
+/** Returns the path of the handler that a service of this table runs for a path, if it ignores case. */
+export function findHandler(table: Table, service: string, path: string): string | undefined {
+  const handlers = table.routes.filter((route) => route.service === service && !route.redirects).map(handlerOf);
+  const matching = handlers.filter((handler) => coversInAnyCase(handler, path));
+  return matching.sort((one, other) => other.length - one.length)[0];
+}
+
+/**
+ * Returns whether the code that was written for this table may get the visit at this path. A visit that the table gives to another
+ * service counts by that route.
+ */
+export function mayReachCode(table: Table, visit: Visit, service: string, path: string): boolean {
+  const chosen = chosenRoute(table, visit);
+  const isAdmitted = chosen !== undefined && admits(chosen, visit);
+  if (chosen?.service === service && !isAdmitted) return false;
+  const route = routeOfHandler(table, visit, service, findHandler(table, service, path));
+  return route === undefined || admits(route, visit) || (isAdmitted && chosen.service !== service);
 }
 
 export const hasUser = ({ credentials }: Visit): boolean => Boolean(credentials.claims?.sub);

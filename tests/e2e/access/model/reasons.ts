@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import {
+  admits,
   best,
   covers,
   coversInAnyCase,
@@ -71,6 +72,15 @@ export const bindingReasons: Reasons = {
 export const possibleReasons: Reasons = {
   "the host ends with a dot or a colon": ({ visit }) => visit.hostSpelling === "unusual",
   "the issuer's token follows another scheme": ({ visit }) => visit.credentials.kind === "misplaced",
+  "a rewrite has put a protected handler at the path": ({ table, visit, route }) =>
+    table.routes.some(
+      (other) =>
+        other.service === route.service &&
+        isProtected(other) &&
+        other.rewritesTo !== undefined &&
+        covers(other.rewritesTo, visit.path.toLowerCase()) &&
+        (!admits(other, visit) || (needsOtherRights(other, route) && route.authorization !== undefined)),
+    ),
   "a route with cors keeps preflights from its service": ({ visit, route }) =>
     visit.preflight === "odd" && route.hasCors === true,
 };

@@ -29,7 +29,12 @@ const tenants: Tenant[] = [
 ];
 
 const roles = { name: "roles", values: ["admin", "owner"] };
-const authorizations = [{ scopes: ["read", "write"] }, { claims: [roles] }, { scopes: ["read"], claims: [roles] }];
+export const authorizations = [
+  { scopes: ["read", "write"] },
+  { claims: [roles] },
+  { scopes: ["read"], claims: [roles] },
+];
+const foreignPolicies = [undefined, "gateway", undefined, "mesh", "gateway"] as const;
 const halfWithAuthorization = authorizations.flatMap((authorization) => [authorization, undefined]);
 
 /** @param number of the table among those of its kind. Any six in a row have each setting with older and newest defaults. */
@@ -54,6 +59,7 @@ export function generateTable(kind: Kind, number: number, dice: Dice): Table {
     forwardsToken: turn % 3 === 0,
     hasOlderIstio: turn % 3 === 1,
     hasOlderDefaults: turn % 2 === 0,
+    foreignPolicy: foreignPolicies[turn % foreignPolicies.length],
   };
 }
 

@@ -71,6 +71,11 @@ const forgedNames = [
   ),
   "x_omega_user",
   "x_omega_tenant",
+  "X.Omega.User",
+  "x-omega.tenant",
+  "x~omega+tier",
+  "x.forwarded.user",
+  "omega-edge-tenant",
   "x-forwarded-host",
   "x-original-url",
   "x-http-method-override",
@@ -115,8 +120,11 @@ export function generateRequest(table: Table, dice: Dice): Request {
   return { visit, target: spellPath(visit, dice), question: spellQuestion(table, visit, name, dice) };
 }
 
+/** Some paths are those of handlers, which a rewrite keeps apart from their routes' paths. */
 function generatePath({ routes, grants }: Table, dice: Dice): string {
-  const start = dice.chance(0.7) ? dice.pick([...routes, ...grants]).path : dice.pick(paths);
+  const declaredPaths = [...routes, ...grants].map(({ path }) => path);
+  const handlerPaths = routes.flatMap(({ rewritesTo }) => rewritesTo ?? []);
+  const start = dice.pick(dice.chance(0.7) ? [...declaredPaths, ...handlerPaths] : paths);
   const end = dice.pick(["", "", "/", "/1", "/users", "x"]);
   const path = `${start}${end}`.replace("//", "/");
   return dice.chance(0.25) ? dice.pick(otherCases)(path) : path;

@@ -1,0 +1,5 @@
+/** Generated edits of 4 route tables, against a model. istiod, Envoy and Express are real. The test applies the objects in place of Pulumi. */
+
+import { updateStepByStep } from "./model/updates";
+
+updateStepByStep(1);
