@@ -32,7 +32,7 @@ jobs:
           node-version: 24.x
           cache: npm
       - run: npm ci
-      - run: npm install --no-save ./omega-policies-0.7.0.tgz
+      - run: npm install --no-save ./omega-policies-0.7.1.tgz
       - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
         with:
           role-to-assume: ${{ vars.AWS_PREVIEW_ROLE }}
