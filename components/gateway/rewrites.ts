@@ -56,27 +56,46 @@ function sharesHost({ hosts }: GatewayRoute, { hosts: otherHosts }: GatewayRoute
 }
 
 const asksForLess = (route: GatewayRoute, other: GatewayRoute): boolean =>
-  route.isPublic === true || (route.authorization === undefined && other.authorization !== undefined);
+  route.isPublic === true
+    ? other.isPublic !== true
+    : route.authorization === undefined && other.authorization !== undefined;
+
+/** Returns whether both routes lead to one application. A service can tell them apart by a rewritten host. */
+const sharesApplication = (route: GatewayRoute, other: GatewayRoute): boolean =>
+  sharesBackend(route, other) && sharesHost(route, other) && rewriteOf(other)?.hostname === rewriteOf(route)?.hostname;
+
+/** Finds the route with stricter access to which all of this route's handlers belong. */
+function findBypassedRoute(route: GatewayRoute, routes: readonly GatewayRoute[]): GatewayRoute | undefined {
+  const ownPath = normalizeServedPath(route);
+  // A route without a rewrite declares the access of its own path. Only one with the very same handlers can contradict it.
+  const encloses = (path: string): boolean => (rewritesPath(route) ? isWithin(ownPath, path) : ownPath === path);
+  const enclosingRoutes = routes
+    .filter((other) => (rewritesPath(other) ? asksForLess(route, other) : rewritesPath(route)))
+    .filter((other) => servesSubtree(other) && sharesApplication(route, other) && encloses(normalizeServedPath(other)));
+  const [nearest] = enclosingRoutes.sort((one, other) => servedPath(other).length - servedPath(one).length);
+  if (nearest === undefined || !asksForLess(route, nearest)) return undefined;
+  // A token for `/` is a default, to which a public route below is the usual exception.
+  const isDefault = servedPath(nearest) === "/" && nearest.authorization === undefined && ownPath !== "/";
+  return isDefault ? undefined : nearest;
+}
 
 /**
- * Finds the routes that give a service the same paths as a route with stricter access. The gateway can't close those paths without
+ * Finds the routes that lead only to handlers of a route with stricter access. The gateway can't protect these handlers without
  * closing the whole route.
  */
 export function findRewriteBypasses(routes: readonly GatewayRoute[]): ArgumentProblem[] {
   return routes.flatMap((route, index) => {
-    const bypassed = listRewritePeers(route, routes).find(
-      (other) =>
-        asksForLess(route, other) &&
-        sharesHost(route, other) &&
-        normalizeServedPath(other) === normalizeServedPath(route) &&
-        // The service can tell them apart by the host.
-        rewriteOf(other)?.hostname === rewriteOf(route)?.hostname,
-    );
+    const bypassed = redirects(route) ? undefined : findBypassedRoute(route, routes);
     if (bypassed === undefined) return [];
+    const target = servedPath(route);
     const protection = bypassed.authorization === undefined ? "token" : "authorization";
+    const isBelow = normalizeServedPath(route) !== normalizeServedPath(bypassed);
+    const alternative = isBelow
+      ? `declare ${target} as a route with this one's access`
+      : "rewrite them to different paths";
     const reason =
-      `bypasses the ${protection} of the route ${bypassed.path}, because the service gets both as ${servedPath(route)}: ` +
-      "give both routes the same access, or rewrite them to different paths";
+      `bypasses the ${protection} of the route ${bypassed.path}, because the service gets ${route.path} as ${target}: ` +
+      `give both routes the same access, or ${alternative}`;
     return { path: `routes[${index}].path`, reason };
   });
 }

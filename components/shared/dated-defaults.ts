@@ -307,7 +307,8 @@ export const datedDefaults = {
     since: "0.7.1",
     before: false,
     value: true,
-    effect: "A route is refused if a rewrite gives its service the same paths as a route with stricter access.",
+    effect:
+      "A route is refused if a rewrite leads all of its requests to the handlers of a route with stricter access.",
   }),
 };
 

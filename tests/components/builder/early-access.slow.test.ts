@@ -71,11 +71,18 @@ describe.each(frontEnds)("an edit of access in a %s", (frontEnd) => {
 
 describe.each(frontEnds)("a rewrite in a %s", (frontEnd) => {
   const api = (access: Partial<Route>): Route => ({ path: "/api", filters: rewriteTo("/"), ...access });
+  const toAdminUsers = { isPublic: true, filters: rewriteTo("/admin/users") };
   const check = (routes: Route[], version?: string) => checkOf(createSource(frontEnd, routes, version));
 
   test.each<[string, Route[], string]>([
     ["a public route onto a protected one", [{ path: "/" }, api({ isPublic: true })], "token of the route /,"],
     ["a role's route onto a public one", [home, api({ authorization: admins })], "authorization of the route /api,"],
+    ["a public route below a protected one", [admin(), api(toAdminUsers)], "token of the route /admin,"],
+    [
+      "a token's route below a role",
+      [{ path: "/", authorization: admins }, api({ filters: rewriteTo("/docs") })],
+      "authorization of the route /,",
+    ],
   ])("of %s is rejected from 0.7.1, and gets a warning before", async (_, routes, reason) => {
     await expect(check(routes)).rejects.toThrow(`bypasses the ${reason}`);
     expect((await check(routes, "0.7.0")).warnings).toContain(`bypasses the ${reason}`);
@@ -84,7 +91,8 @@ describe.each(frontEnds)("a rewrite in a %s", (frontEnd) => {
   test.each<[string, Route[]]>([
     ["above a protected route", [api({ isPublic: true }), admin()]],
     ["to another service", [{ path: "/" }, api({ isPublic: true, service: "office" })]],
-    ["to a path below a protected route", [{ path: "/" }, api({ isPublic: true, filters: rewriteTo("/docs") })]],
+    ["to a path that is declared public", [admin(), { path: "/admin/users", isPublic: true }, api(toAdminUsers)]],
+    ["to a path below a token for /", [{ path: "/" }, api({ isPublic: true, filters: rewriteTo("/docs") })]],
     ["between two public routes", [home, api({ isPublic: true })]],
   ])("%s passes without a warning", async (_, routes) => {
     expect((await check(routes)).warnings).not.toContain("bypasses");
