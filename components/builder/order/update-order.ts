@@ -117,7 +117,7 @@ export class UpdateOrder {
     const options = inCluster(this.placement, place, dependsOn);
     this.earlyAccess = createEarlyAccess(`${place.name}-early-access`, this.model, this.history, options);
     if (this.earlyAccess === undefined) return;
-    this.kept.push("the HTTPRoutes that protect the new code while it rolls out");
+    this.kept.push("the HTTPRoutes that protect the new code from its start. Access is the same after their removal");
   }
 
   /** Makes a service wait for these resources, only in this update. Call it before the service is created. */
