@@ -31,7 +31,7 @@ async function statusOf(visitor: Visitor, url: string, options: RequestInit = {}
 /** For each row of that table: brings its situation about, and returns the result in the table's words. */
 export const probes: Record<string, (visitor: Visitor) => Promise<string>> = {
   // The route has a low limit, because workerd may close the connection while Chromium still sends a large body.
-  "a body is over the limit, by default 1 MiB": (visitor) => {
+  "a body is over `maxBodyBytes`, if that is set": (visitor) => {
     const body = JSON.stringify({ ...ada, padding: "x".repeat(4096) });
     return statusOf(visitor, `${django}/token/`, {
       method: "POST",
