@@ -17,7 +17,7 @@ const shop = (defaultsVersion: string | undefined, isOn?: boolean): Sketch => ({
   database: { engine: "vitess", keyspaces, etcdAcrossZones: isOn, deleteExpired: isOn },
   services: [{ name: "web", keyspace: "shop", publishes: ["order.*"] }],
 });
-const latest = shop("0.7.0");
+const latest = shop("0.7.1");
 const switches = ["usersWithBrokers", "etcdAcrossZones", "deleteExpired"];
 
 /** The switches whose effect the planned objects have. */
