@@ -211,10 +211,11 @@ describe("istioctl analyze, on the running control plane", () => {
     "IST0103=Pod *",
     "IST0146=Deployment gateway/gateway",
     "IST0147=Pod gateway/gateway-*",
-    // What no other API of Istio's says; each of them is loaded by a real Envoy in tests/e2e/data-plane.
+    // What no other API of Istio's says; each of them is loaded by a real Envoy in tests/e2e/data-plane or tests/e2e/capacity.
     "IST0133=EnvoyFilter gateway/*",
     "IST0133=EnvoyFilter shop/gateway-*",
     "IST0133=EnvoyFilter */load-balancing",
+    "IST0133=EnvoyFilter shop/*.uploads",
     // Chaos Mesh makes the pods when an experiment sends its requests.
     "IST0127=AuthorizationPolicy chaos/default-deny",
     // A job of the bus's operator makes its pods when somebody starts it.
