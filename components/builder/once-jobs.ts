@@ -149,7 +149,9 @@ async function wasLostWithNamespace({ name, namespace }: Workload, { history, pl
  * must ask. Returns false if the cluster can't be asked.
  */
 async function isGone(resource: string, storedObject: unknown, placement: Placement): Promise<boolean> {
-  const [namespace, name, uid] = ["namespace", "name", "uid"].map((key) => textAt(storedObject, "metadata", key));
+  const namespace = textAt(storedObject, "metadata", "namespace");
+  const name = textAt(storedObject, "metadata", "name");
+  const uid = textAt(storedObject, "metadata", "uid");
   if (!hasEngine() || uid === undefined) return false;
   try {
     const objects = await new ClusterAccess(clusterProvider(placement)).get(namespace, `${resource}/${name}`);

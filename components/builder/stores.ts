@@ -25,7 +25,7 @@ export interface RegionStores {
   requiredBy(client: string): pulumi.Resource[];
   /** Its connections with the values of their secrets. Its stores must run in the cluster. */
   loginsOf(client: string): ClientLogin[];
-  /** Of the stores' certificates. Undefined without a CA. */
+  /** The issuer of the stores' certificates. Undefined without a CA. */
   issuer?: IssuerReference;
 }
 

@@ -81,7 +81,7 @@ export interface AccessRule {
   access: Access;
   /** Tells it from the route's other rules with this access. */
   suffix: string;
-  /** For the lookup's header. The rule applies if any of them matches. */
+  /** Regular expressions for the lookup's header. The rule applies if any of them matches. */
   patterns: string[];
   /** Whether it admits the tokens that have an authorization's scopes and claims. */
   matchesClaims: boolean;

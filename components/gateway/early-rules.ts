@@ -12,7 +12,7 @@ import {
   listAccessRules,
   splitPlaces,
 } from "./access-rules";
-import type { HttpRouteRule } from "./gateway-api";
+import { type HttpRouteRule, mostRules } from "./gateway-api";
 import { isWithin } from "./places";
 import { rewritesPath, sharesBackend } from "./rewrites";
 import { type GatewayRoute, hostsAmong } from "./routes";
@@ -26,7 +26,7 @@ export interface DeployedRoute extends GatewayRoute {
   accessRules: Pick<AccessRule, "access" | "patterns">[];
 }
 
-/** What an update does to a stack's routes. */
+/** A stack's routes before and after an update. */
 export interface RouteChange {
   deployedRoutes: readonly DeployedRoute[];
   wantedRoutes: readonly GatewayRoute[];
@@ -39,8 +39,7 @@ const routeHeader = "x-omega-access-route";
 /** `lua/lookup.lua` sets it for a request without a verified user. */
 const anonymousHeader = { type: "Exact", name: "x-omega-access-anonymous", value: "true" } as const;
 
-/** The Gateway API's limits for an HTTPRoute and for one of its rules. */
-const mostRules = 16;
+/** The Gateway API's limit for the matches of one rule. */
 const mostMatches = 64;
 
 /** Returns the early rules for a deployed route at one of its hosts. There are none if its own rules are strict enough. */

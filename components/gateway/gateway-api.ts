@@ -64,6 +64,9 @@ export interface CorsFilter {
   maxAge: number;
 }
 
+/** The Gateway API's limit for the rules of an HTTPRoute. */
+export const mostRules = 16;
+
 export interface HttpRouteRule {
   name: string;
   matches: {

@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type DeepInput, derived, type InputSpec } from "../shared/inputs";
 import { accessRules, type Neighbours } from "./access-rules";
-import type { HttpRouteRule, KubernetesHttpRouteArgs } from "./gateway-api";
+import { type HttpRouteRule, type KubernetesHttpRouteArgs, mostRules } from "./gateway-api";
 import { filtersForIstio } from "./prefixes";
 import { type GatewayRoute, httpRouteRules, isStream, type RouteHosts } from "./routes";
 import { streamAnnotation } from "./streams";
@@ -29,10 +29,7 @@ export interface RouteTable extends Neighbours {
   routeHosts: RouteHosts;
 }
 
-/** The Gateway API's limit for an HTTPRoute. */
-const mostRules = 16;
-
-function rulesOf(route: GatewayRoute, neighbours: Neighbours, guest?: string): HttpRouteRule[] {
+function createRules(route: GatewayRoute, neighbours: Neighbours, guest?: string): HttpRouteRule[] {
   const serving = httpRouteRules({ ...route, filters: filtersForIstio(route) });
   const all = [...serving, ...accessRules(route, neighbours, guest)];
   // Pools for 15 tiers leave no room. The gateway then judges the route by its grant.
@@ -51,7 +48,7 @@ export function httpRoute(route: GatewayRoute, table: RouteTable): InputSpec<Kub
     spec: {
       parentRefs: [{ name: gatewayName, namespace, sectionName }],
       hostnames: derived(hosts, (all) => routeHosts(route, all)),
-      rules: derived(isGuest ? services : undefined, (guest) => rulesOf(route, table, guest)),
+      rules: derived(isGuest ? services : undefined, (guest) => createRules(route, table, guest)),
     },
   };
 }

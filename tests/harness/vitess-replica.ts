@@ -31,7 +31,9 @@ export async function startManagedMySql(
   }
   const own = (file: string) => join(dirname(data), file);
   const options = {
-    ...{ "server-id": uid, port: await freePort(), "bind-address": "127.0.0.1" },
+    "server-id": uid,
+    port: await freePort(),
+    "bind-address": "127.0.0.1",
     ...{ datadir: data, innodb_data_home_dir: pages, innodb_log_group_home_dir: redoLog },
     ...{ socket: own("socket"), "pid-file": own("pid"), "log-error": own("error.log") },
     ...{ tmpdir: place.folder(`${name}/tmp`), "secure-file-priv": own("tmp") },

@@ -37,7 +37,7 @@ const createRule = (
 /** Matches whatever may stand between two keywords: spaces, comments, and the marks and version of an executable comment. */
 const keywordGap = String.raw`(?:[^a-z]|/\*.*\*/|(?:--|#|//).*\n)*`;
 
-/** What `SHOW` may not list: other sessions' statements and errors, the server's logs, its replication and its accounts. */
+/** The subjects that `SHOW` may not list: other sessions' statements and errors, the server's logs, its replication and its accounts. */
 const serverSubjects = [
   `(?:full${keywordGap})?processlist`,
   "engine",

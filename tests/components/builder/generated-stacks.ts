@@ -3,6 +3,7 @@
 import * as fc from "fast-check";
 import * as omega from "../../../components";
 import { defaultsVersions } from "../../../components/shared/dated-defaults";
+import { external } from "./external-database";
 
 const image = "registry.example.com/app:1.0.0";
 const regions = [{ name: "eu", aws: "eu-west-1", cidrBlock: "10.0.0.0/16" }];
@@ -27,14 +28,6 @@ interface Feature extends Settings {
   cluster?: "eks" | "existing";
 }
 
-const external = {
-  product: "other",
-  dialect: "postgresql",
-  writerHost: "db.shop.example",
-  username: "app",
-  password: { secretName: "database-login", key: "password" },
-  connectionBudget: 500,
-};
 const chaos = {
   limits: { errorRatePercent: 5, p99Milliseconds: 1000 },
   window: { cron: "0 10 * * 2-4", minutes: 120 },
@@ -80,7 +73,7 @@ export type Form = (typeof forms)[number];
 export interface GeneratedStack {
   form: Form;
   defaultsVersion: string;
-  /** Of two engines for one store, the later one counts. */
+  /** The stack's features. If two are engines of one store, the later one counts. */
   features: FeatureName[];
   /** Switches of operators. */
   operators?: Record<string, boolean>;

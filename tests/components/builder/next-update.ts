@@ -52,7 +52,7 @@ export const updateOf = (source: Source, last?: Last, isPreview = true): Promise
 export interface ProjectStack {
   folder: string;
   stack: string;
-  /** Of the last updates, by stack. */
+  /** The outputs of each stack's last update, by stack name. */
   outputs: Record<string, Record<string, unknown>>;
 }
 

@@ -2,6 +2,7 @@
 
 import * as omega from "../../../components";
 import { frontEnds, type FrontEnd, type Update, updateOf } from "./next-update";
+import { external } from "./external-database";
 
 const image = "registry.example.com/app:1.0.0";
 const regions = [{ name: "eu", aws: "eu-west-1", cidrBlock: "10.0.0.0/16" }];
@@ -22,15 +23,6 @@ interface Site {
   jobs?: Record<string, string>;
   access?: Access;
 }
-
-const external = {
-  product: "other",
-  dialect: "postgresql",
-  writerHost: "db.shop.example",
-  username: "app",
-  password: { secretName: "database-login", key: "password" },
-  connectionBudget: 500,
-};
 
 function getEngineSettings({ engine, isOnEks, hasRestore }: Site): object {
   if (engine === "external") return { external };

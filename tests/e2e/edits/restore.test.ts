@@ -6,20 +6,13 @@
 import { succeeded } from "../support";
 import { EditedProject } from "./edited-project";
 import { withoutNewPods } from "./no-pods";
+import { external } from "../../components/builder/external-database";
 
 jest.setTimeout(900_000);
 
 const image = "registry.example.com/app:1.0.0";
 const backups = { bucket: "backups", folder: "prod-2" };
 const restore = { folder: "prod" };
-const external = {
-  product: "other",
-  dialect: "postgresql",
-  writerHost: "db.shop.example",
-  username: "app",
-  password: { secretName: "database-login", key: "password" },
-  connectionBudget: 500,
-};
 const skipWarning = /This change skips these jobs.*\n.*\n.*"seed" counts as done/;
 /** Pulumi's own way to write the state, and `--refresh`. */
 const withRefresh = { environment: { PULUMI_OPTION_REFRESH: "true", PULUMI_SKIP_CHECKPOINTS: "false" } };

@@ -153,7 +153,8 @@ describe("a suspended tenant", () => {
   });
 
   test("can't commit a write from before the suspension", async () => {
-    const [written, suspended] = [gate(), gate()];
+    const written = gate();
+    const suspended = gate();
     const transaction = order.within({ tenant: "acme" }, () =>
       order.transaction(async () => {
         await order.entities.create("page", { text: "uncommitted" }, "uncommitted");

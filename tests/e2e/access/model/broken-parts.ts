@@ -83,12 +83,12 @@ function listBreakages(object: MeshObject, table: Table): Breakage[] {
     const configPatches = patches.flatMap((each) => (each === patch ? replacements : [each]));
     return { title, object, replacement: { ...object, spec: { ...(object.spec as object), configPatches } } };
   };
-  const ofPatches = patches.flatMap((patch, index) => {
+  const patchBreakages = patches.flatMap((patch, index) => {
     const name = `patch ${index} of ${metadata.name} (${patch.patch.value.name ?? patch.applyTo})`;
     const failing = makeFail(patch).map((each) => replace(`with a failing ${name}`, patch, [each]));
     return [replace(`without ${name}`, patch, []), ...failing];
   });
-  return [missing, ...ofPatches];
+  return [missing, ...patchBreakages];
 }
 
 /** Returns the patch with a script that throws at once. Empty if it has no script. */

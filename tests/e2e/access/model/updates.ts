@@ -97,7 +97,7 @@ function chooseRequests({ before, after }: Tables, dice: Dice): Request[] {
   return [...candidates.filter(isEdited).slice(0, editedRequestCount), ...others.slice(0, otherRequestCount)];
 }
 
-/** What became of a request in one state. */
+/** The result of a request in one state of the update. */
 interface Outcome {
   /** The service that got it, and the path. */
   arrival?: string;
@@ -109,7 +109,7 @@ interface Outcome {
 async function findFaults(bed: Bed, tables: Tables, steps: Step[], requests: Request[]): Promise<string[]> {
   const faults: string[] = [];
   const outcomes = requests.map((): Outcome[] => []);
-  /** By namespace and name. */
+  /** The services that run the new code, as `namespace/name`. */
   const rolledOut = new Set<string>();
   let isAmongRoutes = false;
 
